@@ -27,7 +27,8 @@ package synod.base;
  *       expiry keeps its time of day. A refusal is a code with fields. There are caches.</td></tr>
  *   <tr><td>10</td><td>The rules of version 0.4. The elements of a blocking pop stay in the
  *       state until they are delivered. A script earns steps and memory by its data. A cache has
- *       a policy. Each command of a user needs its rights where it is applied.</td></tr>
+ *       a policy. Each command of a user needs its rights where it is applied. A lock has a
+ *       queue.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -152,6 +153,9 @@ public final class Level {
 
   /** A store can continue the versions and fencing tokens of another one. */
   public static final int VERSION_OFFSET = 10;
+
+  /** Owners can wait for a lock in a queue. */
+  public static final int LOCK_QUEUES = 10;
 
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 10;

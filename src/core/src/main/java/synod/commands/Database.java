@@ -65,6 +65,8 @@ public interface Database {
 
   HeldPops heldPops();
 
+  LockQueues lockQueues();
+
   /** Makes the versions and fencing tokens of all later commands of the log greater. */
   void raiseVersionsAbove(long token);
 

@@ -31,6 +31,7 @@ import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
+import synod.store.locks.StoredLockQueues;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -244,9 +245,10 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return epoch;
   }
 
-  /** When the next key expires, by the time of the log. Any thread may ask. */
+  /** When the next key or waiter expires, by the time of the log. Any thread may ask. */
   public long nextExpiry() {
-    return ExpiryIndex.next(storage.tables());
+    Tables tables = storage.tables();
+    return Math.min(ExpiryIndex.next(tables), StoredLockQueues.nextExpiry(tables));
   }
 
   /** Whether a slot at this time of the log would find a holder of pops that is due. */
@@ -432,6 +434,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public List<StoredPops.Holding> holdings() {
     return reads.holdings();
+  }
+
+  @Override
+  public long lockWaiters() {
+    return reads.lockWaiters();
   }
 
   @Override

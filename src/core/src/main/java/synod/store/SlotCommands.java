@@ -91,6 +91,7 @@ final class SlotCommands {
       hooks.ran(command, keys.nextVersion());
     }
     slot.makeRoom();
+    slot.handOverLocks();
     return answer;
   }
 }

@@ -141,6 +141,7 @@ final class SlotRunner {
     hooks.trace.ifPresent(keys::traceWith);
     slot.beginCaches(caches);
     slot.removeExpired(commands.size());
+    slot.handOverLocks();
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
     List<CommandResult> results =

@@ -97,6 +97,9 @@ public interface StoreReader {
     return holdings().stream().mapToLong(StoredPops.Holding::pops).sum();
   }
 
+  /** The number of owners in the queues of all locks. */
+  long lockWaiters();
+
   /** The number of scripts that clients can call by their hash. */
   long scripts();
 

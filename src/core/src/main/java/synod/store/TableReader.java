@@ -18,6 +18,7 @@ import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.StoredUsers;
+import synod.store.locks.StoredLockQueues;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredSubscribers;
@@ -137,6 +138,11 @@ final class TableReader implements StoreReader {
   @Override
   public List<StoredPops.Holding> holdings() {
     return StoredPops.holdings(machine.tables());
+  }
+
+  @Override
+  public long lockWaiters() {
+    return StoredLockQueues.count(machine.tables());
   }
 
   @Override

@@ -25,7 +25,7 @@ final class Housekeeping {
   /** A replica outside the quorum has its slots on disk after this time. */
   private static final long LEARNED_SYNC_MS = 1_000;
 
-  /** Clients hear of a key that has expired within a second. */
+  /** Clients hear of a key that has expired within a second. Waiters for locks do with a tick. */
   private static final long EXPIRY_CHECK_MS = 400;
 
   private final ReplicaParts parts;
@@ -117,7 +117,7 @@ final class Housekeeping {
       learnedSyncedAt = now;
       parts.storage().disk().syncLearned();
     }
-    if (now - expiryCheckedAt > EXPIRY_CHECK_MS) {
+    if (now - expiryCheckedAt > EXPIRY_CHECK_MS || parts.storage().machine().lockWaiters() > 0) {
       expiryCheckedAt = now;
       if (needsCleanup()) {
         cleanup.hurry();

@@ -5,13 +5,18 @@ import static synod.commands.usage.RedisCommand.adds;
 import static synod.commands.usage.RedisCommand.reads;
 import static synod.commands.usage.RedisCommand.removes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.DatabaseKey;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
+import synod.commands.Expiry;
 import synod.commands.Lifetime;
+import synod.commands.LockQueues;
+import synod.commands.LockQueues.Waiter;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -25,17 +30,25 @@ import synod.commands.usage.RedisCommand;
  * <p>A lock alone cannot protect a resource: its owner may be paused until after its time, and then
  * go on. So every owner gets a greater token than all before, and the resource refuses a token that
  * is lower than one it has seen (Kleppmann, How to do distributed locking, 2016).
+ *
+ * <p>With {@code WAIT}, an owner that does not get the lock joins its {@linkplain LockQueues
+ * queue}. It repeats the request to keep its place, as it would renew the lock.
  */
 public final class LockCommands {
+  public static final String LOCK = "synod lock";
+
+  /** The position of the option {@code WAIT}. */
+  private static final int WAIT = 6;
+
   public static final List<RedisCommand> ALL =
       Category.STRING.of(
           adds(
-                  "synod lock",
-                  6,
+                  LOCK,
+                  -6,
                   Keys.SECOND,
                   O_1,
-                  "key owner PX ms: takes a lock. Answers its fencing token, or else the present owner"
-                      + " and the ms that are left",
+                  "key owner PX ms [WAIT]: takes a lock, or joins its queue. Answers its fencing token,"
+                      + " or else the present owner and the ms that are left",
                   LockCommands::lock)
               .claims(LockCommands::claim),
           removes(
@@ -51,7 +64,7 @@ public final class LockCommands {
               4,
               Keys.SECOND,
               O_1,
-              "key owner: releases a lock. Answers 0 if another owner has it, or none",
+              "key owner: releases a lock, or leaves its queue. Answers 0 if another owner has it, or none",
               LockCommands::unlock),
           reads(
               "synod token",
@@ -69,17 +82,43 @@ public final class LockCommands {
 
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
   private static Reply lock(Arguments arguments, Database database) {
+    if (arguments.size() > WAIT + 1 || (arguments.size() > WAIT && !arguments.is(WAIT, "WAIT"))) {
+      throw CommandError.syntax();
+    }
     Lifetime lifetime = lifetime(arguments);
     Database.Key key = database.key(arguments.get(2));
-    Optional<Bytes> owner = key.string();
-    if (owner.isEmpty()) {
-      PutCommands.put(key, arguments.get(3), lifetime);
-    } else if (owner.get().equals(arguments.get(3))) {
+    Bytes owner = arguments.get(3);
+    Optional<Bytes> holder = key.string();
+    if (holder.isEmpty()) {
+      Optional<Waiter> due = database.lockQueues().dueOwnerOf(lockOf(arguments, database));
+      if (due.isPresent() && !due.get().owner().equals(owner)) {
+        long left = due.get().expiry().left(database.now());
+        return taken(due.get().owner(), left, arguments, database);
+      }
+      PutCommands.put(key, owner, lifetime);
+    } else if (holder.get().equals(owner)) {
       ExpiryCommands.change(key, lifetime);
     } else {
-      return new Reply.Array(List.of(Reply.of(owner), new Reply.Int(key.timeToLive())));
+      return taken(holder.get(), key.timeToLive(), arguments, database);
     }
+    database.lockQueues().leave(lockOf(arguments, database), owner);
     return held(key);
+  }
+
+  /** A waiter also gets its place, and a version from which a watch misses no hand-over. */
+  private static Reply taken(Bytes holder, long left, Arguments arguments, Database database) {
+    List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(holder), new Reply.Int(left)));
+    if (arguments.size() > WAIT) {
+      Waiter waiter =
+          new Waiter(arguments.get(3), lifetime(arguments).expiry(Expiry.NONE, database));
+      reply.add(new Reply.Int(database.lockQueues().join(lockOf(arguments, database), waiter)));
+      reply.add(new Reply.Int(database.nextVersion()));
+    }
+    return new Reply.Array(reply);
+  }
+
+  private static DatabaseKey lockOf(Arguments arguments, Database database) {
+    return new DatabaseKey(database.databases().selected(), arguments.get(2));
   }
 
   private static Reply renew(Arguments arguments, Database database) {
@@ -107,6 +146,11 @@ public final class LockCommands {
 
   private static Reply unlock(Arguments arguments, Database database) {
     Database.Key key = database.key(arguments.get(2));
+    boolean hasLeft = database.lockQueues().leave(lockOf(arguments, database), arguments.get(3));
+    // The error for another type would undo that.
+    if (hasLeft && !isString(key)) {
+      return Reply.of(false);
+    }
     return Reply.of(isOwner(arguments, key) && key.delete());
   }
 
@@ -114,16 +158,19 @@ public final class LockCommands {
     return key.string().filter(arguments.get(3)::equals).isPresent();
   }
 
+  private static boolean isString(Database.Key key) {
+    return key.type().equals(Optional.of(Database.DataType.STRING));
+  }
+
   private static Reply token(Arguments arguments, Database database) {
     Database.Key key = database.key(arguments.get(2));
     if (key.type().isEmpty()) {
       return Reply.NIL;
     }
-    boolean isString = key.type().equals(Optional.of(Database.DataType.STRING));
     return new Reply.Array(
         List.of(
             new Reply.Int(key.token()),
-            isString ? Reply.of(key.string()) : Reply.NIL,
+            isString(key) ? Reply.of(key.string()) : Reply.NIL,
             new Reply.Int(key.timeToLive())));
   }
 }

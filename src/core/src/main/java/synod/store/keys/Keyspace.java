@@ -26,6 +26,7 @@ import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
 import synod.store.held.StoredPops;
+import synod.store.locks.StoredLockQueues;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
@@ -239,6 +240,11 @@ public final class Keyspace extends SlotContext {
   @Override
   public StoredPops heldPops() {
     return side.pops();
+  }
+
+  @Override
+  public StoredLockQueues lockQueues() {
+    return side.lockQueues();
   }
 
   @Override

@@ -7,6 +7,7 @@ import synod.commands.Database.Cursors;
 import synod.commands.Refusal;
 import synod.store.held.StoredPops;
 import synod.store.imports.StoredImports;
+import synod.store.locks.StoredLockQueues;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
@@ -29,6 +30,7 @@ final class SideTables {
   private @Nullable StoredImports imports;
   private @Nullable StoredCursors cursors;
   private @Nullable StoredPops pops;
+  private @Nullable StoredLockQueues lockQueues;
   private @Nullable CalledCommands called;
   private @Nullable EarnedCredit credit;
 
@@ -37,6 +39,9 @@ final class SideTables {
 
   /** The stored tables are known to have no watched key. Each change of a key asks. */
   private boolean isUnwatched;
+
+  /** The stored tables are known to have no waiter for a lock. The end of each command asks. */
+  private boolean isWithoutWaiters;
 
   SideTables(Keyspace keys, CompiledScripts compiled) {
     this.keys = keys;
@@ -162,6 +167,19 @@ final class SideTables {
     return pops;
   }
 
+  StoredLockQueues lockQueues() {
+    if (lockQueues == null) {
+      lockQueues = new StoredLockQueues(keys.tables(), keys.undo(), keys.now(), keys::addWork);
+    }
+    return lockQueues;
+  }
+
+  /** Whether any owner waits for a lock. */
+  boolean hasLockWaiters() {
+    isWithoutWaiters = isWithoutWaiters || StoredLockQueues.count(keys.tables()) == 0;
+    return lockQueues == null ? !isWithoutWaiters : StoredLockQueues.count(keys.tables()) > 0;
+  }
+
   /** False if there is certainly none. */
   boolean hasImports() {
     isWithoutImports = isWithoutImports || keys.tables().size(Table.IMPORTS) == 0;
@@ -185,6 +203,7 @@ final class SideTables {
     digest += imports == null ? 0 : imports.digestChange();
     digest += cursors == null ? 0 : cursors.digestChange();
     digest += pops == null ? 0 : pops.digestChange();
+    digest += lockQueues == null ? 0 : lockQueues.digestChange();
     digest += settings == null ? 0 : settings.digestChange();
     digest += versionOffset == null ? 0 : versionOffset.digestChange();
     digest += users == null ? 0 : users.digestChange();

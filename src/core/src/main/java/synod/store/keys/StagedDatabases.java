@@ -209,6 +209,9 @@ final class StagedDatabases implements Databases {
     if (slot.heldPops().mayHaveAny()) {
       slot.heldPops().dropOf(selected);
     }
+    if (slot.side().hasLockWaiters()) {
+      slot.lockQueues().dropOf(selected);
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, selected);
   }
 
@@ -217,6 +220,9 @@ final class StagedDatabases implements Databases {
     clear();
     if (slot.heldPops().mayHaveAny()) {
       slot.heldPops().dropAll();
+    }
+    if (slot.side().hasLockWaiters()) {
+      slot.lockQueues().dropAll();
     }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, KeyChange.ALL_DATABASES);
   }

@@ -1,6 +1,8 @@
 package synod.store.keys;
 
+import java.util.Optional;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.HashFields;
@@ -23,8 +25,9 @@ import synod.store.tables.VersionOffset;
 /**
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
  * keys}, {@linkplain #apply applies} its commands, {@linkplain #endOrphans ends orphans}, and
- * {@linkplain #finish writes} the keys that are left. The caller keeps other readers from the
- * tables: see {@link Tables#change}.
+ * {@linkplain #finish writes} the keys that are left. After the expiries and after each command it
+ * {@linkplain #handOverLocks hands over} the locks that have ended. The caller keeps other readers
+ * from the tables: see {@link Tables#change}.
  */
 public final class StagedSlot {
   /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
@@ -34,6 +37,7 @@ public final class StagedSlot {
   private final Batch batch;
   private final ExpiryIndex expiry;
   private final Keyspace keys;
+  private @Nullable LockHandOver locks;
   private int commands;
   private boolean wasCrowdedOut;
 
@@ -59,7 +63,10 @@ public final class StagedSlot {
     }
   }
 
-  /** Removes expired keys and fields, the keys of flushed databases, and elements without a key. */
+  /**
+   * Removes expired keys, fields and waiters, the keys of flushed databases, and elements without a
+   * key.
+   */
   public void removeExpired(int commandsInSlot) {
     long garbage = keys.tables().size(Table.GARBAGE);
     long version = StoredValue.versionBefore(slotOfVersions());
@@ -67,6 +74,9 @@ public final class StagedSlot {
       expire(version, commandsInSlot);
     }
     keys.useVersion(version);
+    if (keys.side().hasLockWaiters()) {
+      locks().removeExpiredWaiters();
+    }
     long used = keys.limit().used();
     DroppedKeys.deleteSome(keys.databases(), keys.prices());
     if (garbage > 0) {
@@ -114,6 +124,27 @@ public final class StagedSlot {
       endCommand();
       makeRoom();
     }
+  }
+
+  /** Gives the locks that have ended since the last call to their next owners. */
+  public void handOverLocks() {
+    if (!keys.side().hasLockWaiters() || commands >= MOST_OWN_VERSIONS) {
+      return;
+    }
+    Optional<LockHandOver.Due> due = locks().next();
+    if (due.isPresent()) {
+      keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+      locks().giveFrom(due.get());
+      endCommand();
+      makeRoom();
+    }
+  }
+
+  private LockHandOver locks() {
+    if (locks == null) {
+      locks = new LockHandOver(keys);
+    }
+    return locks;
   }
 
   private long slotOfVersions() {

@@ -45,6 +45,8 @@ public enum Table {
   SETTINGS(35),
   /** At most one record: {@link VersionOffset}. */
   VERSION_OFFSET(36),
+  /** By database, then by expiry, by owner and in order: {@code StoredLockQueues}. */
+  LOCK_QUEUES(37),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

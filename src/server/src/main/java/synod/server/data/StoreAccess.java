@@ -2,13 +2,17 @@ package synod.server.data;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
+import synod.base.Level;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Databases;
 import synod.commands.Reply;
+import synod.commands.legacy.ByLevel;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
@@ -117,6 +121,7 @@ public final class StoreAccess {
   private void execute(Call call, RedisCommand command) {
     Usage usage = command.usage();
     requireLevel(command);
+    requireLevelOfOptions(call);
     databases.requireLevel(call.database());
     usage.check(new Arguments(call.arguments()), limits.maxKeyBytes());
     boolean isRead = usage.kind() == Usage.Kind.READ;
@@ -138,6 +143,21 @@ public final class StoreAccess {
       throw CommandError.formatted(
           "'%s' is new in this version: 'upgrade finish' in the console permits it",
           command.usage().name());
+    }
+  }
+
+  /** The log would only answer that the number of arguments is wrong. */
+  private void requireLevelOfOptions(Call call) {
+    int level = replica.level();
+    if (level == 0 || level == Level.NEWEST) {
+      return;
+    }
+    Optional<Usage> old =
+        ByLevel.command(new Arguments(call.arguments()), Rules.of(level)).map(RedisCommand::usage);
+    if (old.isPresent() && old.get().arity() > 0 && call.size() > old.get().arity()) {
+      throw CommandError.formatted(
+          "the options of '%s' are new in this version: 'upgrade finish' in the console permits them",
+          old.get().name());
     }
   }
 

@@ -1,0 +1,29 @@
+package synod.commands;
+
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.base.DatabaseKey;
+
+/**
+ * The owners that wait for locks, in the order of their first requests. They are in no key. When a
+ * command or an expiry has removed the key of a lock, the slot gives it to the first waiter.
+ */
+public interface LockQueues {
+  /** An entry of a queue. It expires as a key does, and its lock inherits that expiry. */
+  record Waiter(Bytes owner, Expiry expiry) {}
+
+  /**
+   * Adds a waiter at the end, or gives its entry the new expiry. Returns its place, from 1. An
+   * entry that has expired does not keep its place.
+   */
+  long join(DatabaseKey lock, Waiter waiter);
+
+  /** Returns whether this owner was waiting. */
+  boolean leave(DatabaseKey lock, Bytes owner);
+
+  /**
+   * The waiter to which a lock without a key is due. It gets the lock after the present command,
+   * unless that creates the key.
+   */
+  Optional<Waiter> dueOwnerOf(DatabaseKey lock);
+}

@@ -1,0 +1,107 @@
+package synod.store.keys;
+
+import java.util.List;
+import java.util.Optional;
+import synod.base.DatabaseKey;
+import synod.commands.LockQueues.Waiter;
+import synod.commands.types.LockCommands;
+import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.locks.StoredLockQueues;
+
+/**
+ * Gives each lock whose key is gone to its first waiter, between two commands of a slot.
+ *
+ * <ol>
+ *   <li>A hand-over has a version of its own, which is the token of the new owner. So a watch gets
+ *       the end of the old owner and the beginning of the new one as two changes.
+ *   <li>The lock gets the expiry of the waiter. That lies at least its time to live after its last
+ *       request was sent (rule 13), and at most that long after the request was applied.
+ *   <li>No limit refuses it: the lock takes less memory than the waiter did.
+ *   <li>One step has a bound. A lock that it leaves out stays reserved for its first waiter, and
+ *       follows with the next {@code SYNOD LOCK} for it. So does one whose database was swapped.
+ * </ol>
+ */
+final class LockHandOver {
+  /** Each step of this class goes on until it has taken so many steps of a script. */
+  private static final long MOST_STEPS = 250_000;
+
+  private final Keyspace keys;
+  private final StoredLockQueues queues;
+
+  /** So many changes of the slot were searched for locks that have ended. */
+  private int searched;
+
+  /** A lock without a key, and its first waiter. */
+  record Due(DatabaseKey lock, Waiter waiter) {}
+
+  LockHandOver(Keyspace keys) {
+    this.keys = keys;
+    this.queues = keys.lockQueues();
+  }
+
+  /** The waiters of dead clients must not take memory while their lock stays held. */
+  void removeExpiredWaiters() {
+    long mostWork = keys.work() + MOST_STEPS;
+    boolean hasRemoved = true;
+    while (hasRemoved && keys.work() < mostWork) {
+      hasRemoved = queues.removeOneExpired();
+    }
+  }
+
+  /** Empty if no lock has to be handed over. */
+  Optional<Due> next() {
+    for (Optional<DatabaseKey> lock = nextEnded(); lock.isPresent(); lock = nextEnded()) {
+      Optional<Due> due = dueAt(lock.get());
+      if (due.isPresent()) {
+        return due;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A key that the slot has deleted, or that a command has found missing. */
+  private Optional<DatabaseKey> nextEnded() {
+    List<KeyChange> changes = keys.events().changes();
+    while (searched < changes.size()) {
+      KeyChange change = changes.get(searched++);
+      if (!change.isOfAllKeys() && !change.record().isPresent()) {
+        return Optional.of(change.databaseKey());
+      }
+    }
+    return queues.takeDue();
+  }
+
+  /** Only an import may write into its database. */
+  private Optional<Due> dueAt(DatabaseKey lock) {
+    return queues
+        .first(lock)
+        .filter(waiter -> !keyOf(lock).exists() && !keys.side().isImporting(lock.database()))
+        .map(waiter -> new Due(lock, waiter));
+  }
+
+  private StagedKey keyOf(DatabaseKey lock) {
+    return keys.databases().key(lock.database(), lock.name());
+  }
+
+  /** Hands this lock over, and the others that are due. */
+  void giveFrom(Due first) {
+    long mostWork = keys.work() + MOST_STEPS;
+    for (Optional<Due> due = Optional.of(first);
+        due.isPresent();
+        due = keys.work() < mostWork ? next() : Optional.empty()) {
+      give(due.get());
+    }
+  }
+
+  private void give(Due due) {
+    queues.leave(due.lock(), due.waiter().owner());
+    StagedKey key = keyOf(due.lock());
+    key.set(due.waiter().owner());
+    key.restore(due.waiter().expiry());
+    key.markAsLock();
+    key.emit("set");
+    key.emit("expire");
+    keys.events().end(keys.nextVersion(), LockCommands.LOCK);
+    keys.events().notifications().forgetCommand();
+  }
+}

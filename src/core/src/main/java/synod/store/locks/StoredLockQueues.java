@@ -1,0 +1,275 @@
+package synod.store.locks;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import synod.base.Bytes;
+import synod.base.DatabaseKey;
+import synod.commands.Expiry;
+import synod.commands.Lifetime;
+import synod.commands.LockQueues;
+import synod.commands.Sha1;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
+import synod.store.tables.LoggedTable;
+import synod.store.tables.Table;
+import synod.store.tables.Tables;
+import synod.store.tables.Undo;
+
+/**
+ * The queues in {@link Table#LOCK_QUEUES}, as the commands of one slot see and change them. Each
+ * waiter has three records:
+ *
+ * <pre>
+ *   database, 'e', expiry, length, key, number       nothing
+ *   database, 'o', length, key, SHA-1 of the owner   number
+ *   database, 'q', length, key, number               expiry, its time of day, owner
+ * </pre>
+ *
+ * <p>Database and length have 4 bytes, and the other numbers 8. A new waiter gets the number after
+ * the last one of its queue.
+ */
+public final class StoredLockQueues implements LockQueues {
+  private static final int BY_EXPIRY = 'e';
+  private static final int BY_OWNER = 'o';
+  private static final int IN_ORDER = 'q';
+  private static final int RECORDS_OF_WAITER = 3;
+
+  /** The bytes of the database and the letter. */
+  private static final int HEAD = Integer.BYTES + 1;
+
+  private final LoggedTable table;
+  private final long now;
+  private final LongConsumer work;
+  private final Set<DatabaseKey> due = new LinkedHashSet<>();
+  private long countedWork;
+
+  private record Entry(DatabaseKey lock, long number, Waiter waiter) {}
+
+  /**
+   * @param now the time of the slot
+   * @param work is told the steps of each scan and change
+   */
+  public StoredLockQueues(Tables tables, Undo undo, long now, LongConsumer work) {
+    this.table = new LoggedTable(tables, Table.LOCK_QUEUES, undo);
+    this.now = now;
+    this.work = work;
+  }
+
+  /** The number of waiters for all locks. Any thread may ask. */
+  public static long count(Tables tables) {
+    return tables.size(Table.LOCK_QUEUES) / RECORDS_OF_WAITER;
+  }
+
+  /** When the next waiter expires, or {@link Lifetime#NEVER}. Any thread may ask. */
+  public static long nextExpiry(Tables tables) {
+    return count(tables) == 0
+        ? Lifetime.NEVER
+        : tables.readAtomically(
+            state ->
+                new StoredLockQueues(state, new Undo(), 0, steps -> {})
+                    .firstToExpire()
+                    .map(StoredLockQueues::expiryIn)
+                    .orElse(Lifetime.NEVER));
+  }
+
+  /** What the changes so far add to the digest. */
+  public long digestChange() {
+    return table.digestChange();
+  }
+
+  // ---------------------------------------------------------------- one queue
+
+  @Override
+  public long join(DatabaseKey lock, Waiter waiter) {
+    Optional<Entry> old = find(lock, waiter.owner());
+    old.ifPresent(this::remove);
+    long number = old.filter(this::isAlive).map(Entry::number).orElseGet(() -> nextNumber(lock));
+    add(new Entry(lock, number, waiter));
+    long place = table.rank(keyInOrder(lock, number)) - table.rank(keyInOrder(lock, 0)) + 1;
+    countWork();
+    return place;
+  }
+
+  private long nextNumber(DatabaseKey lock) {
+    long end = table.rank(keyInOrder(lock, Long.MAX_VALUE));
+    return end == table.rank(keyInOrder(lock, 0)) ? 0 : numberIn(table.keyAt(end - 1)) + 1;
+  }
+
+  @Override
+  public boolean leave(DatabaseKey lock, Bytes owner) {
+    if (table.size() == 0) {
+      return false;
+    }
+    Optional<Entry> entry = find(lock, owner);
+    entry.ifPresent(this::remove);
+    countWork();
+    return entry.isPresent();
+  }
+
+  @Override
+  public Optional<Waiter> dueOwnerOf(DatabaseKey lock) {
+    Optional<Waiter> first = first(lock);
+    first.ifPresent(waiter -> due.add(lock));
+    return first;
+  }
+
+  /** The next lock for which {@link #dueOwnerOf} has found a waiter. */
+  public Optional<DatabaseKey> takeDue() {
+    Optional<DatabaseKey> lock = due.stream().findFirst();
+    lock.ifPresent(due::remove);
+    return lock;
+  }
+
+  /** The first waiter that has not expired. */
+  public Optional<Waiter> first(DatabaseKey lock) {
+    if (table.size() == 0) {
+      return Optional.empty();
+    }
+    long end = table.rank(keyInOrder(lock, Long.MAX_VALUE));
+    Optional<Entry> first = Optional.empty();
+    for (long rank = table.rank(keyInOrder(lock, 0)); rank < end && first.isEmpty(); rank++) {
+      first = Optional.of(read(lock, numberIn(table.keyAt(rank)))).filter(this::isAlive);
+    }
+    countWork();
+    return first.map(Entry::waiter);
+  }
+
+  private boolean isAlive(Entry entry) {
+    return entry.waiter().expiry().at() >= now;
+  }
+
+  // ---------------------------------------------------------------- all queues
+
+  /** Removes the waiter that has expired first. Returns false if none has expired. */
+  public boolean removeOneExpired() {
+    Optional<Bytes> expired = firstToExpire().filter(key -> expiryIn(key) < now);
+    expired.ifPresent(key -> remove(entryOf(key)));
+    countWork();
+    return expired.isPresent();
+  }
+
+  /** The key of the earliest record 'e' in all databases. */
+  private Optional<Bytes> firstToExpire() {
+    Optional<Bytes> first = Optional.empty();
+    for (Bytes key : firstOfEachDatabase()) {
+      if (first.isEmpty() || expiryIn(key) < expiryIn(first.get())) {
+        first = Optional.of(key);
+      }
+    }
+    return first;
+  }
+
+  private List<Bytes> firstOfEachDatabase() {
+    List<Bytes> keys = new ArrayList<>();
+    for (long rank = 0; rank < table.size(); ) {
+      Bytes key = table.keyAt(rank);
+      keys.add(key);
+      rank = rankOf(ByteReader.of(key).readInt() + 1);
+    }
+    return keys;
+  }
+
+  /** The database is flushed. */
+  public void dropOf(int database) {
+    drop(rankOf(database), rankOf(database + 1));
+  }
+
+  /** All databases are flushed. */
+  public void dropAll() {
+    drop(0, table.size());
+  }
+
+  private void drop(long from, long end) {
+    if (from < end) {
+      table.cut(from, end - from);
+    }
+    countWork();
+  }
+
+  private long rankOf(int database) {
+    return table.rank(new ByteWriter(Integer.BYTES).putInt(database).done());
+  }
+
+  private void countWork() {
+    work.accept(table.work() - countedWork);
+    countedWork = table.work();
+  }
+
+  // ---------------------------------------------------------------- the records
+
+  private Optional<Entry> find(DatabaseKey lock, Bytes owner) {
+    return table
+        .get(keyByOwner(lock, owner))
+        .map(number -> read(lock, ByteReader.longAt(number, 0)));
+  }
+
+  private Entry entryOf(Bytes keyByExpiry) {
+    int database = ByteReader.of(keyByExpiry).readInt();
+    int start = HEAD + Long.BYTES + Integer.BYTES;
+    int end = keyByExpiry.size() - Long.BYTES;
+    Bytes name = ByteReader.of(keyByExpiry.array(), start, end).readRest();
+    return read(new DatabaseKey(database, name), numberIn(keyByExpiry));
+  }
+
+  private Entry read(DatabaseKey lock, long number) {
+    ByteReader from = ByteReader.of(table.get(keyInOrder(lock, number)).orElseThrow());
+    Expiry expiry = new Expiry(from.readLong(), from.readLong());
+    return new Entry(lock, number, new Waiter(from.readRest(), expiry));
+  }
+
+  private void add(Entry entry) {
+    Bytes owner = entry.waiter().owner();
+    Expiry expiry = entry.waiter().expiry();
+    ByteWriter record = new ByteWriter(2 * Long.BYTES + owner.size());
+    record.putLong(expiry.at()).putLong(expiry.timeOfDay()).raw(owner);
+    Bytes number = new ByteWriter(Long.BYTES).putLong(entry.number()).done();
+    table.put(keyByExpiry(entry), Bytes.EMPTY);
+    table.put(keyByOwner(entry.lock(), owner), number);
+    table.put(keyInOrder(entry.lock(), entry.number()), record.done());
+  }
+
+  private void remove(Entry entry) {
+    table.delete(keyByExpiry(entry));
+    table.delete(keyByOwner(entry.lock(), entry.waiter().owner()));
+    table.delete(keyInOrder(entry.lock(), entry.number()));
+  }
+
+  private static Bytes keyByExpiry(Entry entry) {
+    ByteWriter to = head(entry.lock(), BY_EXPIRY, 2 * Long.BYTES);
+    return withName(to.putLong(entry.waiter().expiry().at()), entry.lock())
+        .putLong(entry.number())
+        .done();
+  }
+
+  /** An owner may be as long as a value, which is too long for the key of a record. */
+  private static Bytes keyByOwner(DatabaseKey lock, Bytes owner) {
+    Bytes hash = Sha1.hex(owner);
+    return withName(head(lock, BY_OWNER, hash.size()), lock).raw(hash).done();
+  }
+
+  private static Bytes keyInOrder(DatabaseKey lock, long number) {
+    return withName(head(lock, IN_ORDER, Long.BYTES), lock).putLong(number).done();
+  }
+
+  /** {@code more}: the bytes of the key beside its head and the name of the lock. */
+  private static ByteWriter head(DatabaseKey lock, int letter, int more) {
+    ByteWriter to = new ByteWriter(HEAD + Integer.BYTES + lock.name().size() + more);
+    return to.putInt(lock.database()).putByte(letter);
+  }
+
+  private static ByteWriter withName(ByteWriter to, DatabaseKey lock) {
+    return to.putInt(lock.name().size()).raw(lock.name());
+  }
+
+  private static long expiryIn(Bytes keyByExpiry) {
+    return ByteReader.longAt(keyByExpiry, HEAD);
+  }
+
+  private static long numberIn(Bytes key) {
+    return ByteReader.longAt(key, key.size() - Long.BYTES);
+  }
+}
