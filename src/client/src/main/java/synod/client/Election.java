@@ -18,8 +18,8 @@ public final class Election {
   }
 
   /**
-   * Waits until this candidate leads. To resign, release the result. To withdraw before, cancel the
-   * future.
+   * Waits until this candidate leads. Candidates lead in the order in which they came. To resign,
+   * release the result. To withdraw before, cancel the future.
    *
    * @param candidate any text without {@code #}; observers see it
    */
@@ -48,6 +48,7 @@ public final class Election {
   public Watch observe(Consumer<Optional<String>> listener) {
     return client.watchKey(
         name,
+        0,
         new WatchListener() {
           private Optional<String> last = Optional.empty();
 

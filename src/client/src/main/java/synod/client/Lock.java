@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -95,16 +96,57 @@ public final class Lock {
   }
 
   /**
-   * Waits for the lock. It is told when the lock becomes free, and does not poll. To give up,
-   * cancel the future.
+   * Waits for the lock. The waiters of all clients get it in the order of their requests. To give
+   * up, cancel the future.
+   *
+   * <p>A cluster below level 10 has no queues. There all waiters ask when the lock becomes free,
+   * and any of them gets it.
    */
   public CompletableFuture<HeldLock> acquire() {
-    return new LockWaiter(client, this::attempt, listener -> client.watchKey(name(), listener))
+    LockFuture<HeldLock> result = client.awaitedLock();
+    if (client.mayHaveQueues()) {
+      new QueuedWaiter(client, this, result).begin();
+    } else {
+      waitWithoutQueue(result);
+    }
+    return result;
+  }
+
+  // ---------------------------------------------------------------- with a queue
+
+  /** Asks for the lock, and else for a place in its queue. */
+  PendingRequest join(String owner) {
+    long ms = settings.timeToLive().toMillis();
+    return sender.urgent(settings.patience(), "SYNOD", "LOCK", name(), owner, "PX", ms, "WAIT");
+  }
+
+  /** Runs the task when a request that was sent at this time has to be renewed. */
+  Future<?> atRenewal(long sentAt, Runnable task) {
+    long delay = sentAt + settings.interval().toNanos() - client.elapsedTime();
+    return timer.schedule(task, delay, TimeUnit.NANOSECONDS);
+  }
+
+  /** Removes an owner from the queue, or frees the lock if it has that. */
+  void giveUp(String owner) {
+    undo(owner, client.elapsedTime() + settings.timeToLive().toNanos());
+  }
+
+  /** The store has refused {@link #join}. It has no queues if it answers the same without them. */
+  void waitAfterRefusal(LockFuture<HeldLock> result) {
+    waitWithoutQueue(result).thenRun(client::hasNoQueues);
+  }
+
+  // ---------------------------------------------------------------- without a queue
+
+  /** Returns the first answer. */
+  private CompletableFuture<?> waitWithoutQueue(LockFuture<HeldLock> result) {
+    return new LockWaiter(
+            client, result, this::attempt, listener -> client.watchKey(name(), 0, listener))
         .begin();
   }
 
   CompletableFuture<LockWaiter.Answer> attempt() {
-    String owner = settings.owner() + "#" + UUID.randomUUID();
+    String owner = newOwner();
     long ms = settings.timeToLive().toMillis();
     PendingRequest request =
         sender.urgent(settings.patience(), "SYNOD", "LOCK", name(), owner, "PX", ms);
@@ -119,12 +161,24 @@ public final class Lock {
 
   private LockWaiter.Answer answer(String owner, long sentAt, Object reply) {
     if (reply instanceof Long token) {
-      HeldLock held =
-          new HeldLock(client, sender, timer, new HeldLock.Grant(settings, owner, token));
-      held.begin(sentAt);
-      return new LockWaiter.Answer(Optional.of(held), 0);
+      return new LockWaiter.Answer(Optional.of(held(owner, token, sentAt)), 0);
     }
     return new LockWaiter.Answer(Optional.empty(), (Long) ((List<?>) reply).get(1));
+  }
+
+  // ---------------------------------------------------------------- owners
+
+  String newOwner() {
+    return settings.owner() + "#" + UUID.randomUUID();
+  }
+
+  /**
+   * The owner has the lock for its time to live after {@code sentAt}, and renews it from now on.
+   */
+  HeldLock held(String owner, long token, long sentAt) {
+    HeldLock held = new HeldLock(client, sender, timer, new HeldLock.Grant(settings, owner, token));
+    held.begin(sentAt);
+    return held;
   }
 
   /**

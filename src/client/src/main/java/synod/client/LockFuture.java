@@ -14,21 +14,24 @@ import java.util.function.Function;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the lock is released in the background
 final class LockFuture<T> extends CompletableFuture<T> {
+  /** The step that completes {@link #end}. */
+  private static final int OWN_STEPS = 1;
+
   private final Function<T, Optional<HeldLock>> lock;
-  private int ownSteps;
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
   private boolean isTaken;
   private boolean isGivenUp;
   private volatile boolean isImpatient;
 
   LockFuture(Function<T, Optional<HeldLock>> lock) {
     this.lock = lock;
+    whenComplete((result, failure) -> end.complete(null));
+    isTaken = false;
   }
 
-  /** What this client itself has added until now does not count as a look at the result. */
-  synchronized LockFuture<T> offer() {
-    ownSteps = getNumberOfDependents();
-    isTaken = false;
-    return this;
+  /** Runs a task of the client when this future ends. That is no look at the result. */
+  void onEnd(Runnable task) {
+    end.thenRun(task);
   }
 
   /** Whether the application has waited for it with a time limit, and in vain. */
@@ -40,7 +43,7 @@ final class LockFuture<T> extends CompletableFuture<T> {
   @Override
   public boolean complete(T result) {
     synchronized (this) {
-      isTaken |= getNumberOfDependents() > ownSteps;
+      isTaken |= getNumberOfDependents() > OWN_STEPS;
     }
     return super.complete(result);
   }

@@ -8,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for a lock until it gets one. Between two questions it waits until it is told that a lock
- * has become free; it does not poll.
+ * has become free; it does not poll. It serves where a {@link QueuedWaiter} cannot: for any one of
+ * the permits of a semaphore, and in a store without queues.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
 final class LockWaiter implements WatchListener {
-  private final LockFuture<HeldLock> result = new LockFuture<>(Optional::of);
+  private final LockFuture<HeldLock> result;
+  private final CompletableFuture<Answer> firstAnswer = new CompletableFuture<>();
   private final SynodClient client;
   private final Supplier<CompletableFuture<Answer>> question;
   private final Function<WatchListener, Watch> watching;
@@ -36,19 +38,20 @@ final class LockWaiter implements WatchListener {
    */
   LockWaiter(
       SynodClient client,
+      LockFuture<HeldLock> result,
       Supplier<CompletableFuture<Answer>> question,
       Function<WatchListener, Watch> watching) {
     this.client = client;
+    this.result = result;
     this.question = question;
     this.watching = watching;
   }
 
-  /** Returns the lock. To give up, cancel the future. */
-  CompletableFuture<HeldLock> begin() {
-    client.endWithClient(result);
-    result.whenComplete((lock, failure) -> endWatch());
+  /** Returns the first answer of the store. It never comes if the first question fails. */
+  CompletableFuture<Answer> begin() {
+    result.onEnd(this::endWatch);
     ask();
-    return result.offer();
+    return firstAnswer;
   }
 
   private synchronized void endWatch() {
@@ -82,7 +85,10 @@ final class LockWaiter implements WatchListener {
     }
     if (answer == null) {
       client.callBack(() -> result.completeExceptionally(failure));
-    } else if (answer.lock().isPresent()) {
+      return;
+    }
+    firstAnswer.complete(answer);
+    if (answer.lock().isPresent()) {
       HeldLock held = answer.lock().get();
       client.callBack(() -> handOver(held));
     } else if (mustAskAtOnce()) {

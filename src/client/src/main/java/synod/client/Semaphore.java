@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * A number of permits, each of which has one owner at a time. A permit is a {@link Lock}, and all
  * that is said there holds for it too.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // the waiter completes the result
 public final class Semaphore {
   private final SynodClient client;
   private final RequestSender sender;
@@ -39,12 +40,14 @@ public final class Semaphore {
   }
 
   /**
-   * Waits for a permit. It is told when one becomes free, and does not poll. To give up, cancel the
-   * future.
+   * Waits for a permit. It is told when one becomes free, and does not poll. Any of the waiters may
+   * get that permit. To give up, cancel the future.
    */
   public CompletableFuture<HeldLock> acquire() {
-    return new LockWaiter(client, this::attempt, listener -> client.watch(prefix, listener))
+    LockFuture<HeldLock> result = client.awaitedLock();
+    new LockWaiter(client, result, this::attempt, listener -> client.watch(prefix, listener))
         .begin();
+    return result;
   }
 
   private CompletableFuture<LockWaiter.Answer> attempt() {

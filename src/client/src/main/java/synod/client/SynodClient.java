@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class SynodClient implements AutoCloseable {
   private static final long CLOCKS_MS = 100;
 
+  /** The level of a cluster rises while its clients stay connected. */
+  private static final long UPGRADE_CHECK_MS = 10_000;
+
   private final ExecutorService callbacks;
   private final ScheduledExecutorService timer;
 
@@ -39,6 +42,8 @@ public final class SynodClient implements AutoCloseable {
 
   /** The locks of this client. */
   private final Set<HeldLock> held = new LinkedHashSet<>();
+
+  private volatile boolean mayHaveQueues = true;
 
   SynodClient(ClientSettings settings, Machine machine) {
     this.callbacks = machine.callbacks();
@@ -153,8 +158,8 @@ public final class SynodClient implements AutoCloseable {
     return watch(new Watches.Entry(prefix, true, version, listener));
   }
 
-  Watch watchKey(String key, WatchListener listener) {
-    return watch(new Watches.Entry(key, false, 0, listener));
+  Watch watchKey(String key, long version, WatchListener listener) {
+    return watch(new Watches.Entry(key, false, version, listener));
   }
 
   private Watch watch(Watches.Entry entry) {
@@ -251,14 +256,26 @@ public final class SynodClient implements AutoCloseable {
     callbacks.execute(task);
   }
 
-  /** Ends a future with this client, unless it has ended before. */
-  void endWithClient(CompletableFuture<?> future) {
+  /** The result of a wait for a lock. It ends with this client, unless it has ended before. */
+  LockFuture<HeldLock> awaitedLock() {
+    LockFuture<HeldLock> future = new LockFuture<>(Optional::of);
     Runnable end = () -> future.completeExceptionally(new NotDoneException("the client is closed"));
     waiting.add(end);
-    future.whenComplete((result, failure) -> waiting.remove(end));
+    future.onEnd(() -> waiting.remove(end));
+    return future;
   }
 
-  /** Releases nothing: locks that are still held end after their time. */
+  /** False for a while after the store was found without queues for locks. */
+  boolean mayHaveQueues() {
+    return mayHaveQueues;
+  }
+
+  void hasNoQueues() {
+    mayHaveQueues = false;
+    later(() -> mayHaveQueues = true, UPGRADE_CHECK_MS);
+  }
+
+  /** Waiters leave their queues. Locks that are still held end after their time. */
   @Override
   public void close() {
     timer.shutdownNow();

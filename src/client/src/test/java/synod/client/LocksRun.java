@@ -15,7 +15,8 @@ import java.util.function.LongFunction;
  *   <li>L1: an owner that believes to hold it, holds it. So there is one holder at a time.
  *   <li>L2: an owner that has lost it is told.
  *   <li>L3: it becomes free when all have released it, or have given up.
- *   <li>L4: a silent replica makes no request fail, and no owner lose it.
+ *   <li>L4: a silent replica makes no request fail, and no owner lose it. No lock and no waiter is
+ *       left to expire.
  * </ul>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a callback handles every outcome
@@ -52,6 +53,7 @@ public final class LocksRun implements LongFunction<List<String>> {
       this.world = world;
       this.store = new ScriptedStore(world);
       this.isCalm = isCalm;
+      store.hasQueues = !world.oneIn(3);
       this.timeToLive = Duration.ofNanos(world.between(3_000, 9_000));
     }
 
@@ -63,6 +65,7 @@ public final class LocksRun implements LongFunction<List<String>> {
         new Owner(machine, new SynodClient(settings, machine)).next();
       }
       silenceReplicas();
+      world.after(world.between(0, 120_000), () -> store.hasQueues = true);
       if (!isCalm) {
         disturb();
       }
@@ -73,6 +76,7 @@ public final class LocksRun implements LongFunction<List<String>> {
       world.run(timeToLive.toNanos() + TIMEOUT.multipliedBy(3).toNanos());
       List<String> left = store.heldLocks();
       world.check(left.isEmpty(), "L3", () -> left + " are held, and nobody has them");
+      world.check(!isCalm || store.expiries == 0, "L4", () -> "a lock or a waiter has expired");
     }
 
     private void silenceReplicas() {
@@ -114,15 +118,24 @@ public final class LocksRun implements LongFunction<List<String>> {
         }
         Lock lock = client.lock("lock" + world.random.nextInt(2), timeToLive);
         boolean waits = world.oneIn(2);
-        CompletableFuture<Optional<HeldLock>> result =
-            waits ? lock.acquire().thenApply(Optional::of) : lock.tryAcquire();
-        if (!waits && world.oneIn(3)) {
-          machine.after(world.between(0, 10), () -> result.cancel(false));
+        CompletableFuture<?> asked;
+        CompletableFuture<Optional<HeldLock>> result;
+        if (waits) {
+          CompletableFuture<HeldLock> awaited = lock.acquire();
+          asked = awaited;
+          result = awaited.thenApply(Optional::of);
+        } else {
+          result = lock.tryAcquire();
+          asked = result;
+        }
+        if (world.oneIn(3)) {
+          machine.after(
+              world.between(0, waits && world.oneIn(2) ? 10_000 : 10), () -> asked.cancel(false));
         }
         result.whenComplete(
             (held, failure) -> {
               world.check(
-                  !isCalm || result.isCancelled() || failure == null, "L4", () -> "" + failure);
+                  !isCalm || asked.isCancelled() || failure == null, "L4", () -> "" + failure);
               if (held != null && held.isPresent()) {
                 new Work(this, lock.name(), held.get()).begin();
               } else {

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.akka.Leases;
 
 /** Locks and leases on a simulated machine, whose clocks can stand still. */
@@ -113,8 +115,10 @@ final class LocksTest {
     assertEquals(List.of(), store.heldLocks());
   }
 
-  @Test
-  void aLockThatArrivesAtTheMomentOfTheCancellationIsReleased() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLockThatArrivesAtTheMomentOfTheCancellationIsReleased(boolean hasQueues) {
+    store.hasQueues = hasQueues;
     CompletableFuture<Optional<HeldLock>> attempt = client.lock("l", TIME_TO_LIVE).tryAcquire();
     CompletableFuture<HeldLock> acquisition = client.lock("m", TIME_TO_LIVE).acquire();
     pass(300);
@@ -161,7 +165,8 @@ final class LocksTest {
   }
 
   @Test
-  void asksForATakenLockOnceInItsTimeHoweverOftenItWasHandedOver() {
+  void withoutQueuesAsksForATakenLockOnceInItsTimeHoweverOftenItWasHandedOver() {
+    store.hasQueues = false;
     long time = TIME_TO_LIVE.toNanos();
     store.give("l", time);
     CompletableFuture<HeldLock> result = client.lock("l", TIME_TO_LIVE).acquire();
@@ -213,6 +218,96 @@ final class LocksTest {
 
     assertTrue(held.isHeld());
     assertEquals(List.of(), events);
+  }
+
+  // ---------------------------------------------------------------- queues
+
+  /** Waits for a lock that another application has for an hour. */
+  private CompletableFuture<HeldLock> waiting() {
+    store.give("l", World.ms(3_600_000));
+    CompletableFuture<HeldLock> result = client.lock("l", TIME_TO_LIVE).acquire();
+    pass(300);
+    return result;
+  }
+
+  @Test
+  void aWaiterKeepsItsPlaceAndNeedsNoRequestForTheHandOver() {
+    CompletableFuture<HeldLock> first = waiting();
+    CompletableFuture<HeldLock> second = waiting();
+    List<String> queue = store.waiters("l");
+    pass(60_000);
+    assertEquals(queue, store.waiters("l"));
+    int attempts = store.attempts();
+
+    store.release("l");
+    pass(50);
+
+    assertEquals(store.holder("l").orElseThrow().token(), first.getNow(null).token());
+    assertFalse(second.isDone());
+    assertEquals(attempts, store.attempts());
+  }
+
+  @Test
+  void aLockThatIsHandedOverLastsFromTheLastRequestOfItsWaiter() {
+    CompletableFuture<HeldLock> result = waiting();
+    pass(1_500);
+    ScriptedStore.REPLICAS.forEach(replica -> store.silence(replica, World.ms(60_000)));
+    store.release("l");
+    pass(4_000);
+    assertTrue(result.getNow(null).isHeld());
+
+    pass(300);
+
+    assertEquals(List.of(), store.heldLocks());
+    assertFalse(result.join().isHeld());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 6, 8, 50})
+  void aWaiterThatGivesUpAroundTheHandOverPassesTheLockOn(int msAfterTheRelease) {
+    CompletableFuture<HeldLock> first = waiting();
+    CompletableFuture<HeldLock> second = waiting();
+
+    store.release("l");
+    pass(msAfterTheRelease);
+    assertTrue(first.cancel(false));
+    pass(100);
+
+    assertTrue(second.getNow(null).isHeld());
+  }
+
+  @Test
+  void aWaiterThatGivesUpBeforeItsFirstAnswerLeavesTheQueue() {
+    waiting();
+    client.lock("l", TIME_TO_LIVE).acquire().cancel(false);
+    pass(100);
+
+    assertEquals(1, store.waiters("l").size());
+  }
+
+  @Test
+  void aWaiterThatHasExpiredWithTheLockTakesItWithoutWaitingForItsRenewal() {
+    CompletableFuture<HeldLock> result = waiting();
+
+    store.expireAll("l");
+    pass(150);
+
+    assertTrue(result.getNow(null).isHeld());
+  }
+
+  @Test
+  void findsTheQueuesOfAStoreWhoseLevelHasRisen() {
+    store.hasQueues = false;
+    acquired().release();
+    int attempts = store.attempts();
+    acquired().release();
+    assertEquals(attempts + 1, store.attempts());
+
+    store.hasQueues = true;
+    pass(10_000);
+    waiting();
+
+    assertEquals(1, store.waiters("l").size());
   }
 
   // ---------------------------------------------------------------- leases

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,7 @@ import synod.client.RespSocket.Push;
 
 /**
  * What clients see of a cluster: replicas that can be silent, slow or break connections, and behind
- * them one store with locks and sessions.
+ * them one store with locks, their queues and sessions.
  */
 final class ScriptedStore {
   static final List<String> REPLICAS = List.of("one:1", "two:1", "three:1");
@@ -42,7 +43,15 @@ final class ScriptedStore {
   /** How often clients have asked for the members. */
   int questions;
 
+  /** False for a store below level 10. */
+  boolean hasQueues = true;
+
+  /** How many locks and waiters have expired. */
+  int expiries;
+
   private final World world;
+  private final Map<String, Map<String, Long>> queues = new TreeMap<>();
+  private final List<Change> history = new ArrayList<>();
   private final Map<String, Long> silentUntil = new HashMap<>();
   private final Map<Long, Session> sessions = new HashMap<>();
   private final Map<String, Grant> locks = new TreeMap<>();
@@ -55,6 +64,8 @@ final class ScriptedStore {
     final Map<Long, Object> answers = new HashMap<>();
     long acked;
   }
+
+  private record Change(String name, long version, Push message) {}
 
   record Grant(String owner, long token, long until) {}
 
@@ -80,7 +91,24 @@ final class ScriptedStore {
   /** The lock goes from one owner to the next, and those that wait hear of it too late. */
   void handOver(String name, long nanos) {
     give(name, nanos);
-    tellWatchers(name);
+    tellWatchers(name, "gone", ++version);
+  }
+
+  /** The other application releases the lock. */
+  void release(String name) {
+    locks.remove(name);
+    ended(name);
+  }
+
+  /** The time of the store leaps past the expiry of a lock and of all its waiters. */
+  void expireAll(String name) {
+    queue(name).clear();
+    release(name);
+  }
+
+  /** The owners in the queue of a lock, in their order. */
+  List<String> waiters(String name) {
+    return List.copyOf(queue(name).keySet());
   }
 
   /** How many requests for locks have come. */
@@ -112,6 +140,7 @@ final class ScriptedStore {
     private final SimulatedMachine machine;
     private final String replica;
     private final Deque<Object> arrived = new ArrayDeque<>();
+    private final List<Push> afterAnswer = new ArrayList<>();
     private long lastRequest;
     private long lastAnswer;
     private boolean isBroken;
@@ -137,6 +166,8 @@ final class ScriptedStore {
         world.after(wait, () -> arrive(request));
       } else {
         answer(execute(this, request));
+        afterAnswer.forEach(this::answer);
+        afterAnswer.clear();
       }
     }
 
@@ -192,8 +223,7 @@ final class ScriptedStore {
       case "SESSION" -> session(arguments);
       case "DO" -> once(arguments);
       case "MGET" -> owners(arguments.subList(1, arguments.size()));
-      case "WATCH", "UNWATCH" ->
-          watch(link, name, arguments.get(arguments.get(2).equals("PREFIX") ? 3 : 2));
+      case "WATCH", "UNWATCH" -> watch(link, arguments);
       default -> throw new IllegalArgumentException(arguments.toString());
     };
   }
@@ -236,42 +266,70 @@ final class ScriptedStore {
     return reply;
   }
 
-  /** {@code LOCK, RENEW or UNLOCK, name, owner, PX, ms}. */
+  /** {@code LOCK, RENEW or UNLOCK, name, owner, PX, ms, WAIT}. */
   private Object command(List<String> arguments) {
     String name = arguments.get(1);
     String owner = arguments.get(2);
+    boolean waits = arguments.size() > 5;
     attempts += arguments.get(0).equals("LOCK") ? 1 : 0;
+    if (waits && !hasQueues) {
+      return new Failure("ERR wrong number of arguments for 'synod|lock' command");
+    }
+    expire(name);
     Optional<Grant> holder = holder(name);
     boolean isOwner = holder.filter(grant -> grant.owner().equals(owner)).isPresent();
     if (arguments.get(0).equals("UNLOCK")) {
+      queue(name).remove(owner);
       if (isOwner) {
-        locks.remove(name);
-        tellWatchers(name);
+        release(name);
       }
       return isOwner ? 1L : 0L;
     }
+    long until = world.now() + World.ms(Long.parseLong(arguments.get(4)));
+    version++;
     if (isOwner || (holder.isEmpty() && arguments.get(0).equals("LOCK"))) {
-      long token = isOwner ? holder.get().token() : ++version;
-      grant(
-          name, new Grant(owner, token, world.now() + World.ms(Long.parseLong(arguments.get(4)))));
+      long token = isOwner ? holder.get().token() : version;
+      grant(name, new Grant(owner, token, until));
+      tellWatchers(name, "set", version);
       return token;
     }
-    return arguments.get(0).equals("LOCK")
-        ? List.of(
-            holder.get().owner().getBytes(UTF_8),
-            (holder.get().until() - world.now()) / World.ms(1))
-        : RespSocket.NIL;
+    if (arguments.get(0).equals("RENEW")) {
+      return RespSocket.NIL;
+    }
+    byte[] other = holder.get().owner().getBytes(UTF_8);
+    long left = (holder.get().until() - world.now()) / World.ms(1);
+    if (!waits) {
+      return List.of(other, left);
+    }
+    queue(name).put(owner, until);
+    return List.of(other, left, waiters(name).indexOf(owner) + 1L, version);
   }
 
   private void grant(String name, Grant grant) {
     locks.put(name, grant);
-    world.after(
-        grant.until() - world.now(),
-        () -> {
-          if (locks.remove(name, grant)) {
-            tellWatchers(name);
-          }
-        });
+    world.after(grant.until() - world.now(), () -> expire(name));
+  }
+
+  private void expire(String name) {
+    if (locks.containsKey(name) && holder(name).isEmpty()) {
+      expiries++;
+      release(name);
+    }
+  }
+
+  /** The living waiters, each with its expiry. */
+  private Map<String, Long> queue(String name) {
+    Map<String, Long> queue = queues.computeIfAbsent(name, any -> new LinkedHashMap<>());
+    expiries += queue.values().removeIf(until -> until <= world.now()) ? 1 : 0;
+    return queue;
+  }
+
+  private void ended(String name) {
+    tellWatchers(name, "gone", ++version);
+    for (String first : waiters(name).stream().limit(1).toList()) {
+      grant(name, new Grant(first, ++version, queue(name).remove(first)));
+      tellWatchers(name, "set", version);
+    }
   }
 
   private List<Object> owners(List<String> names) {
@@ -283,26 +341,35 @@ final class ScriptedStore {
     return owners;
   }
 
-  private Object watch(Link link, String kind, String key) {
+  /** {@code SYNOD, WATCH or UNWATCH, [PREFIX], key, [FROM, version]}. */
+  private Object watch(Link link, List<String> arguments) {
+    String kind = arguments.get(1);
+    int at = arguments.get(2).equals("PREFIX") ? 3 : 2;
+    String key = arguments.get(at);
+    long from = arguments.size() > at + 1 ? Long.parseLong(arguments.get(at + 2)) : version + 1;
     List<Link> links = watchers.computeIfAbsent(key, k -> new ArrayList<>());
     links.remove(link);
     if (kind.equals("WATCH")) {
       links.add(link);
+      history.stream()
+          .filter(change -> change.version() >= from && change.name().startsWith(key))
+          .forEach(change -> link.afterAnswer.add(change.message()));
     }
-    return push(kind.toLowerCase(Locale.ROOT), key);
+    byte[] answer = kind.toLowerCase(Locale.ROOT).getBytes(UTF_8);
+    return new Push(List.of(answer, key.getBytes(UTF_8), from));
   }
 
-  private void tellWatchers(String name) {
-    version++;
+  private void tellWatchers(String name, String kind, long at) {
+    List<Object> items = new ArrayList<>(List.of(kind.getBytes(UTF_8), name.getBytes(UTF_8), at));
+    if (kind.equals("set")) {
+      items.add(locks.get(name).owner().getBytes(UTF_8));
+    }
+    history.add(new Change(name, at, new Push(items)));
     watchers.forEach(
         (key, links) -> {
           if (name.startsWith(key)) {
-            links.forEach(link -> link.answer(push("gone", name)));
+            links.forEach(link -> link.answer(new Push(items)));
           }
         });
-  }
-
-  private Push push(String kind, String key) {
-    return new Push(List.of(kind.getBytes(UTF_8), key.getBytes(UTF_8), version));
   }
 }
