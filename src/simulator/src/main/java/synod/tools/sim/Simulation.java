@@ -23,6 +23,7 @@ import synod.tools.sim.clients.DatabaseClient;
 import synod.tools.sim.clients.ExpiryClient;
 import synod.tools.sim.clients.GreedyClient;
 import synod.tools.sim.clients.Listeners;
+import synod.tools.sim.clients.LockClients;
 import synod.tools.sim.clients.SimulatedClients;
 import synod.tools.sim.clients.SlotOrderCheck;
 import synod.tools.sim.clients.Workers;
@@ -182,6 +183,9 @@ public final class Simulation {
       ExpiryClient expiries = new ExpiryClient(network, script.ms() * 1_000);
       world.addObserver(expiries);
       expiries.pause();
+    }
+    if (settings.is(Knob.LOCKS)) {
+      new LockClients(network, script.ms() * 1_000).start(settings.number(Knob.LOCKS));
     }
     if (settings.is(Knob.CACHES)) {
       new CacheClient(network, script.ms() * 1_000).start();

@@ -77,6 +77,8 @@ public enum Knob {
    * synod.tools.sim.clients.ExpiryClient}.
    */
   EXPIRIES(0),
+  /** Clients that wait for one lock: see {@link synod.tools.sim.clients.LockClients}. */
+  LOCKS(0),
   /** The mean pause of a client between two requests. */
   THINK(60),
   /** Clients in a hundred that have a session. */

@@ -38,7 +38,8 @@ public final class Swarm {
           case 6 -> drawRareKind(seed);
           default -> drawPlain(seed);
         };
-    return new SplittableRandom(seed + 62).nextInt(5) == 0 ? withExpiries(drawn) : drawn;
+    drawn = new SplittableRandom(seed + 62).nextInt(5) == 0 ? withExpiries(drawn) : drawn;
+    return new SplittableRandom(seed + 100).nextInt(6) == 0 ? withLocks(drawn) : drawn;
   }
 
   private static Script drawRareKind(long seed) {
@@ -80,6 +81,12 @@ public final class Swarm {
   public static Script withExpiries(Script script) {
     WorldSettings settings = script.settings();
     return script.with(settings.with(Knob.EXPIRIES, settings.is(Knob.ORDEAL) ? 0 : 1));
+  }
+
+  /** The same for clients that wait for a lock. */
+  public static Script withLocks(Script script) {
+    WorldSettings settings = script.settings();
+    return script.with(settings.with(Knob.LOCKS, settings.is(Knob.ORDEAL) ? 0 : 4));
   }
 
   /** The faults of this seed, without limits, databases, pipelines and leases. */

@@ -1,0 +1,182 @@
+package synod.tools.sim.clients;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.base.Invariant;
+import synod.commands.Database;
+import synod.commands.Reply;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
+import synod.tools.sim.net.Replies;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedReplica;
+import synod.tools.sim.world.Timeline;
+
+/**
+ * Compares the lock of the {@link LockClients} with what their replies have promised, after each
+ * slot. A promise lasts for the time to live after its request was sent, by the time of the log:
+ * I18 ties that time to the true one. I40:
+ *
+ * <ol>
+ *   <li>An owner that was told a token has the lock with that token.
+ *   <li>While an owner waits, the lock is never free, and goes to no owner that came later.
+ *   <li>An owner that has left does not get the lock.
+ *   <li>An owner loses the lock within its time to live after its last reply.
+ *   <li>Each owner has a greater token than the one before.
+ * </ol>
+ */
+final class LockLedger implements Observer {
+  private final Timeline timeline;
+  private final long end;
+  private final Map<String, Claim> claims = new LinkedHashMap<>();
+  private Holder last = new Holder("", 0);
+  private long lastSlot;
+
+  /** The time of the last slot. */
+  private long time;
+
+  private record Holder(String owner, long token) {
+    static Optional<Holder> of(Database.Key key) {
+      return key.string().map(value -> new Holder(value.utf8(), key.token()));
+    }
+  }
+
+  /** What one owner has sent and was told. It has one request at a time, beside its last one. */
+  final class Claim {
+    private final String owner;
+    private final long ms;
+
+    /** In microseconds: when it sent its first request, and since when it surely has its place. */
+    private final long cameAt = timeline.now();
+
+    private long queuedAt;
+
+    /** By the time of the log: it lasts at least and at most so long. */
+    private long leastUntil = Long.MIN_VALUE;
+
+    private long mostUntil;
+    private long askedAt;
+    private long token;
+    private boolean isAsking;
+
+    /** A request may take effect at any later time. */
+    private boolean hasUnknownOutcome;
+
+    private boolean isLeaving;
+    private boolean hasLeft;
+
+    private Claim(String owner, long ms) {
+      this.owner = owner;
+      this.ms = ms;
+    }
+
+    boolean holds() {
+      return token > 0;
+    }
+
+    boolean isAsking() {
+      return isAsking;
+    }
+
+    void asks() {
+      isAsking = true;
+      askedAt = time;
+    }
+
+    void answered(Reply reply) {
+      isAsking = false;
+      hasUnknownOutcome |= Replies.isUnknown(reply);
+      if (reply instanceof Reply.Int || reply instanceof Reply.Array) {
+        queuedAt = leastUntil < time ? timeline.now() : queuedAt;
+        leastUntil = askedAt + ms;
+        mostUntil = time + ms;
+      }
+      if (reply instanceof Reply.Int given) {
+        granted(given.value());
+      }
+    }
+
+    void granted(long given) {
+      Invariant.check(
+          !holds() || given == token || hasUnknownOutcome,
+          "I40: %s has the token %s, and then %s",
+          owner,
+          token,
+          given);
+      token = given;
+    }
+
+    void leaves() {
+      isLeaving = true;
+    }
+
+    void left(Reply reply) {
+      hasLeft = reply instanceof Reply.Int && isKnown();
+    }
+
+    private boolean isKnown() {
+      return !isAsking && !hasUnknownOutcome;
+    }
+
+    private void checkAsHolder() {
+      Invariant.check(!hasLeft, "I40: %s has left, and has the lock", owner);
+      Invariant.check(
+          time <= mostUntil || !isKnown(),
+          "I40: %s has the lock %s ms too long",
+          owner,
+          time - mostUntil);
+    }
+
+    private void checkPromise(Optional<Holder> holder) {
+      if (isLeaving || leastUntil < time) {
+        return;
+      }
+      boolean isKept =
+          holder.isPresent()
+              && (holds()
+                  ? holder.get().owner().equals(owner)
+                      && (holder.get().token() == token || hasUnknownOutcome)
+                  : claims.get(holder.get().owner()).cameAt <= queuedAt);
+      Invariant.check(
+          isKept,
+          "I40: %s %s for %s ms more, and the lock is %s",
+          owner,
+          holds() ? "has the token " + token : "waits",
+          leastUntil - time,
+          holder.map(Holder::toString).orElse("free"));
+    }
+  }
+
+  /** {@code end} is in microseconds. A restore may follow it. */
+  LockLedger(Timeline timeline, long end) {
+    this.timeline = timeline;
+    this.end = end;
+  }
+
+  Claim add(String owner, long ms) {
+    return claims.computeIfAbsent(owner, any -> new Claim(owner, ms));
+  }
+
+  @Override
+  public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
+    if (slot <= lastSlot || timeline.now() > end) {
+      return;
+    }
+    lastSlot = slot;
+    time = at.state().summary().time();
+    Optional<Holder> holder =
+        at.state().reader().inspect(0, keys -> Holder.of(keys.key(Bytes.utf8(LockClients.KEY))));
+    holder.ifPresent(this::check);
+    claims.values().forEach(claim -> claim.checkPromise(holder));
+  }
+
+  private void check(Holder holder) {
+    Invariant.check(
+        holder.equals(last) || holder.token() > last.token(), "I40: %s follows %s", holder, last);
+    last = holder;
+    claims.get(holder.owner()).checkAsHolder();
+  }
+}
