@@ -10,6 +10,11 @@ interface ReplicaConnection extends Closeable {
   /** Never waits. If the connection breaks, the reader is told. */
   void send(List<byte[]> arguments);
 
+  /** The same if all earlier requests have their replies. */
+  default void sendAlone(List<byte[]> arguments) {
+    send(arguments);
+  }
+
   /**
    * Reads the next reply.
    *

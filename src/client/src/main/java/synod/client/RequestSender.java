@@ -136,7 +136,11 @@ final class RequestSender implements AutoCloseable {
 
   private void send(List<byte[]> arguments, ReplicaConnection socket) {
     lastSent = machine.monotonicTime();
-    socket.send(arguments);
+    if (onWire.size() == 1) {
+      socket.sendAlone(arguments);
+    } else {
+      socket.send(arguments);
+    }
   }
 
   synchronized void begin(Watches.Entry entry) {

@@ -20,7 +20,8 @@ import synod.client.resp.RespWriter;
  * {@link Failure}, a {@link Push}, or {@link #NIL}.
  *
  * <p>Another thread writes. A server may stop reading until its replies are read, so the thread
- * that reads them must never wait for a write.
+ * that reads them must never wait for a write. Only a short request to an idle connection is
+ * written by its caller, which saves the wake-up of that thread.
  */
 final class RespSocket implements ReplicaConnection {
   static final Object NIL = Optional.empty();
@@ -37,6 +38,9 @@ final class RespSocket implements ReplicaConnection {
   private static final int BATCH = 1 << 16;
   private static final byte[] END = {};
 
+  /** An empty send buffer takes so many bytes at once: the least on Linux has 4 KiB. */
+  private static final int SHORT = 2048;
+
   private final Socket socket;
   private final InputStream in;
   private final RespReader reader;
@@ -45,6 +49,9 @@ final class RespSocket implements ReplicaConnection {
   private final int silenceMs;
 
   private final BlockingQueue<byte[]> outbox = new LinkedBlockingQueue<>();
+
+  /** A server refuses an overlong request before it has read it, so its reply proves nothing. */
+  private volatile boolean wasLastShort = true;
 
   /** An error reply. */
   record Failure(ErrorCode code, String text) {
@@ -91,9 +98,32 @@ final class RespSocket implements ReplicaConnection {
 
   @Override
   public void send(List<byte[]> arguments) {
+    queue(frameOf(arguments));
+  }
+
+  @Override
+  public void sendAlone(List<byte[]> arguments) {
+    byte[] frame = frameOf(arguments);
+    if (!wasLastShort || frame.length > SHORT) {
+      queue(frame);
+      return;
+    }
+    try {
+      socket.getOutputStream().write(frame);
+    } catch (IOException e) {
+      close(); // the reader finds the connection closed
+    }
+  }
+
+  private static byte[] frameOf(List<byte[]> arguments) {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     RespWriter.write(arguments, frame);
-    outbox.add(frame.toByteArray());
+    return frame.toByteArray();
+  }
+
+  private void queue(byte[] frame) {
+    wasLastShort = frame.length <= SHORT;
+    outbox.add(frame);
   }
 
   private void write() {

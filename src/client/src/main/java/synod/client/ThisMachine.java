@@ -62,8 +62,12 @@ final class ThisMachine implements Machine {
 
   @Override
   public ScheduledExecutorService timer() {
-    return new ScheduledThreadPoolExecutor(
-        1, daemons("synod-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
+    var timer =
+        new ScheduledThreadPoolExecutor(
+            1, daemons("synod-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
+    // Otherwise a released lock stays in memory, and wakes the thread when its tasks were due.
+    timer.setRemoveOnCancelPolicy(true);
+    return timer;
   }
 
   /** After the end, continuations run on the thread that completes their future. */
