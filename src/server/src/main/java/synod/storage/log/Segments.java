@@ -120,8 +120,11 @@ public final class Segments implements AutoCloseable {
 
     private static final int PAGE = 4096;
 
-    /** From this size on a group costs less without the zeros. */
-    private static final int LARGE_GROUP = 64 << 10;
+    /** From this usual size on, groups cost less without the zeros. */
+    private static final int LARGE_GROUP = 16 << 10;
+
+    /** The usual size follows about so many groups. */
+    private static final int RECENT_GROUPS = 8;
 
     private final long number;
     private final Path path;
@@ -130,6 +133,10 @@ public final class Segments implements AutoCloseable {
     private long end;
     private long length;
     private long highest;
+
+    /** A moving average. One small group among large ones must not have them written twice. */
+    private long usualGroup;
+
     private boolean isReopened;
     private volatile boolean released;
 
@@ -210,7 +217,9 @@ public final class Segments implements AutoCloseable {
     /** Writes the group, and returns its offset. */
     private long append(ByteBuffer group, long slot, int segmentBytes) {
       long offset = end;
-      boolean isSmall = group.remaining() < LARGE_GROUP;
+      int size = group.remaining();
+      usualGroup = usualGroup == 0 ? size : usualGroup + (size - usualGroup) / RECENT_GROUPS;
+      boolean isSmall = usualGroup < LARGE_GROUP;
       try {
         if (isReopened) {
           cutTail();
