@@ -163,7 +163,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     state.followLevel(this::raiseFormat);
     state.follow(machine, identity.owner());
-    state.attach(log, new SnapshotSchedule(options.retainedBytes()));
+    state.attach(log, new SnapshotSchedule(options.retainedBytes(), 0));
     this.backups = new Backups(path, state);
   }
 
@@ -304,13 +304,16 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * The free bytes on the disk. May wait for the disk.
+   * The free bytes on the disk, which the schedule of snapshots then goes by. May wait for the
+   * disk.
    *
    * @throws StoreException if the directory has left its path. So an idle replica notices that too.
    */
   public long free() {
     latch.write(() -> {});
-    return DiskReserve.free(path);
+    long free = DiskReserve.free(path);
+    state.onFreeSpace(free);
+    return free;
   }
 
   /** The bytes of the files that the next snapshot replaces. */

@@ -69,7 +69,7 @@ final class DurableState implements KvStateMachine.Storage {
   private final AtomicLong truncatableBytes = new AtomicLong();
 
   private final AtomicLong operationsSinceSnapshot = new AtomicLong();
-  private volatile SnapshotSchedule schedule = new SnapshotSchedule(0);
+  private volatile SnapshotSchedule schedule = new SnapshotSchedule(0, 0);
   private volatile Optional<Log> log = Optional.empty();
   private volatile IntConsumer levelFollower = level -> {};
   private final Path recount;
@@ -197,6 +197,11 @@ final class DurableState implements KvStateMachine.Storage {
       snapshots.make();
     }
     onLogGrowth(opened.bytesAbove(snapshots.newest().map(Snapshot::slot).orElse(0L)));
+  }
+
+  /** The disk has so many free bytes now. */
+  void onFreeSpace(long bytes) {
+    schedule = schedule.withFree(bytes);
   }
 
   void onLogGrowth(long bytes) {

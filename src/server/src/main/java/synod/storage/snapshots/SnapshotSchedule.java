@@ -12,15 +12,20 @@ import java.util.function.Supplier;
  * plus {@code retainedBytes} of log. Half of {@code retainedBytes} stays free, since the log grows
  * while the snapshot is written.
  *
+ * <p>The log of a small state reaches that length within seconds, and is applied in a moment. On a
+ * disk with much free space it therefore grows on, to four times {@code retainedBytes} at most.
+ *
  * <p>A log of small commands or of scripts is slow to apply. It gets its snapshot earlier, but not
- * within seconds of the last one.
+ * within seconds of the last one. After five minutes a snapshot costs little beside the other work,
+ * and a quarter of that log is enough.
  *
  * <p>All replicas have the same log, and would reach that length together. So they take {@link
  * Turn}s: each makes its snapshot in the last of its turns before that moment.
  *
  * @param retainedBytes the log keeps so many bytes of applied slots, with or without a snapshot
+ * @param freeBytes on the disk; 0 if that is not known
  */
-public record SnapshotSchedule(long retainedBytes) {
+public record SnapshotSchedule(long retainedBytes, long freeBytes) {
   /** A shorter log needs no new snapshot. */
   public static final long MIN_LOG_BYTES = 16 << 20;
 
@@ -37,6 +42,16 @@ public record SnapshotSchedule(long retainedBytes) {
   private static final long FEW_OPERATIONS = 16_384;
 
   private static final long LEAST_PAUSE_MS = 10_000;
+  private static final long LONG_PAUSE_MS = 300_000;
+
+  /** After a long pause, so many times fewer operations make a snapshot due. */
+  private static final int FEWER_AFTER_LONG_PAUSE = 4;
+
+  /** With less free space, a longer log could make the replica refuse writes. */
+  private static final long SPARE_DISK = 2L << 30;
+
+  /** A log that is longer, with the weight of its operations, takes more than a second to apply. */
+  private static final long QUICK_LOG_BYTES = 256 << 20;
 
   /**
    * The log after the last snapshot.
@@ -79,26 +94,45 @@ public record SnapshotSchedule(long retainedBytes) {
   }
 
   /**
-   * Whether it is the turn of this replica, and the snapshot may be due before its next one. A
-   * small snapshot disturbs nobody, and one after an eighth of the usual log does not pay.
+   * Whether it is the turn of this replica, and the snapshot may be due before its next one or
+   * follows a long pause. A small snapshot disturbs nobody, and one after an eighth of the usual
+   * log does not pay.
    */
   public boolean isDueEarly(long snapshotBytes, Growth log, Supplier<Turn> now) {
     if (snapshotBytes <= MIN_LOG_BYTES || !isDue(snapshotBytes, log.times(8))) {
       return false;
     }
     Turn turn = now.get();
+    if (isSlowAfterLongPause(snapshotBytes, log)) {
+      return turn.members() == 1 || turn.begins();
+    }
     double cycle = (double) turn.members() * turn.lengthMs() / Math.max(1, log.ms());
     // The log may grow faster than it has so far.
     return turn.begins() && isDue(snapshotBytes, log.times(1 + Math.max(1 / 3.0, 1.25 * cycle)));
   }
 
+  public SnapshotSchedule withFree(long bytes) {
+    return new SnapshotSchedule(retainedBytes, bytes);
+  }
+
   public boolean isDue(long snapshotBytes, Growth log) {
-    return isLong(snapshotBytes, log) || isSlowToApply(snapshotBytes, log);
+    return (isLong(snapshotBytes, log) && !mayGrowOn(log)) || isSlowToApply(snapshotBytes, log);
   }
 
   private static boolean isSlowToApply(long snapshotBytes, Growth log) {
     return log.ms() >= LEAST_PAUSE_MS
         && log.operations() > Math.max(FEW_OPERATIONS, snapshotBytes / BYTES_PER_REPLAYED);
+  }
+
+  /** All replicas reach the end of the pause together, so this counts only in a turn. */
+  private static boolean isSlowAfterLongPause(long snapshotBytes, Growth log) {
+    return log.ms() >= LONG_PAUSE_MS && isSlowToApply(snapshotBytes / FEWER_AFTER_LONG_PAUSE, log);
+  }
+
+  private boolean mayGrowOn(Growth log) {
+    long weight = log.bytes() + log.operations() * BYTES_OF_OPERATION;
+    return freeBytes >= SPARE_DISK
+        && weight <= Math.min(QUICK_LOG_BYTES, MOST_STRETCH * retainedBytes);
   }
 
   private boolean isLong(long snapshotBytes, Growth log) {

@@ -43,14 +43,31 @@ class SnapshotScheduleTest {
     "999,  40, 1048576,  160"
   })
   void aLogOfLargeValuesMayGrowLonger(long retained, long snapshot, long value, long due) {
-    SnapshotSchedule schedule = new SnapshotSchedule(retained << 20);
-    long log = 0;
+    assertEquals(due, logWhenDue(new SnapshotSchedule(retained << 20, 0), snapshot, value));
+  }
 
+  @ParameterizedTest
+  @CsvSource({
+    // free, retained, snapshot, bytes of a value, log when the next snapshot is due
+    "2048,  64,   40,    4096,  227",
+    "2047,  64,   40,    4096,   72",
+    "2048,  64,    0,     100,   41",
+    "2048,  64, 1000,    4096, 1032",
+    "2048,   1,    0,    4096,   16",
+    "2048, 999,    0, 1048576,  255"
+  })
+  void aSmallStateGetsFewerSnapshotsOnADiskWithMuchFreeSpace(
+      long free, long retained, long snapshot, long value, long due) {
+    assertEquals(
+        due, logWhenDue(new SnapshotSchedule(retained << 20, free << 20), snapshot, value));
+  }
+
+  private static long logWhenDue(SnapshotSchedule schedule, long snapshot, long value) {
+    long log = 0;
     while (!schedule.isDue(snapshot << 20, new SnapshotSchedule.Growth(log, log / value, 0))) {
       log += 1 << 16;
     }
-
-    assertEquals(due, log >> 20);
+    return log >> 20;
   }
 
   @ParameterizedTest
@@ -59,20 +76,27 @@ class SnapshotScheduleTest {
     "   0,   16384, 900, false",
     "   0,   16385,  10, true",
     "   0,  300000,   9, false",
-    "1000, 4000000, 900, false",
-    "1000, 4200000, 900, true"
+    "1000, 4000000, 299, false",
+    "1000, 4200000, 299, true",
+    "1000, 1000000, 900, false",
+    "1000, 1100000, 300, true"
   })
   void aLogThatIsSlowToApplyStaysShorter(long snapshot, long operations, long s, boolean isDue) {
     var log = new SnapshotSchedule.Growth(50 * operations, operations, 1000 * s);
 
-    assertEquals(isDue, new SnapshotSchedule(64 << 20).isDue(snapshot << 20, log));
+    var schedule = new SnapshotSchedule(64 << 20, 1L << 40);
+
+    assertEquals(
+        isDue,
+        schedule.isDue(snapshot << 20, log)
+            || schedule.isDueEarly(snapshot << 20, log, () -> SnapshotSchedule.Turn.ALONE));
   }
 
   /** All replicas begin with a snapshot of the same moment. The rate is in MiB of log a second. */
   @ParameterizedTest
   @CsvSource({"3, 1300, 7", "5, 1300, 7", "5, 1300, 1", "3, 200, 10", "5, 6000, 10"})
   void replicasWithEqualStatesTakeTurns(int members, long mebibytes, long rate) {
-    SnapshotSchedule schedule = new SnapshotSchedule(64 << 20);
+    SnapshotSchedule schedule = new SnapshotSchedule(64 << 20, 1L << 40);
     long state = mebibytes << 20;
     long[] since = new long[members];
     List<Long> begun = new ArrayList<>();
@@ -94,7 +118,8 @@ class SnapshotScheduleTest {
     for (int i = 1; i < begun.size(); i++) {
       assertTrue(begun.get(i) - begun.get(i - 1) >= turnMs * 3 / 4, begun::toString);
     }
-    assertTrue(begun.size() >= 19 * members && begun.size() < 80 * members, begun::toString);
+    long most = Math.max(80, 20 * periodMs / Duration.ofMinutes(5).toMillis());
+    assertTrue(begun.size() >= 19 * members && begun.size() < most * members, begun::toString);
   }
 
   @Test
