@@ -104,15 +104,22 @@ public final class Lock {
    */
   public CompletableFuture<HeldLock> acquire() {
     LockFuture<HeldLock> result = client.awaitedLock();
-    if (client.mayHaveQueues()) {
-      new QueuedWaiter(client, this, result).begin();
-    } else {
+    if (!waitsInQueue(result)) {
       waitWithoutQueue(result);
     }
     return result;
   }
 
   // ---------------------------------------------------------------- with a queue
+
+  /** Returns false, and does nothing, if the store was found without queues a moment ago. */
+  private boolean waitsInQueue(LockFuture<HeldLock> result) {
+    boolean mayHaveQueues = client.mayHaveQueues();
+    if (mayHaveQueues) {
+      new QueuedWaiter(client, this, result).begin();
+    }
+    return mayHaveQueues;
+  }
 
   /** Asks for the lock, and else for a place in its queue. */
   PendingRequest join(String owner) {
@@ -140,9 +147,24 @@ public final class Lock {
 
   /** Returns the first answer. */
   private CompletableFuture<?> waitWithoutQueue(LockFuture<HeldLock> result) {
-    return new LockWaiter(
-            client, result, this::attempt, listener -> client.watchKey(name(), 0, listener))
-        .begin();
+    LockWaiter.Target target =
+        new LockWaiter.Target() {
+          @Override
+          public CompletableFuture<LockWaiter.Answer> ask() {
+            return attempt();
+          }
+
+          @Override
+          public Watch watch(WatchListener listener) {
+            return client.watchKey(name(), 0, listener);
+          }
+
+          @Override
+          public boolean movesToQueue() {
+            return waitsInQueue(result);
+          }
+        };
+    return new LockWaiter(client, result, target).begin();
   }
 
   CompletableFuture<LockWaiter.Answer> attempt() {

@@ -22,16 +22,40 @@ final class LockFuture<T> extends CompletableFuture<T> {
   private boolean isTaken;
   private boolean isGivenUp;
   private volatile boolean isImpatient;
+  private volatile Optional<Waiter> waiter = Optional.empty();
+
+  /** Asks the store until it has the lock. */
+  interface Waiter {
+    /** The future has ended, with or without the lock. This may be told twice. */
+    void end();
+
+    /** The machine has slept, or its clock was set forward. */
+    default void timeHasLeapt() {}
+  }
 
   LockFuture(Function<T, Optional<HeldLock>> lock) {
     this.lock = lock;
     whenComplete((result, failure) -> end.complete(null));
+    onEnd(() -> waiter.ifPresent(Waiter::end));
     isTaken = false;
   }
 
   /** Runs a task of the client when this future ends. That is no look at the result. */
   void onEnd(Runnable task) {
     end.thenRun(task);
+  }
+
+  /** Replaces the waiter that gets the lock for this future. */
+  void setWaiter(Waiter next) {
+    waiter = Optional.of(next);
+    if (end.isDone()) {
+      next.end();
+    }
+  }
+
+  /** See {@link Waiter#timeHasLeapt}. */
+  void doubt() {
+    waiter.ifPresent(Waiter::timeHasLeapt);
   }
 
   /** Whether the application has waited for it with a time limit, and in vain. */

@@ -2,8 +2,6 @@ package synod.client;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +10,19 @@ import org.jspecify.annotations.Nullable;
  * the permits of a semaphore, and in a store without queues.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
-final class LockWaiter implements WatchListener {
+final class LockWaiter implements LockFuture.Waiter, WatchListener {
   private final LockFuture<HeldLock> result;
   private final CompletableFuture<Answer> firstAnswer = new CompletableFuture<>();
   private final SynodClient client;
-  private final Supplier<CompletableFuture<Answer>> question;
-  private final Function<WatchListener, Watch> watching;
+  private final Target target;
 
   /** Only who has asked in vain watches the lock. */
   private Optional<Watch> watch = Optional.empty();
 
   private boolean isAsking;
   private boolean mustAskAgain;
+  private boolean hasLock;
+  private boolean hasMoved;
 
   /** How many questions it has asked. */
   private long asked;
@@ -31,30 +30,34 @@ final class LockWaiter implements WatchListener {
   /** A lock, or how long its present owner has it at least. */
   record Answer(Optional<HeldLock> lock, long waitMs) {}
 
-  /**
-   * Does nothing before {@link #begin}.
-   *
-   * @param watching begins to watch what is asked for
-   */
-  LockWaiter(
-      SynodClient client,
-      LockFuture<HeldLock> result,
-      Supplier<CompletableFuture<Answer>> question,
-      Function<WatchListener, Watch> watching) {
+  /** What is asked for. */
+  interface Target {
+    CompletableFuture<Answer> ask();
+
+    Watch watch(WatchListener listener);
+
+    /** Continues the wait in a queue, if there may be one by now. */
+    default boolean movesToQueue() {
+      return false;
+    }
+  }
+
+  /** Does nothing before {@link #begin}. */
+  LockWaiter(SynodClient client, LockFuture<HeldLock> result, Target target) {
     this.client = client;
     this.result = result;
-    this.question = question;
-    this.watching = watching;
+    this.target = target;
   }
 
   /** Returns the first answer of the store. It never comes if the first question fails. */
   CompletableFuture<Answer> begin() {
-    result.onEnd(this::endWatch);
+    result.setWaiter(this);
     ask();
     return firstAnswer;
   }
 
-  private synchronized void endWatch() {
+  @Override
+  public synchronized void end() {
     watch.ifPresent(Watch::close);
   }
 
@@ -63,25 +66,31 @@ final class LockWaiter implements WatchListener {
     if (watch.isPresent() || result.isDone()) {
       return mustAskAgain;
     }
-    watch = Optional.of(watching.apply(this));
+    watch = Optional.of(target.watch(this));
     return true;
   }
 
   /** One question at a time. If a lock becomes free meanwhile, another one follows. */
   private synchronized void ask() {
-    if (isAsking || result.isDone()) {
+    if (isAsking || hasLock || hasMoved || result.isDone()) {
       mustAskAgain = true;
+      return;
+    }
+    if (asked > 0 && target.movesToQueue()) {
+      hasMoved = true;
+      end();
       return;
     }
     isAsking = true;
     mustAskAgain = false;
     asked++;
-    question.get().whenComplete(this::answered);
+    target.ask().whenComplete(this::answered);
   }
 
   private void answered(@Nullable Answer answer, Throwable failure) {
     synchronized (this) {
       isAsking = false;
+      hasLock = answer != null && answer.lock().isPresent();
     }
     if (answer == null) {
       client.callBack(() -> result.completeExceptionally(failure));
@@ -115,10 +124,15 @@ final class LockWaiter implements WatchListener {
   private void handOver(HeldLock held) {
     if (!held.isHeld()) {
       held.release();
-      ask();
+      askAnew();
     } else if (!result.complete(held)) {
       held.release();
     }
+  }
+
+  private synchronized void askAnew() {
+    hasLock = false;
+    ask();
   }
 
   @Override

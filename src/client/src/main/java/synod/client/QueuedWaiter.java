@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
-final class QueuedWaiter implements WatchListener {
+final class QueuedWaiter implements LockFuture.Waiter, WatchListener {
   /** The position of the version in the reply to a waiter. */
   private static final int VERSION = 3;
 
@@ -40,6 +40,7 @@ final class QueuedWaiter implements WatchListener {
   private Future<?> renewal = CompletableFuture.completedFuture(null);
   private boolean isAsking;
   private boolean mustAskAgain;
+  private boolean hasLock;
 
   /** The version of the last change of the lock. */
   private volatile long lastChange;
@@ -55,16 +56,24 @@ final class QueuedWaiter implements WatchListener {
   }
 
   synchronized void begin() {
-    result.onEnd(this::end);
-    ask();
+    result.setWaiter(this);
+    if (!result.isDone()) {
+      ask();
+    }
   }
 
-  private synchronized void end() {
+  @Override
+  public synchronized void end() {
     renewal.cancel(false);
     watch.ifPresent(Watch::close);
-    if (entry.isPresent() || isAsking) {
+    if (entry.isPresent() || isAsking || (hasLock && result.isCompletedExceptionally())) {
       lock.giveUp(owner);
     }
+  }
+
+  @Override
+  public void timeHasLeapt() {
+    askAgain();
   }
 
   // ---------------------------------------------------------------- requests
@@ -127,6 +136,7 @@ final class QueuedWaiter implements WatchListener {
   // ---------------------------------------------------------------- the hand-over
 
   private HeldLock take(long token, long sentAt) {
+    hasLock = true;
     entry = Optional.empty();
     renewal.cancel(false);
     return lock.held(owner, token, sentAt);
@@ -144,6 +154,7 @@ final class QueuedWaiter implements WatchListener {
 
   private synchronized void beginAnew() {
     if (!result.isDone()) {
+      hasLock = false;
       owner = lock.newOwner();
       ask();
     }
@@ -157,7 +168,11 @@ final class QueuedWaiter implements WatchListener {
 
   /** The lock, if this change has given it to this owner. */
   private synchronized Optional<HeldLock> lockIn(String holder, long version) {
-    if (!holder.equals(owner) || result.isDone()) {
+    if (!holder.equals(owner)) {
+      return Optional.empty();
+    }
+    if (result.isDone()) {
+      end(); // a step that the application has added to the future may delay that call
       return Optional.empty();
     }
     if (isAsking) {

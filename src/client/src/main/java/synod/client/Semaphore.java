@@ -45,8 +45,19 @@ public final class Semaphore {
    */
   public CompletableFuture<HeldLock> acquire() {
     LockFuture<HeldLock> result = client.awaitedLock();
-    new LockWaiter(client, result, this::attempt, listener -> client.watch(prefix, listener))
-        .begin();
+    LockWaiter.Target anyPermit =
+        new LockWaiter.Target() {
+          @Override
+          public CompletableFuture<LockWaiter.Answer> ask() {
+            return attempt();
+          }
+
+          @Override
+          public Watch watch(WatchListener listener) {
+            return client.watch(prefix, listener);
+          }
+        };
+    new LockWaiter(client, result, anyPermit).begin();
     return result;
   }
 

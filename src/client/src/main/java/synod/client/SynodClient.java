@@ -2,12 +2,12 @@ package synod.client;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +32,9 @@ public final class SynodClient implements AutoCloseable {
   private final ExecutorService callbacks;
   private final ScheduledExecutorService timer;
 
-  /** What is to be done with the futures that wait for other clients. */
-  private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
+  /** The futures that wait for other clients. */
+  private final Set<LockFuture<HeldLock>> waiting =
+      Collections.synchronizedSet(new LinkedHashSet<>());
 
   private final Watches watches;
   private final RequestSender sender;
@@ -67,6 +68,7 @@ public final class SynodClient implements AutoCloseable {
       all = List.copyOf(held);
     }
     all.forEach(HeldLock::doubt);
+    List.copyOf(waiting).forEach(LockFuture::doubt);
   }
 
   /**
@@ -259,9 +261,8 @@ public final class SynodClient implements AutoCloseable {
   /** The result of a wait for a lock. It ends with this client, unless it has ended before. */
   LockFuture<HeldLock> awaitedLock() {
     LockFuture<HeldLock> future = new LockFuture<>(Optional::of);
-    Runnable end = () -> future.completeExceptionally(new NotDoneException("the client is closed"));
-    waiting.add(end);
-    future.onEnd(() -> waiting.remove(end));
+    waiting.add(future);
+    future.onEnd(() -> waiting.remove(future));
     return future;
   }
 
@@ -279,7 +280,9 @@ public final class SynodClient implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
-    waiting.forEach(Runnable::run);
+    List.copyOf(waiting)
+        .forEach(
+            future -> future.completeExceptionally(new NotDoneException("the client is closed")));
     sender.close();
     callbacks.shutdown();
   }

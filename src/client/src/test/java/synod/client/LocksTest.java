@@ -184,7 +184,9 @@ final class LocksTest {
     }
 
     assertFalse(result.isDone());
-    assertTrue(store.attempts() - before <= 6, () -> store.attempts() - before + " attempts");
+    // Each ten seconds it also looks for a queue, and then begins with two questions.
+    assertTrue(
+        store.attempts() - before <= 6 + 3 * 2, () -> store.attempts() - before + " attempts");
   }
 
   @Test
@@ -291,6 +293,50 @@ final class LocksTest {
 
     store.expireAll("l");
     pass(150);
+
+    assertTrue(result.getNow(null).isHeld());
+  }
+
+  @Test
+  void aWaiterRenewsItsPlaceWhenTimeLeaps() {
+    waiting();
+    int attempts = store.attempts();
+
+    machine.setWallClock(World.ms(3_000));
+    pass(150);
+
+    assertEquals(attempts + 1, store.attempts());
+  }
+
+  @Test
+  void aSlowStepOfTheApplicationDoesNotKeepItsWaiterInTheQueue() {
+    CompletableFuture<HeldLock> first = waiting();
+    CompletableFuture<HeldLock> second = waiting();
+    first.whenComplete(
+        (none, cancelled) -> {
+          store.release("l");
+          pass(100);
+          events.add("the next one has it: " + second.isDone());
+        });
+
+    first.cancel(false);
+
+    assertEquals(List.of("the next one has it: true"), events);
+  }
+
+  @Test
+  void aWaiterJoinsTheQueueWhenTheLevelHasRisen() {
+    store.hasQueues = false;
+    CompletableFuture<HeldLock> result = client.lock("l", TIME_TO_LIVE).acquire();
+    for (int second = 0; second < 40; second++) {
+      store.hasQueues = second >= 20;
+      store.give("l", TIME_TO_LIVE.toNanos());
+      pass(1_000);
+    }
+    assertEquals(1, store.waiters("l").size());
+
+    store.release("l");
+    pass(50);
 
     assertTrue(result.getNow(null).isHeld());
   }
