@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.backup.RestorePoint;
@@ -63,11 +64,12 @@ final class SlotMatcher implements KvStateMachine.Follower {
 
   /** Returns the matches of the slot that was just applied, in order. Call it after each slot. */
   List<Match> after(RestorePoint slot) {
+    Set<Long> versions = commands.stream().map(RanCommand::version).collect(Collectors.toSet());
     Map<Boolean, NavigableMap<Long, List<KeyChange>>> byKind =
         changes.stream()
             .collect(
                 Collectors.partitioningBy(
-                    SlotMatcher::isOfStore,
+                    change -> isRemoval(change) || !versions.contains(change.version()),
                     Collectors.groupingBy(KeyChange::version, TreeMap::new, Collectors.toList())));
     Map<Long, List<KeyChange>> byVersion = Objects.requireNonNull(byKind.get(false));
     NavigableMap<Long, List<KeyChange>> ofStore = Objects.requireNonNull(byKind.get(true));
@@ -95,23 +97,28 @@ final class SlotMatcher implements KvStateMachine.Follower {
     return matches;
   }
 
-  /** No command has made the change: it precedes all commands of its slot, or is an eviction. */
-  private static boolean isOfStore(KeyChange change) {
+  /** The store has removed a key or a field: before all commands of its slot, or by an eviction. */
+  private static boolean isRemoval(KeyChange change) {
     long next = StoredValue.slotOf(change.version()) + 1;
     return change.version() == StoredValue.versionBefore(next)
         || change.event().equals(KeyChange.EVICTED)
         || change.event().equals(KeyChange.EXPIRED);
   }
 
-  /** Takes such changes out of the map. {@code before} of all {@code writes} precede them. */
+  /**
+   * Takes changes that no command has made out of the map. {@code before} of all {@code writes}
+   * precede them. A lock that is handed over, or a job that goes back, is no match.
+   */
   private List<Match> take(
       Map<Long, List<KeyChange>> due, RestorePoint slot, int before, int writes) {
     List<Match> matches = new ArrayList<>(0);
     for (List<KeyChange> some : due.values()) {
+      keys.apply(some.stream().filter(change -> !isRemoval(change)).toList());
       for (boolean isEviction : List.of(false, true)) {
         Effect effect =
             keys.apply(
                 some.stream()
+                    .filter(SlotMatcher::isRemoval)
                     .filter(change -> change.event().equals(KeyChange.EVICTED) == isEviction)
                     .toList());
         if (query.command().isEmpty() && counts(effect)) {

@@ -232,6 +232,15 @@ final class BackupsTest {
   }
 
   @Test
+  void findsTheDeletionOfALockThatWasHandedOver() throws IOException {
+    history.slot("synod lock job bob px 60000 wait");
+    long release = history.slot("del job");
+    long flush = history.slot("flushdb");
+
+    assertEquals(List.of(flush, release), found("--key", "job", "--deleted"));
+  }
+
+  @Test
   void followsAKeyThroughSwapsOfDatabases() throws IOException {
     history.slot("swapdb 0 5");
     history.slot("flushdb");
