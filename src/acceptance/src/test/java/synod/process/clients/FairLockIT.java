@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +69,7 @@ final class FairLockIT {
   void waitersGetTheLockInTheOrderOfTheirRequests(@TempDir Path directory) throws Exception {
     processes.startIn(directory);
     processes.awaitSettled(Processes.ALL);
-    HeldLock held = acquire(address(0)).get(LIVING.toSeconds(), SECONDS);
+    HeldLock held = acquire().get(LIVING.toSeconds(), SECONDS);
     for (int i = 0; i < WAITERS; i++) {
       join(i, directory);
     }
@@ -89,11 +91,21 @@ final class FairLockIT {
         running.remove(Integer.valueOf(leader));
       }
       // A waiter that has given up would hold the next one up for longer.
-      held = waiting.firstEntry().getValue().get(LIVING.toSeconds() / 2, SECONDS);
+      held = awaitFirst();
       token = requireGreater(held.token(), token);
     }
 
     assertEquals(0, queued());
+  }
+
+  private HeldLock awaitFirst() throws InterruptedException, ExecutionException {
+    try {
+      return waiting.firstEntry().getValue().get(LIVING.toSeconds() / 2, SECONDS);
+    } catch (TimeoutException e) {
+      List<Integer> done = waiting.keySet().stream().filter(i -> waiting.get(i).isDone()).toList();
+      throw new AssertionError(
+          waiting.firstKey() + " waits; " + done + " do not\n" + processes.lastLines(), e);
+    }
   }
 
   private static long requireGreater(long token, long before) {
@@ -101,13 +113,13 @@ final class FairLockIT {
     return token;
   }
 
-  /** A client learns the other members from its first replica. */
-  private String address(int waiter) {
-    return "127.0.0.1:" + processes.clientPort(1 + waiter % Processes.ALL.size());
+  /** Each client begins at a random one. */
+  private String[] replicas() {
+    return processes.addresses().split(",", -1);
   }
 
-  private CompletableFuture<HeldLock> acquire(String replica) {
-    SynodClient client = SynodClient.connect(replica);
+  private CompletableFuture<HeldLock> acquire() {
+    SynodClient client = SynodClient.connect(replicas());
     clients.add(client);
     return client.lock(LOCK, LIVING).acquire();
   }
@@ -115,9 +127,9 @@ final class FairLockIT {
   private void join(int waiter, Path directory) {
     if (waiter == KILLED_IN_THE_QUEUE || waiter == KILLED_WITH_THE_LOCK) {
       Path output = directory.resolve("waiter-" + waiter);
-      programs.put(waiter, Program.start(Waiter.class, output, address(waiter)));
+      programs.put(waiter, Program.start(Waiter.class, output, replicas()));
     } else {
-      waiting.put(waiter, acquire(address(waiter)));
+      waiting.put(waiter, acquire());
     }
     Await.closely(waiter + " waits", () -> queued() == waiter + 1, processes::lastLines);
   }

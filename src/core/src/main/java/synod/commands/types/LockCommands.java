@@ -77,7 +77,9 @@ public final class LockCommands {
   private LockCommands() {}
 
   private static Optional<LockClaim> claim(Arguments arguments, Reply reply) {
-    return LockClaim.at(2, arguments, reply instanceof Reply.Int);
+    return arguments.size() > WAIT && reply instanceof Reply.Array
+        ? Optional.of(new LockClaim(arguments.get(2), List.of(arguments.get(3)), true))
+        : LockClaim.at(2, arguments, reply instanceof Reply.Int);
   }
 
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */

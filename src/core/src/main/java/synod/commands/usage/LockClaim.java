@@ -11,8 +11,12 @@ import synod.commands.Reply;
  * that {@code explain} can name the holder of a lock.
  *
  * @param owners the arguments that may be the name of the owner
+ * @param waits the owner is in the queue of the lock, and will get it without a further command
  */
-public record LockClaim(Bytes key, List<Bytes> owners) {
+public record LockClaim(Bytes key, List<Bytes> owners, boolean waits) {
+  public LockClaim(Bytes key, List<Bytes> owners) {
+    this(key, owners, false);
+  }
 
   /** Finds the claim of a write that has not failed. */
   public interface Finder {

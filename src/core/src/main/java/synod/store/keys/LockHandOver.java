@@ -73,14 +73,10 @@ final class LockHandOver {
 
   /** Only an import may write into its database. */
   private Optional<Due> dueAt(DatabaseKey lock) {
-    return queues
-        .first(lock)
-        .filter(waiter -> !keyOf(lock).exists() && !keys.side().isImporting(lock.database()))
-        .map(waiter -> new Due(lock, waiter));
-  }
-
-  private StagedKey keyOf(DatabaseKey lock) {
-    return keys.databases().key(lock.database(), lock.name());
+    return keys.versionOf(lock.database(), lock.name()) > 0
+            || keys.side().isImporting(lock.database())
+        ? Optional.empty()
+        : queues.first(lock).map(waiter -> new Due(lock, waiter));
   }
 
   /** Hands this lock over, and the others that are due. */
@@ -95,7 +91,7 @@ final class LockHandOver {
 
   private void give(Due due) {
     queues.leave(due.lock(), due.waiter().owner());
-    StagedKey key = keyOf(due.lock());
+    StagedKey key = keys.databases().key(due.lock().database(), due.lock().name());
     key.set(due.waiter().owner());
     key.restore(due.waiter().expiry());
     key.markAsLock();

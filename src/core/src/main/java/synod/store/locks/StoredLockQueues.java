@@ -124,18 +124,25 @@ public final class StoredLockQueues implements LockQueues {
     return lock;
   }
 
-  /** The first waiter that has not expired. */
+  /** The first waiter that has not expired. It removes those before, so each is passed once. */
   public Optional<Waiter> first(DatabaseKey lock) {
     if (table.size() == 0) {
       return Optional.empty();
     }
-    long end = table.rank(keyInOrder(lock, Long.MAX_VALUE));
-    Optional<Entry> first = Optional.empty();
-    for (long rank = table.rank(keyInOrder(lock, 0)); rank < end && first.isEmpty(); rank++) {
-      first = Optional.of(read(lock, numberIn(table.keyAt(rank)))).filter(this::isAlive);
+    Optional<Entry> first = head(lock);
+    while (first.isPresent() && !isAlive(first.get())) {
+      remove(first.get());
+      first = head(lock);
     }
     countWork();
     return first.map(Entry::waiter);
+  }
+
+  private Optional<Entry> head(DatabaseKey lock) {
+    long rank = table.rank(keyInOrder(lock, 0));
+    return rank == table.rank(keyInOrder(lock, Long.MAX_VALUE))
+        ? Optional.empty()
+        : Optional.of(read(lock, numberIn(table.keyAt(rank))));
   }
 
   private boolean isAlive(Entry entry) {
@@ -239,7 +246,7 @@ public final class StoredLockQueues implements LockQueues {
   }
 
   private static Bytes keyByExpiry(Entry entry) {
-    ByteWriter to = head(entry.lock(), BY_EXPIRY, 2 * Long.BYTES);
+    ByteWriter to = start(entry.lock(), BY_EXPIRY, 2 * Long.BYTES);
     return withName(to.putLong(entry.waiter().expiry().at()), entry.lock())
         .putLong(entry.number())
         .done();
@@ -248,15 +255,15 @@ public final class StoredLockQueues implements LockQueues {
   /** An owner may be as long as a value, which is too long for the key of a record. */
   private static Bytes keyByOwner(DatabaseKey lock, Bytes owner) {
     Bytes hash = Sha1.hex(owner);
-    return withName(head(lock, BY_OWNER, hash.size()), lock).raw(hash).done();
+    return withName(start(lock, BY_OWNER, hash.size()), lock).raw(hash).done();
   }
 
   private static Bytes keyInOrder(DatabaseKey lock, long number) {
-    return withName(head(lock, IN_ORDER, Long.BYTES), lock).putLong(number).done();
+    return withName(start(lock, IN_ORDER, Long.BYTES), lock).putLong(number).done();
   }
 
   /** {@code more}: the bytes of the key beside its head and the name of the lock. */
-  private static ByteWriter head(DatabaseKey lock, int letter, int more) {
+  private static ByteWriter start(DatabaseKey lock, int letter, int more) {
     ByteWriter to = new ByteWriter(HEAD + Integer.BYTES + lock.name().size() + more);
     return to.putInt(lock.database()).putByte(letter);
   }

@@ -1,7 +1,6 @@
 package synod.store.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.command;
 import static synod.store.StateMachineFixture.shown;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
-import synod.commands.Lifetime;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
 
@@ -214,8 +212,8 @@ class LockQueuesTest {
     assertEquals("bob 9000", state.describe("k"));
   }
 
-  @Test
-  void slotsRemoveTheWaitersOfDeadClientsWhileTheLockIsHeld() {
+  /** More of them have expired than one slot removes. Bob waits behind them. */
+  private void letManyWaitersDie() {
     long memory = state.machine().footprint();
     state.apply(
         IntStream.range(0, 5000)
@@ -227,15 +225,27 @@ class LockQueuesTest {
 
     state.advance(1001).noOp();
     assertTrue(waiters() > 1 && state.machine().hasBacklog());
-    call("synod unlock k ann");
-    assertEquals("bob 7999", state.describe("k"));
-    for (int slots = 0; slots < 100 && waiters() > 0; slots++) {
+  }
+
+  @Test
+  void slotsRemoveTheWaitersOfDeadClientsWhileTheLockIsHeld() {
+    letManyWaitersDie();
+
+    for (int slots = 0; slots < 100 && state.machine().hasBacklog(); slots++) {
       state.noOp();
     }
 
-    assertFalse(state.machine().hasBacklog());
-    call("synod unlock k bob");
-    assertEquals(Lifetime.NEVER, state.machine().nextExpiry());
+    assertEquals(1, waiters());
+  }
+
+  @Test
+  void aHandOverRemovesTheDeadWaitersThatItPasses() {
+    letManyWaitersDie();
+
+    call("synod unlock k ann");
+
+    assertEquals("bob 7999", state.describe("k"));
+    assertEquals(0, waiters());
   }
 
   @ParameterizedTest

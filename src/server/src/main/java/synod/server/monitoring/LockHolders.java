@@ -22,7 +22,7 @@ import synod.transport.Clock;
  * owner has given itself: the value of the key, or a field if the lock is a hash, as in Redisson.
  *
  * <p>A client holds a lock if it has sent that name with a command that takes or renews locks. So a
- * rival that tried in vain is never named.
+ * rival that tried in vain is never named, and a waiter only once the lock has its name.
  */
 public final class LockHolders {
   private static final int MAX_HOLDERS = 10_000;
@@ -34,6 +34,9 @@ public final class LockHolders {
   private final ReplicatedStore replica;
   private final Clock clock;
   private final Map<DatabaseKey, Holder> holders = new LinkedHashMap<>();
+  private final Map<Waiter, Holder> waiters = new LinkedHashMap<>();
+
+  private record Waiter(DatabaseKey lock, Bytes owner) {}
 
   /**
    * A client that has taken a lock.
@@ -66,15 +69,27 @@ public final class LockHolders {
 
   private void remember(int database, LockClaim claim, Client client) {
     DatabaseKey key = new DatabaseKey(database, claim.key());
-    Optional<Bytes> owner = owner(database, claim);
-    if (owner.isPresent()) {
-      Holder holder = new Holder(client.id(), client.label(), owner.get(), clock.timeOfDayMs());
-      // The newest is the last one to be forgotten.
-      holders.remove(key);
-      holders.put(key, holder);
-      if (holders.size() > MAX_HOLDERS) {
-        holders.remove(holders.keySet().iterator().next());
-      }
+    Optional<Bytes> owner =
+        claim.waits()
+            ? Optional.of(claim.owners().get(0)).filter(name -> name.size() <= MAX_BYTES)
+            : owner(database, claim);
+    if (owner.isEmpty()) {
+      return;
+    }
+    Holder holder = new Holder(client.id(), client.label(), owner.get(), clock.timeOfDayMs());
+    if (claim.waits()) {
+      put(waiters, new Waiter(key, owner.get()), holder);
+    } else {
+      put(holders, key, holder);
+    }
+  }
+
+  /** The newest is the last one to be forgotten. */
+  private static <K> void put(Map<K, Holder> known, K key, Holder holder) {
+    known.remove(key);
+    known.put(key, holder);
+    if (known.size() > MAX_HOLDERS) {
+      known.remove(known.keySet().iterator().next());
     }
   }
 
@@ -100,11 +115,24 @@ public final class LockHolders {
     return Optional.empty();
   }
 
-  /** The client that has this lock now, if it took or renewed it through this server. */
+  /** The client that has this lock now, if it took, renewed or awaited it through this server. */
   Optional<Holder> find(DatabaseKey key) {
     return Optional.ofNullable(holders.get(key))
         .filter(
             one ->
-                owner(key.database(), new LockClaim(key.name(), List.of(one.owner()))).isPresent());
+                owner(key.database(), new LockClaim(key.name(), List.of(one.owner()))).isPresent())
+        .or(() -> value(key).map(owner -> waiters.get(new Waiter(key, owner))));
+  }
+
+  private Optional<Bytes> value(DatabaseKey key) {
+    return replica
+        .state()
+        .inspect(
+            key.database(),
+            keys ->
+                keys.key(key.name())
+                    .type()
+                    .filter(DataType.STRING::equals)
+                    .flatMap(string -> keys.key(key.name()).string()));
   }
 }

@@ -32,6 +32,19 @@ final class LockHoldersTest extends SimulatedFixture {
     assertTrue(!taken.contains("holder."), taken);
   }
 
+  @Test
+  void explainsWhoHasALockThatWasHandedOver() {
+    TestClient waiter = connect();
+    waiter.ask("CLIENT SETNAME waiter");
+    ask("SYNOD", "LOCK", "job", "ann", "PX", "30000");
+    waiter.ask("SYNOD LOCK job bob PX 30000 WAIT");
+    assertTrue(!ask("SYNOD", "EXPLAIN", "KEY", "job").contains("name=waiter, "));
+
+    ask("SYNOD", "UNLOCK", "job", "ann");
+
+    assertTrue(ask("SYNOD", "EXPLAIN", "KEY", "job").contains("name=waiter, "));
+  }
+
   /** Redisson's locks are hashes, which its scripts take and renew. */
   @Test
   void explainsWhoHasALockThatAScriptTook() {

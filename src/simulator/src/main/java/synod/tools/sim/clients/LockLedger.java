@@ -18,7 +18,7 @@ import synod.tools.sim.world.Timeline;
 /**
  * Compares the lock of the {@link LockClients} with what their replies have promised, after each
  * slot. A promise lasts for the time to live after its request was sent, by the time of the log:
- * I18 ties that time to the true one. I40:
+ * I18 ties that time to the true one. I41:
  *
  * <ol>
  *   <li>An owner that was told a token has the lock with that token.
@@ -102,7 +102,7 @@ final class LockLedger implements Observer {
     void granted(long given) {
       Invariant.check(
           !holds() || given == token || hasUnknownOutcome,
-          "I40: %s has the token %s, and then %s",
+          "I41: %s has the token %s, and then %s",
           owner,
           token,
           given);
@@ -122,10 +122,10 @@ final class LockLedger implements Observer {
     }
 
     private void checkAsHolder() {
-      Invariant.check(!hasLeft, "I40: %s has left, and has the lock", owner);
+      Invariant.check(!hasLeft, "I41: %s has left, and has the lock", owner);
       Invariant.check(
           time <= mostUntil || !isKnown(),
-          "I40: %s has the lock %s ms too long",
+          "I41: %s has the lock %s ms too long",
           owner,
           time - mostUntil);
     }
@@ -142,7 +142,7 @@ final class LockLedger implements Observer {
                   : claims.get(holder.get().owner()).cameAt <= queuedAt);
       Invariant.check(
           isKept,
-          "I40: %s %s for %s ms more, and the lock is %s",
+          "I41: %s %s for %s ms more, and the lock is %s",
           owner,
           holds() ? "has the token " + token : "waits",
           leastUntil - time,
@@ -175,7 +175,7 @@ final class LockLedger implements Observer {
 
   private void check(Holder holder) {
     Invariant.check(
-        holder.equals(last) || holder.token() > last.token(), "I40: %s follows %s", holder, last);
+        holder.equals(last) || holder.token() > last.token(), "I41: %s follows %s", holder, last);
     last = holder;
     claims.get(holder.owner()).checkAsHolder();
   }
