@@ -20,6 +20,27 @@ final class Jvm {
       "command -v setsid >/dev/null && exec setsid \"$0\" \"$@\"\n"
           + "trap '' HUP INT QUIT TSTP; exec \"$0\" \"$@\"";
 
+  /**
+   * Most code runs once a slot, and is slow while it gathers its profile. With these thresholds
+   * that ends after a thousand slots. The compiler works more during a start, on another core.
+   */
+  private static final List<String> OPTIMIZE_SOON =
+      List.of(
+          "-XX:Tier4InvocationThreshold=600",
+          "-XX:Tier4MinInvocationThreshold=200",
+          "-XX:Tier4CompileThreshold=2000",
+          "-XX:Tier3InvokeNotifyFreqLog=8");
+
+  /**
+   * For replicas that share their cores. With the default thresholds the optimizing compiler takes
+   * a quarter of a start, for code that never runs again.
+   */
+  private static final List<String> OPTIMIZE_LATE =
+      List.of(
+          "-XX:Tier4InvocationThreshold=15000",
+          "-XX:Tier4MinInvocationThreshold=2000",
+          "-XX:Tier4CompileThreshold=50000");
+
   private Jvm() {}
 
   static String program() {
@@ -43,13 +64,10 @@ final class Jvm {
             "-XX:ErrorFile=" + installation.run().resolve("logs/hs_err_%p.log"),
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
-            // With the default thresholds the optimizing compiler takes a quarter of a start, for
-            // code that never runs again.
-            "-XX:Tier4InvocationThreshold=15000",
-            "-XX:Tier4MinInvocationThreshold=2000",
-            "-XX:Tier4CompileThreshold=50000",
+            // A loop of the start needs no optimizing compiler.
             "-XX:Tier4BackEdgeThreshold=150000",
-            // Its time grows faster than the code that it inlines. With these bounds a replica is
+            // The time of that compiler grows faster than the code that it inlines. With these
+            // bounds a replica is
             // warm much sooner, and then as fast as without them.
             "-XX:InlineSmallCode=1000",
             "-XX:FreqInlineSize=120",
@@ -76,6 +94,7 @@ final class Jvm {
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
+    options.addAll(share.equals(HeapOptions.Share.ALONE) ? OPTIMIZE_SOON : OPTIMIZE_LATE);
     options.addAll(nativeAccess());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages");
