@@ -8,8 +8,7 @@ usage() {
 usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
 
   stores [STORE...]    throughput, latency, CPU and memory of replicated stores
-  start [STORE...]     the first put after a start, and the rate after it
-  warm-up [STORE...]   the first minute, and the start after kill -9; by default only of Synod
+  start [STORE...]     the first put after a start, and after kill -9 of all servers
   failover [STORE...]  the longest time without a put when the leader is killed
   tls                  Synod with and without TLS
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
@@ -29,7 +28,7 @@ which needs the program etcd. The last store is compared with the best of the ot
 A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
 40 million) or full (three replicas that may take 4 GiB each).
 
-Options of all benchmarks but warm-up, hits, jmh and scripts:
+Options of all benchmarks but hits, jmh and scripts:
   --seconds N   length of a turn
   --warm-up N   seconds of load before the first turn (not for start and queues)
   --rounds N    turns of each store (not for disk and queues)
@@ -82,7 +81,7 @@ esac
 case " $* " in *' etcd '*) need etcd ;; esac
 
 case $benchmark in
-  stores | start | warm-up | failover | tls)
+  stores | start | failover | tls)
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;

@@ -78,20 +78,25 @@ function summary(turns, figure) {
   return `${median(all)} (${Math.min(...all)}-${Math.max(...all)})`;
 }
 
-const control = new Redis(address(leader));
-await control.call('SYNOD', 'LEAD');
-control.disconnect();
-
-row(`${CONCURRENCY} jobs at once: median (range)`, 'Synod', 'Redis');
-for (const [name, run, warmUp] of [['BullMQ', bullmq, 10], ['Sidekiq', sidekiq, 4]]) {
-  await run(leader, warmUp * seconds);
+async function compare(name, run) {
   const stores = [[], []];
   for (let turn = 0; turn < TURNS; turn++) {
     stores[0].push(await measure(run, leader, replicaPids));
     stores[1].push(await measure(run, redis, [redisPid]));
   }
   row(`${name}, jobs a second`, ...stores.map(turns => summary(turns, 'rate')));
-  row(`${name}, µs a job at the busiest server`, ...stores.map(turns => summary(turns, 'micros')));
+  row(`${name}, µs a job at the busiest`, ...stores.map(turns => summary(turns, 'micros')));
+}
+
+const control = new Redis(address(leader));
+await control.call('SYNOD', 'LEAD');
+control.disconnect();
+
+row(`${CONCURRENCY} jobs at once: median (range)`, 'Synod', 'Redis');
+for (const [name, run, warmUp] of [['BullMQ', bullmq, 25], ['Sidekiq', sidekiq, 6]]) {
+  await compare(`${name}, young`, run);
+  await run(leader, warmUp * seconds);
+  await compare(`${name}, warm`, run);
 }
 
 console.log();

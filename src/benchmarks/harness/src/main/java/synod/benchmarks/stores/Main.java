@@ -20,7 +20,6 @@ final class Main {
                   new Throughput(Contender.all(workspace, List.of("synod", "synod-tls")), options)
                       .run(List.of(Workload.PUT_64, Workload.GET_64, Workload.PUT_1));
           case "start" -> new Startup();
-          case "warm-up" -> new WarmUp();
           case "failover" -> new Failover();
           default -> throw new IllegalArgumentException(arguments[0]);
         };

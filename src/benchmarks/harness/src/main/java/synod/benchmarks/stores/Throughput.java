@@ -18,17 +18,22 @@ import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
 
-/** Warm stores take turns. The last store is compared with the best of the others. */
+/**
+ * Each store has a first turn while it is young. Then the warm stores take turns. The last store is
+ * compared with the best of the others.
+ */
 final class Throughput {
   private static final double MOST_STOLEN_CORES = 0.1;
   private static final int MOST_REPEATS = 3;
+  private static final Duration YOUTH = Duration.ofSeconds(10);
 
   private final List<Contender> contenders;
   private final Options options;
   private final List<Running> stores = new ArrayList<>();
   private final Map<Workload, List<Round>> results = new EnumMap<>(Workload.class);
 
-  private record Running(Cluster cluster, Driver driver) {
+  /** {@code young}: its first turn, which begins with its first put. */
+  private record Running(Cluster cluster, Driver driver, Turn young) {
     Turn turn(Workload workload, Duration length) throws Exception {
       return Load.turn(cluster, driver, workload, length);
     }
@@ -57,6 +62,8 @@ final class Throughput {
     }
     columns.add("most stolen cores");
     MarkdownTable rates = MarkdownTable.print("operations a second", columns);
+    Round young = new Round(stores.stream().map(Running::young).toList());
+    rates.row(Workload.PUT_64.title + ", young", rateCells(List.of(young)));
     for (Workload workload : workloads) {
       List<Round> rounds = new ArrayList<>();
       while (rounds.size() < options.rounds(5)) {
@@ -75,8 +82,9 @@ final class Throughput {
     Store store = contender.newStore();
     store.cluster().start();
     Driver driver = contender.connect(store, Workload.PUT_256.clients);
+    Turn young = Load.turn(store.cluster(), driver, Workload.PUT_64, YOUTH);
     Contender.fill(driver);
-    Running running = new Running(store.cluster(), driver);
+    Running running = new Running(store.cluster(), driver, young);
     running.turn(Workload.MIXED_64, options.warmUp(90));
     return running;
   }

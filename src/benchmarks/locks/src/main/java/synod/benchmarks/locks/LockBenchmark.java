@@ -63,8 +63,13 @@ final class LockBenchmark implements Benchmark {
       clients.get(owner).release().get();
     }
 
-    List<Double> figures() {
-      return List.of(ms(alone, 50), ms(alone, 99), ms(handedOver, 50), ms(handedOver, 99));
+    /** Returns the figures since the last call. */
+    List<Double> takeFigures() {
+      List<Double> figures =
+          List.of(ms(alone, 50), ms(alone, 99), ms(handedOver, 50), ms(handedOver, 99));
+      alone.reset();
+      handedOver.reset();
+      return figures;
     }
 
     private static double ms(Histogram nanos, double percentile) {
@@ -89,20 +94,23 @@ final class LockBenchmark implements Benchmark {
             new Library("Java client, five replicas", i -> LockClient.synod(synod.port(i))),
             new Library("Curator, five ZooKeepers", i -> LockClient.curator(zooKeeper.port(i))),
             new Library("Redisson, a single Redis", i -> LockClient.redisson(redis.port(0))));
+    MarkdownTable table =
+        MarkdownTable.print(
+            "ms",
+            List.of("lock and unlock", "99th percentile", "to the next owner", "99th percentile"));
+    for (Library library : libraries) {
+      library.turn(options.turn(6));
+      table.row(library.name() + ", young", library.takeFigures());
+    }
     for (Library library : libraries) {
       library.turn(options.warmUp(6));
-      library.alone().reset();
-      library.handedOver().reset();
+      library.takeFigures();
     }
     for (int round = 0; round < options.rounds(5); round++) {
       for (Library library : libraries) {
         library.turn(options.turn(6));
       }
     }
-    MarkdownTable table =
-        MarkdownTable.print(
-            "ms",
-            List.of("lock and unlock", "99th percentile", "to the next owner", "99th percentile"));
-    libraries.forEach(library -> table.row(library.name(), library.figures()));
+    libraries.forEach(library -> table.row(library.name() + ", warm", library.takeFigures()));
   }
 }

@@ -47,6 +47,9 @@ final class BesideValkey {
           new Pipelines(LIMITER, 1, 64),
           new Pipelines(MIXED, 1, 64));
 
+  private static final List<Pipelines> WHILE_YOUNG =
+      List.of(new Pipelines(SET, 1, 1), new Pipelines(SET, 64, 1));
+
   /** How often the warm-up goes through all shapes. */
   private static final int PASSES = 3;
 
@@ -72,6 +75,9 @@ final class BesideValkey {
     synod = new SynodStore(workspace, network, false);
     valkey.start();
     synod.start();
+  }
+
+  private void warmUp() throws Exception {
     // A new shape makes the JVM compile again, so the last pass must bring nothing new.
     Duration turn = options.warmUp(90).dividedBy((long) PASSES * ON_ONE_HOST.size());
     for (int pass = 0; pass < PASSES; pass++) {
@@ -102,8 +108,7 @@ final class BesideValkey {
                 "µs at the busiest: Valkey",
                 "Synod"));
     List<Target> targets = List.of(new Target(valkey, 0), new Target(synod, 0));
-    printRows(
-        ON_ONE_HOST,
+    Row row =
         (title, load) -> {
           List<List<Turn>> turns = takeTurns(targets, load);
           List<Double> rates = medians(turns, Turn::rate);
@@ -112,7 +117,11 @@ final class BesideValkey {
           cells.addAll(medians(turns, Turn::cpuMicros));
           cells.addAll(medians(turns, Turn::busiestCpuMicros));
           table.row(title, cells);
-        });
+        };
+    for (Pipelines load : WHILE_YOUNG) {
+      row.print(load.title() + ", young", load);
+    }
+    printRows(ON_ONE_HOST, row);
   }
 
   /** The median latency divided by the round-trip time is the number of round trips. */
@@ -128,8 +137,9 @@ final class BesideValkey {
         IN_ZONES, (title, load) -> table.row(title, medians(takeTurns(targets, load), trips)));
   }
 
-  /** Prints all loads, and then those that only read again, with leases. */
+  /** Prints all loads after the warm-up, and then those that only read again, with leases. */
   private void printRows(List<Pipelines> loads, Row row) throws Exception {
+    warmUp();
     for (Pipelines load : loads) {
       row.print(load.title(), load);
     }

@@ -20,6 +20,7 @@ final class Scale implements Benchmark {
   private static final int SMALL_VALUE = 100;
   private static final int LARGE_VALUE = 1000;
   private static final int LIMIT_MB = 4096;
+  private static final int LOOK_MS = 20;
   private static final String GC_LOG = " -Xlog:gc:file=gc-%p.log";
   private static final Pattern PAUSE = Pattern.compile("Pause.* ([\\d.]+)ms");
 
@@ -64,6 +65,7 @@ final class Scale implements Benchmark {
     requireBallot(synod, 0, ballot);
     table.row("ms for the longest pause of the collector", List.of(longestPauseMs(synod)));
     int follower = replicas == 1 ? 0 : followerOf(synod.leader());
+    killAtTheWorstMoment(synod, follower, keys);
     table.row("seconds until it serves after kill -9", List.of(restart(synod, follower)));
     if (replicas > 1) {
       synod.cluster().kill(follower);
@@ -73,6 +75,30 @@ final class Scale implements Benchmark {
       table.row("ms for the longest wait at the leader meanwhile", List.of(loss.longestMs()));
     }
     synod.cluster().kill();
+  }
+
+  /** The log is longest when the next snapshot is almost written. Writes go on until then. */
+  private static void killAtTheWorstMoment(SynodStore synod, int server, int keys)
+      throws Exception {
+    Path snapshots = synod.directory().resolve("run/data/" + (server + 1) + "/snapshots");
+    Process load = inBackground(sets(synod, keys, SMALL_VALUE, "-l"));
+    while (!isAlmostWritten(snapshots)) {
+      require(load.isAlive(), "the load has ended early");
+      Thread.sleep(LOOK_MS);
+    }
+    synod.cluster().kill(server);
+    load.destroyForcibly().waitFor();
+  }
+
+  private static boolean isAlmostWritten(Path snapshots) throws IOException {
+    try (Stream<Path> files = Files.list(snapshots)) {
+      long last = files.mapToLong(file -> file.toFile().length()).max().orElse(0);
+      return snapshots.resolve("making.tmp").toFile().length() > 0.8 * last;
+    }
+  }
+
+  private static Process inBackground(ProcessBuilder program) throws IOException {
+    return program.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
   }
 
   /** Never the first replica, which is asked for the leader. */
@@ -105,11 +131,7 @@ final class Scale implements Benchmark {
     table.row("MiB of data", List.of(Long.parseLong(status(synod, leader, "memory")) >> 20));
     synod.cluster().kill(follower);
     Workspace.output(sets(synod, keys, LARGE_VALUE, "-n " + BEYOND_THE_LOG));
-    Process load =
-        sets(synod, keys, LARGE_VALUE, "-c 4 -P 1 -l")
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.DISCARD)
-            .start();
+    Process load = inBackground(sets(synod, keys, LARGE_VALUE, "-c 4 -P 1 -l"));
     WaitProbe back = WaitProbe.beside(synod, leader, () -> restart(synod, follower));
     require(load.isAlive(), "the load has ended early");
     load.destroyForcibly().waitFor();
