@@ -124,6 +124,17 @@ class LogTest extends JournalContractTest {
     }
   }
 
+  @Test
+  void writesNoZerosAheadOfOneSmallGroupAmongLargeOnes() throws IOException {
+    long slot = 0;
+    for (int bytes : List.of(40_000, 40_000, 100)) {
+      log.accept(acceptance(++slot, B1, "x".repeat(bytes)));
+      log.sync();
+    }
+
+    assertTrue(Files.size(Segment.path(temporary.resolve("log"), 2)) < 41_000);
+  }
+
   private static long writtenBytes(Path counters) throws IOException {
     return Files.readAllLines(counters).stream()
         .filter(line -> line.startsWith("write_bytes: "))
