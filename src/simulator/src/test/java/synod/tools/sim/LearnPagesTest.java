@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import synod.tools.svg.Colours;
 
 /**
@@ -29,11 +28,14 @@ import synod.tools.svg.Colours;
  */
 class LearnPagesTest {
   private static final Path PICTURES = Path.of("docs", "pictures");
+  private static final Path HOW_IT_WORKS = Path.of("docs", "how-it-works.md");
+  private static final Path EXERCISES = Path.of("docs", "internals", "learn.md");
   private static final Pattern COMMAND =
       Pattern.compile("(?m)^    ./run-cluster.sh (simulate|compare) (.*--svg docs/pictures/.*)$");
   private static final Pattern PICTURE =
-      Pattern.compile("\\]\\(\\.\\./pictures/(sim-[a-z-]+\\.svg)\\)");
+      Pattern.compile("\\]\\((?:\\.\\./)?pictures/(sim-[a-z-]+\\.svg)\\)");
   private static final Pattern LABEL = Pattern.compile("`([^`]* (?:s\\d+|x=)[^`]*)`");
+  private static final Pattern LIVE_VIEW = Pattern.compile("```text\n([^`]+)```");
   private static final Pattern PRINTED =
       Pattern.compile("(?m)(?:^    (?!\\./run-cluster).*\n|^\n)+");
 
@@ -50,12 +52,16 @@ class LearnPagesTest {
 
   // ---------------------------------------------------------------- what the commands print
 
-  @ParameterizedTest
-  @ValueSource(strings = {"learn.md"})
-  void showsWhatItsCommandsPrint(String name, @TempDir Path drawn) throws IOException {
-    String page = read(Path.of("docs", "internals", name));
+  /** The exercises quote the output of a command on the first page, so both are read as one. */
+  private static String pages() throws IOException {
+    return read(HOW_IT_WORKS) + read(EXERCISES);
+  }
+
+  @Test
+  void showWhatTheirCommandsPrint(@TempDir Path drawn) throws IOException {
+    String pages = pages();
     String printed =
-        all(COMMAND, page).stream()
+        all(COMMAND, pages).stream()
             .map(
                 command ->
                     run(
@@ -72,7 +78,7 @@ class LearnPagesTest {
           read(kept).equals(read(picture)),
           () -> kept + " is out of date: draw it again with -Dpictures.write=true");
     }
-    for (MatchResult block : all(PRINTED, page)) {
+    for (MatchResult block : all(PRINTED, pages)) {
       String text = block.group().replaceAll("(?m)^    ", "").strip();
       boolean output = text.startsWith("I1: ") || text.contains("answered before the crash");
       assertTrue(!output || printed.contains(text), () -> "is not printed: " + text);
@@ -97,7 +103,7 @@ class LearnPagesTest {
   @Test
   void quotesLabelsOfThePictureInTheSameSection() throws IOException {
     int quoted = 0;
-    for (String section : read(Path.of("docs", "internals", "learn.md")).split("\n## ", -1)) {
+    for (String section : pages().split("\n## ", -1)) {
       StringBuilder pictures = new StringBuilder();
       for (MatchResult picture : all(PICTURE, section)) {
         pictures.append(read(PICTURES.resolve(picture.group(1))));
@@ -109,6 +115,13 @@ class LearnPagesTest {
       }
     }
     assertTrue(quoted > 5, "quotes " + quoted);
+  }
+
+  @Test
+  void theLiveViewIsAPartOfTheRecordedOne() throws IOException {
+    String shown = all(LIVE_VIEW, read(HOW_IT_WORKS)).get(0).group(1);
+
+    assertTrue(read(PICTURES.resolve("top.txt")).contains(shown), shown);
   }
 
   // ---------------------------------------------------------------- pictures that one can read

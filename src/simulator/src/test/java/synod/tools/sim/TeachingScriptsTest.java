@@ -19,7 +19,7 @@ import synod.tools.diagram.Diagram;
 import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
 
-/** Each script of docs/internals/learn.md shows what the page says about it. */
+/** Each script in docs/scripts shows what the manual says about it. */
 class TeachingScriptsTest {
   private static List<Entry> recorded(String name) {
     return recorded(name, Optional.empty());

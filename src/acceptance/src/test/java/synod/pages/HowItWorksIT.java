@@ -1,0 +1,77 @@
+package synod.pages;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.process.Await;
+import synod.process.ConsoleRun;
+import synod.process.Processes;
+
+/**
+ * Types the console commands of {@code docs/how-it-works.md} on five processes. Each must print the
+ * lines below it, in their order. Numbers may differ, and "..." stands for omitted text.
+ */
+@Tag("full")
+class HowItWorksIT {
+  private static final Path PAGE = OperatorPages.HOME.resolve("docs/how-it-works.md");
+  private static final Pattern STEP = Pattern.compile("(?m)^synod> (.*)\n((?:(?!synod>|`).*\n)*)");
+
+  private final Processes processes = new Processes();
+  private String output = "";
+
+  @AfterEach
+  void leaveNone() {
+    processes.close();
+  }
+
+  @Test
+  void theConsolePrintsWhatThePageShows(@TempDir Path directory) {
+    List<MatchResult> steps = STEP.matcher(OperatorPages.read(PAGE)).results().toList();
+    assertTrue(steps.size() > 5, "finds " + steps.size() + " commands");
+    processes.startIn(directory);
+
+    for (MatchResult step : steps) {
+      String command = withActualSlot(step.group(1));
+      String shown = step.group(2);
+      if (command.matches("history|explain .*")) {
+        // These report on a restart or an election that may still be under way.
+        Await.until(command + " prints\n" + shown, () -> prints(command, shown), () -> output);
+      } else {
+        assertTrue(prints(command, shown), () -> command + " prints\n" + output);
+      }
+    }
+  }
+
+  /** The reader explains the slot that the previous answer has named. */
+  private String withActualSlot(String command) {
+    boolean namesASlot = command.matches("explain \\d+");
+    return namesASlot ? output.replaceAll("(?s).*'(explain \\d+)'.*", "$1") : command;
+  }
+
+  private boolean prints(String command, String shown) {
+    ConsoleRun run = ConsoleRun.script(processes, "exec", command);
+    output = run.output();
+    String rest = withoutNumbers(output);
+    for (String line : shown.lines().toList()) {
+      String wanted = withoutNumbers(line.replace("...", "")).strip();
+      int at = rest.indexOf(wanted);
+      if (at < 0) {
+        return false;
+      }
+      rest = rest.substring(at + wanted.length());
+    }
+    return run.exitCode() == 0;
+  }
+
+  /** A time, a ballot or a list of replicas counts as one number. */
+  private static String withoutNumbers(String text) {
+    return text.replaceAll("\\d+([.: ]+\\d+)*", "N").replaceAll(" +", " ");
+  }
+}
