@@ -35,6 +35,9 @@ import synod.commands.usage.Usage;
  *
  * So a transaction takes effect once, however often it is sent, and its step alone proves that all
  * of it has succeeded.
+ *
+ * <p>The last step of a new import is empty. An asterisk matches any step, and so takes an import
+ * over. A note with an empty value is deleted.
  */
 public final class ImportCommands {
   private static final RedisCommand IMPORT =

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import synod.commands.Reals;
 
 /**
- * The differences that the manual admits. The test excuses no others.
+ * The differences that {@code known-differences.md} admits, and the commands that the manual calls
+ * missing. The test excuses no others.
  *
  * <p>A row of the table names a {@link Reference} or "both", and then requests by their {@linkplain
  * Request#matches patterns}, or "all". Its third column begins with the words of a {@link Kind},
@@ -25,6 +26,7 @@ import synod.commands.Reals;
  */
 final class KnownDifferences {
   private static final Path PAGE = Path.of("docs", "reference", "limits.md");
+  private static final Path TABLE = Path.of("src/server/src/test/resources/known-differences.md");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   private final List<Row> rows = new ArrayList<>();
@@ -80,14 +82,13 @@ final class KnownDifferences {
   }
 
   KnownDifferences(Reference reference) throws IOException {
-    String page = Files.readString(PAGE);
-    for (String line : rowsOf(page, "Differences in single replies")) {
+    for (String line : rowsOf(TABLE, "Differences in single replies")) {
       if (line.startsWith("| both |") || line.startsWith("| " + reference.title + " |")) {
         rows.add(Row.parse(line));
       }
     }
     missing =
-        rowsOf(page, "Missing commands").stream()
+        rowsOf(PAGE, "Missing commands").stream()
             .flatMap(KnownDifferences::commandsIn)
             .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -101,7 +102,8 @@ final class KnownDifferences {
         .map(name -> parent + name);
   }
 
-  private static List<String> rowsOf(String page, String heading) {
+  private static List<String> rowsOf(Path file, String heading) throws IOException {
+    String page = Files.readString(file);
     int begin = page.indexOf("# " + heading);
     String section = page.substring(begin, page.indexOf("\n#", begin));
     return section.lines().filter(line -> line.startsWith("|")).skip(2).toList();
@@ -120,7 +122,7 @@ final class KnownDifferences {
     return rows.stream().anyMatch(row -> row.kind() == Kind.EFFECT && row.concerns(request));
   }
 
-  /** Whether the page explains why two replies differ. */
+  /** Whether the table explains why two replies differ. */
   boolean excuses(
       Request request, WireReply expected, WireReply actual, ReplyComparison comparison) {
     List<Row> concerned = rows.stream().filter(row -> row.concerns(request)).toList();
@@ -152,7 +154,7 @@ final class KnownDifferences {
     return false;
   }
 
-  /** Whether the page explains why the two servers send these events in the same place. */
+  /** Whether the table explains why the two servers send these events in the same place. */
   boolean excuses(String expected, String actual) {
     List<String> events = List.of(expected, actual);
     return rows.stream().anyMatch(row -> row.kind() == Kind.EVENT && row.names().equals(events));
