@@ -17,6 +17,9 @@ import synod.commands.stream.StreamValue;
 /**
  * A whole stream, for {@code DUMP} and {@code RESTORE}. The state has times of the log and a
  * payload has times of day, so a stream with consumers needs clocks that agree.
+ *
+ * <p>Towards the limit of a payload, each entry counts as at least five elements. Each group,
+ * consumer and pending entry counts as five.
  */
 record StreamDump(Database database, Bytes key) {
   /** A group, a consumer or a pending entry in a payload, besides a name. */

@@ -14,6 +14,10 @@ import synod.commands.stream.StreamEntry;
 /**
  * Writes a stream as Redis 7.0 does. {@link StreamReader} describes the format.
  *
+ * <p>That format has one time for each consumer, so its inactive time becomes its idle time. Redis
+ * 8.8.0 encodes a field or value of exactly 16,378 or 2,097,146 bytes in a new way, and cannot read
+ * such a stream in this format. Synod reads both forms.
+ *
  * @param hasReleased only the format of Redis 8.8 holds pending entries without a consumer
  */
 record StreamWriter(Output out, boolean hasReleased) {

@@ -14,6 +14,9 @@ import synod.store.tables.Hash64;
  * Counts the reads of cached keys at one replica, and sums them up for the log from time to time.
  * No read waits for that. A report has only the keys whose entry would change notably, so the more
  * often a key is read, the more rarely it is in one. A report that is lost is not repeated.
+ *
+ * <p>As in Redis, EXISTS, TYPE, TTL and OBJECT are no use of a key. Nor are stale reads, blocking
+ * reads of streams, and the keys that a read does not name, such as those of SORT with GET.
  */
 public final class ReadReporter {
   /** The shortest time between two reports, in ms. It holds while keys are being evicted. */

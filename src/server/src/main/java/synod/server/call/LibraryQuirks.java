@@ -6,8 +6,21 @@ import java.util.Set;
  * Recognises the libraries that get other answers than the rest, from what one connection sends. No
  * other class looks at the name or the greeting of a client for that.
  *
- * <p>The table "Exceptions for libraries" in docs/use/clients.md has the reason, the version and
- * the test of each. Add one only if the protocol has no answer that suits all libraries.
+ * <ul>
+ *   <li>StackExchange.Redis 3.1, and rueidis and valkey-go 1.0.76, see no cluster in CLUSTER and
+ *       INFO. They would refuse keys of different hash slots.
+ *   <li>RedisInsight 2 sees no cluster either, and gets an error for SENTINEL MASTERS at the client
+ *       port. It would take the replica for a mere sentinel.
+ *   <li>Redis Commander 0.9.1 sees no cluster in INFO. It would show only database 0.
+ *   <li>Redisson 4.8 waits while the replica doubts its links, and gets LOADING before a cut-off
+ *       replica closes the connection. It would wait 3 s for the reply.
+ *   <li>Predis 1.1 gets a closed connection from a cut-off sentinel port, in place of nil. It would
+ *       ask no other sentinel.
+ * </ul>
+ *
+ * <p>FindTheLeaderTest, CutOffTest and SentinelPortTest send the requests of these versions, and
+ * FollowTheLeaderIT runs Redisson and Predis themselves. Add an exception only if the protocol has
+ * no answer that suits all libraries.
  */
 public final class LibraryQuirks {
   /** What other .NET packages put after this name begins with a hyphen. */

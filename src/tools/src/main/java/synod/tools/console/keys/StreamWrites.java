@@ -25,6 +25,9 @@ import synod.tools.console.shell.ConsoleCommand;
  *
  * <p>{@code XCLAIM} makes an id pending only while the stream has its entry. So a deleted entry
  * that is still pending is added with empty fields, claimed, and removed.
+ *
+ * <p>No command sets the idle times of a consumer, so they start again. Pending ids above the last
+ * id, which only {@code XSETID} makes possible, are left out.
  */
 public final class StreamWrites {
   /** Only Redis 8.8 and level 9 have this command. */
