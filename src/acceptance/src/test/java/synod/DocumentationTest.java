@@ -139,6 +139,18 @@ class DocumentationTest {
     assertEquals(Set.of(), broken);
   }
 
+  @Test
+  void theListOfPagesHasEveryPage() {
+    Path list = Path.of("docs", "README.md");
+    Set<Path> unlisted = new TreeSet<>(pages());
+    unlisted.remove(list);
+    Matcher link = LINK.matcher(text(list));
+    while (link.find()) {
+      unlisted.remove(list.resolveSibling(link.group(1)).normalize());
+    }
+    assertEquals(Set.of(), unlisted);
+  }
+
   /** A heading is named by its words: {@code ## On five hosts} by {@code on-five-hosts}. */
   private static boolean hasHeading(Path page, @Nullable String name) {
     return name == null
