@@ -21,7 +21,7 @@ import synod.store.keys.Query;
  * come between two of them.
  */
 final class LongCommands {
-  /** The commands in progress take half as long as the longest script. */
+  /** The commands in progress take about a twentieth of a second. */
   private static final long MOST = Database.MAX_WORK / 2;
 
   /** The expected cost of a command of an unknown kind. One that costs more is long. */
