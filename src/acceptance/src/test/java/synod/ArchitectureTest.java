@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.base.Rules;
@@ -380,7 +379,20 @@ class ArchitectureTest {
               + "|\\w+Async\\((?<!answerAsync\\()|Collections\\.synchronized"
               + "|java\\.util\\.concurrent\\.(?!(TimeUnit|Executor|Future|CompletableFuture|ThreadLocal\\w+)\\b)");
 
-  /** The event loop owns the server and the gateway. The manual names each exception. */
+  /** The event loop owns the server and the gateway. These classes are the exceptions. */
+  private static final List<String> SHARED_WITH_OTHER_THREADS =
+      List.of(
+          // Whether it is closed, with each thread that may close it.
+          "server/Server",
+          // The passwords that have matched before, with the thread that hashes.
+          "server/auth/Passwords",
+          // A bounded queue of events, with the threads that report them.
+          "server/monitoring/EventFeed",
+          // The queue of tasks for its thread.
+          "server/monitoring/MetricsFile",
+          // The options of the collector, with other replicas in the process.
+          "server/monitoring/ProcessHeap");
+
   @Test
   void onlyTheListedClassesOfTheServerKnowOfOtherThreads() throws IOException {
     Set<String> found = new TreeSet<>();
@@ -395,15 +407,7 @@ class ArchitectureTest {
       }
     }
 
-    String page = Files.readString(Path.of("docs/internals/architecture.md"));
-    String table = page.split("\\| class \\| what it shares \\|", 2)[1].split("\n\n", 2)[0];
-    Set<String> listed =
-        Pattern.compile("(?m)^\\| `([^`]+)`")
-            .matcher(table)
-            .results()
-            .map(row -> row.group(1))
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(listed, found);
+    assertEquals(new TreeSet<>(SHARED_WITH_OTHER_THREADS), found);
   }
 
   private static boolean knowsOfOtherThreads(Path source) throws IOException {

@@ -12,6 +12,15 @@
  * hash}, {@code types}, {@code usage}.
  *
  * <p>{@link synod.commands.table.RedisCommands} lists all commands, and how to add one.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Answers of single values ({@code Reply.Deferred}). Bound: none is kept unless the read
+ *       rides: a value is read when the client takes it.
+ *   <li>Compiled scripts ({@code CompiledScripts}). Bound: a quarter of {@code commands.max-code}.
+ *       At the bound: the ones that ran longest ago are compiled again at their next call.
+ * </ul>
  */
 @NullMarked
 package synod.commands;

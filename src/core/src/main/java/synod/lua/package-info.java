@@ -31,6 +31,13 @@
  * os.clock} counts steps. The caller adds the table {@code redis}.
  *
  * <p>Source: Ierusalimschy, de Figueiredo, Celes, Lua 5.1 Reference Manual, 2006.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Values that a loop of a script has dropped ({@code Collector}). Bound: a quarter of the
+ *       script's memory, at least 2 MiB. At the bound: the loop measures what it keeps.
+ * </ul>
  */
 @NullMarked
 package synod.lua;

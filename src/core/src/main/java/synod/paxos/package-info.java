@@ -19,6 +19,91 @@
  * </ol>
  *
  * <p>Source: Lamport, Paxos Made Simple, 2001.
+ *
+ * <p><b>The rules.</b> Comments in all packages cite these rules by their numbers. Each names its
+ * main tests. The {@code .txt} files are scripts in {@code
+ * src/simulator/src/test/resources/scripts}.
+ *
+ * <ul>
+ *   <li>Rule 1. A ballot belongs to one incarnation of one proposer, and is on disk before its
+ *       first prepare. Tests: {@code RoleActorTest.aProposerNeverUsesABallotTwice}, {@code
+ *       OutboxTest}.
+ *   <li>Rule 2. A role writes before it sends; one sync covers everything that has gathered. Tests:
+ *       {@code OutboxTest}, {@code RoleActorTest.oneSyncCoversAllWaitingMessages}, {@code
+ *       paxos/unsynced.txt}.
+ *   <li>Rule 3. A promise never falls; an acceptor rejects lower ballots, and names its promise.
+ *       Tests: {@code AcceptorTest}, {@code
+ *       RoleActorTest.theAcceptorKeepsItsPromiseAndWhatItAccepted}, {@code paxos/rejected.txt}.
+ *   <li>Rule 4. An exception of the store ends the process. Tests: {@code
+ *       RoleActorTest.aStoreFailureStopsTheActorForGood}, {@code GuardianTest}.
+ *   <li>Rule 5. No acceptor answers if its disk may have lost what it said. Tests: {@code
+ *       AcceptorAdmissionTest}, {@code IncarnationHistoryTest}.
+ *   <li>Rule 6. Phase 1 covers all slots, in pages; the leader then proposes the reported batches
+ *       of the highest ballot, no-ops in the gaps, its own no-op once these are applied, and
+ *       commands. Tests: {@code Phase1Test}, {@code ProposerTest}, {@code ProposerWaitsTest},
+ *       {@code paxos/adoption.txt}.
+ *   <li>Rule 7. A window limits the open slots; batches grow while it is full, or while commands
+ *       gather; all bounds are in bytes. Tests: {@code WindowTest}, {@code DistantQuorumTest},
+ *       {@code CommandQueueTest}, {@code paxos/window.txt}.
+ *   <li>Rule 8. A message without an answer is sent again; handlers are idempotent. Tests: {@code
+ *       EveryMessageTest}, {@code CrashAtEveryMessageTest}.
+ *   <li>Rule 9. A slot is chosen by a set of acceptors at one ballot; the leader's learner counts
+ *       them. Tests: {@code AcceptanceCountTest}, {@code LearnerTest}, {@code
+ *       paxos/old-ballot.txt}.
+ *   <li>Rule 10. Slots are applied in order, each once. Tests: {@code LearnerTest}, {@code
+ *       KvStateMachineTest}.
+ *   <li>Rule 11. The state is in memory, and only the log changes it; an accepted slot is not an
+ *       applied one. A snapshot has the state at one slot, is written while the replica serves, and
+ *       is used for restarts, catch-up and backups. Tests: {@code TablesTest}, {@code
+ *       storage.log.LogTest}, {@code SnapshotsContractTest}, {@code DiskSnapshotsTest}.
+ *   <li>Rule 12. A replica that is behind fetches slots, or a snapshot in pieces. Tests: {@code
+ *       LogRetentionTest}, {@code LogForPeersTest}.
+ *   <li>Rule 13. A time to live runs by elapsed time, whichever replica leads, and never ends
+ *       early. A lock that is handed over keeps the expiry of its waiter. Tests: {@code
+ *       LogTimeTest}, {@code StamperTest}, {@code WallClocksTest}, {@code FailoverTest}, {@code
+ *       LockQueuesTest}, {@code LockSeedsTest}, {@code LocksRunTest}.
+ *   <li>Rule 14. Heartbeats use the leader's own disk; a leader without progress steps down. Tests:
+ *       {@code ProposerTest}, {@code HungDiskTest}, {@code paxos/no-quorum.txt}.
+ *   <li>Rule 15. A token collects what the replicas know, and names a winner. The ring nominates
+ *       and phase 1 elects; a replica that returns deposes no leader. Tests: {@code ElectorTest},
+ *       {@code TokensTest}, the scripts in {@code ring}, {@code
+ *       FiveReplicasTest.aRestartedReplicaCatchesUpWithoutAnElection}.
+ *   <li>Rule 16. At its start a replica takes itself for the leader; no client sees "not leader".
+ *       Tests: {@code ElectorTest}, {@code GatewayTest.commandsWaitUntilALeaderIsKnown}.
+ *   <li>Rule 17. A command with a session and number is applied once. Tests: {@code
+ *       GatewaySessionsTest}, {@code ClientSessionsTest}.
+ *   <li>Rule 18. Linearizable reads need no slot. Only a read that meets a due key waits for a
+ *       slot. Reads ride between the writes of a pipeline. Under a lease, reads need no
+ *       confirmation. Tests: {@code LinearizableReadsTest}, {@code ProposerTest}, {@code
+ *       paxos/reads.txt}, {@code DueKeysTest}, {@code ReadsOfDueKeysTest}, {@code PipelineTest},
+ *       {@code InterimStateTest}, {@code RidingReadsTest}, {@code LeaderLeaseTest}, {@code
+ *       LeaseGrantsTest}, {@code LeasesTest}, {@code LeasesIT}.
+ *   <li>Rule 19. A command is done, not done or unknown, and an unknown outcome can be resolved.
+ *       Tests: {@code GatewayTest}, {@code GatewaySessionsTest}.
+ *   <li>Rule 20. The code assumes no number of replicas. Replicas that disagree about members or
+ *       quorums ignore each other. Tests: {@code QuorumsTest}, {@code ElectionSeedsTest}, {@code
+ *       paxos/seven.txt}, {@code MembersTest}, {@code TcpNetworkTest}.
+ *   <li>Rule 21. The thread that serves sockets never waits for a disk. Tests: {@code
+ *       HungDiskTest}.
+ *   <li>Rule 29. Nothing on one disk takes a chosen slot from a cluster that has its quorum. Tests:
+ *       {@code StartingStateTest}, {@code MistakesTest}.
+ *   <li>Rule 30. A green {@code status} means that all is well, and its advice is safe. Tests:
+ *       {@code VerdictTest}, {@code VerdictSeedsTest}.
+ *   <li>Rule 34. An element of a blocking pop is in its key, is held, or was reported as delivered.
+ *       Tests: {@code TakesTest}, {@code WaitersTest}, {@code JobsSpecTest}, {@code QueuesIT}.
+ *   <li>Rule 35. The memory that the log counts bounds the memory that the state takes, after any
+ *       history. Tests: {@code OccupancyTest}.
+ * </ul>
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Messages and records that wait for a flush ({@code Outbox}). Bound: what the mailbox held
+ *       when the flush began.
+ *   <li>Earlier incarnations of a directory in a message ({@code IncarnationHistory}). Bound:
+ *       1,000, all of them since the last that voted. At the bound: the oldest but the first is
+ *       forgotten: a replica that met it last distrusts the directory.
+ * </ul>
  */
 @NullMarked
 package synod.paxos;

@@ -27,6 +27,13 @@
  *   <li>The state lives in memory and changes only when a slot is applied (rule 11).
  *   <li>What a slot does changes only after a new {@link synod.base.Level} of the log.
  * </ol>
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>The work of reads that ride on a write ({@code InterimState}). Bound: 150,000 steps a read,
+ *       2.5 million a slot. At the bound: they run later, on a frozen state.
+ * </ul>
  */
 @NullMarked
 package synod.store;

@@ -17,6 +17,13 @@
  * that finds its registration gone, or finds one of an earlier process, reports everything anew.
  *
  * <p>Only {@code server} uses the package. It has no threads, clocks or random numbers.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Reports of the counts of subscribers ({@code Reporter}). Bound: one under way, of about 64
+ *       KiB. At the bound: changes gather, one entry for each topic.
+ * </ul>
  */
 @NullMarked
 package synod.subscribers;

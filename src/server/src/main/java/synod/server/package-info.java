@@ -33,12 +33,35 @@
  *
  * <p>Everything in these packages belongs to the event loop of the replica, and needs no lock.
  * Other threads get values that nobody changes, and post their results to the loop: {@link
- * synod.server.call.Call#compute}, {@link synod.server.call.Call#post}. {@code
- * docs/internals/architecture.md} lists these threads and the few classes that they share.
+ * synod.server.call.Call#compute}, {@link synod.server.call.Call#post}. {@code ArchitectureTest}
+ * lists the few classes that they share.
  *
  * <p>Invariants: 1. a client receives its replies in the order of its requests; 2. a read sees the
  * writes that its client has sent before it, and no later ones; 3. all that clients hold counts in
  * {@link synod.heap.Accounts}; 4. an unknown outcome is never reported as a failure.
+ *
+ * <p>These other threads work for the server:
+ *
+ * <ul>
+ *   <li>{@code slow-reads} runs long reads on a frozen state, and {@code passwords} hashes
+ *       passwords. Both return through {@code Call.compute}.
+ *   <li>Java's common pool reads the log for {@code SYNOD LOG} and {@code SYNOD EXPLAIN}, and the
+ *       keys of a cluster slot. It returns through {@code Call.answerAsync}.
+ *   <li>{@code settings} reads the configuration file again, and returns through {@code
+ *       RunningSettings.reload}.
+ *   <li>{@code metrics} writes the file of metrics, and asks the loop for its text.
+ *   <li>The threads of the acceptor, the disk and the audit return through {@code Call.post}, and
+ *       report events through {@code EventFeed}.
+ *   <li>The thread that opens or closes the server uses {@code EventLoop.call}.
+ * </ul>
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>The sentinel port ({@code SentinelPort}). Bound: as many connections as the client port,
+ *       with which it shares the open files; 16 KiB a request; 8 MiB in accounts of its own. At the
+ *       bound: as at the client port.
+ * </ul>
  */
 @NullMarked
 package synod.server;

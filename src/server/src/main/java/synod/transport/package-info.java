@@ -21,6 +21,27 @@
  *              message  as the codec encodes it
  *   an empty frame is a sign of life of the receiver; a receiver that refuses answers with a greeting
  * </pre>
+ *
+ * <p>The receiver of a greeting refuses a sender of another cluster, one without a common level,
+ * and one that expects another replica at this address. While both are in the first epoch, their
+ * members and quorums must be equal too. With TLS, the certificate of a guest must name the host in
+ * its greeting.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Work for connections in one pass of the event loop ({@code TimeSlices}). Bound: 256 slices,
+ *       and then 25 ms. At the bound: the others wait until timers and links have run.
+ *   <li>Messages to one peer ({@code OutgoingConnection}). Bound: 24 MiB; none while it is not
+ *       connected ({@code links.max-queue}). At the bound: they are dropped.
+ *   <li>One incoming message ({@code IncomingConnection}). Bound: a third of the heap, so that
+ *       every accepted slot passes; {@code links.max-message} for forwarded commands; 8 KiB for the
+ *       greeting. At the bound: the connection is closed.
+ *   <li>Connections from other replicas ({@code TcpNetwork}). Bound: 8 for each member and guest.
+ *       At the bound: new ones are closed.
+ *   <li>Replicas that are no members ({@code Peers}). Bound: 8. At the bound: they are refused, and
+ *       try again.
+ * </ul>
  */
 @NullMarked
 package synod.transport;

@@ -20,6 +20,13 @@
  *       refused.
  *   <li>A store without caches has no record in {@link synod.store.tables.Table#CACHES}.
  * </ol>
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Reads of cached keys that wait for their report ({@code ReadReporter}). Bound: 4,096 keys;
+ *       one report is on its way at a time. At the bound: reads of further keys are not counted.
+ * </ul>
  */
 @NullMarked
 package synod.store.caches;

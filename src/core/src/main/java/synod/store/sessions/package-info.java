@@ -1,6 +1,14 @@
 /**
  * The sessions, which let each command take effect once, however often it comes. {@link
  * synod.store.sessions.ExactlyOnce} shows the two kinds.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Answers that replicas keep until the gateway has them ({@code GatewaySession}). Bound: a
+ *       64th of the smallest heap a session, at most 16 MiB. At the bound: answers of more than 256
+ *       bytes are not kept: {@code ANSWERLOST} if the gateway asks again.
+ * </ul>
  */
 @NullMarked
 package synod.store.sessions;

@@ -2,6 +2,11 @@
  * What a replica knows of the others: who the members are, whether their states agree, whether it
  * reaches them, and whether they are busy with a long slot. {@code MessageRouter} asks these
  * classes about each message.
+ *
+ * <p>A replica answers nothing while it applies a slot. If that takes long, it tells its peers from
+ * within the slot, ten times a second ({@code BusyNotices}). So it does in a script that only
+ * reads. The peers do not suspect it until another message comes, for at most 20 s after the last
+ * notice ({@code LongSlots}). Timeouts for a slot of more than 2 MiB grow with its size.
  */
 @NullMarked
 package synod.replica.peers;

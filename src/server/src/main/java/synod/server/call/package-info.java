@@ -4,6 +4,19 @@
  *
  * <p>All packages of the server use this one, and it uses none of them. A program that opens a
  * {@link synod.server.Server} passes it {@link synod.server.call.ServerSettings}.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Connections ({@code Connections}). Bound: 4,096, or 450 fewer than the open files that the
+ *       system allows ({@code clients.max-connections}). At the bound: {@code -ERR max number of
+ *       clients reached}, and the connection is closed.
+ *   <li>Events of applied slots, until the event loop delivers them ({@code StoreEvents}). Bound: 4
+ *       MiB with values, then the account {@code results} without. At the bound: subscribers are
+ *       disconnected, caches end, and watchers read {@code store.keys.ChangeHistory}.
+ *   <li>Scripts that have met a limit ({@code ScriptLimits}). Bound: 32 pairs of script and
+ *       setting. At the bound: the others count as the script {@code other}.
+ * </ul>
  */
 @NullMarked
 package synod.server.call;

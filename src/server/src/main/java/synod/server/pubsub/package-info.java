@@ -2,6 +2,15 @@
  * Delivers published messages and the changes of watched keys to the subscribers of this replica.
  *
  * <p>Only the packages above it in {@link synod.server} use it.
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Messages to a subscriber ({@code Subscriptions}). Bound: 48 MiB each ({@code
+ *       clients.max-memory}). At the bound: the subscriber is disconnected.
+ *   <li>Changes to a client that watches keys ({@code WatchStream}). Bound: 256 KiB, or one change.
+ *       At the bound: the client reads the rest from {@code store.keys.ChangeHistory}.
+ * </ul>
  */
 @NullMarked
 package synod.server.pubsub;

@@ -1,6 +1,109 @@
 /**
- * The invariants of a run, by the numbers that {@code docs/internals/verification.md} gives them. A
- * check throws at the first step that breaks its invariant.
+ * The invariants of a simulated run. A check throws at the first step that breaks its invariant.
+ * The messages of the simulator and the planted bugs use these names.
+ *
+ * <ul>
+ *   <li>I1: at most one batch of a slot is on the disks of a phase-2 quorum at one ballot. Checked
+ *       at each sync.
+ *   <li>I2: a ballot proposes one batch in a slot, and belongs to one life of one proposer. Checked
+ *       at each prepare and accept.
+ *   <li>I3: an acceptor never answers at a ballot below its promise. Checked at each promise and
+ *       accepted.
+ *   <li>I4: a prepare, promise or accepted is sent only after it is on disk. Checked at each of
+ *       them.
+ *   <li>I5: phase 2 proposes what a promise quorum reported at the highest ballot, and fills the
+ *       gaps below. Checked at each accept.
+ *   <li>I6: only chosen batches are applied, in order, and the log has them; every announcement
+ *       that a slot or a prefix is chosen is right. Checked at each apply, {@code SlotChosen},
+ *       {@code Chosen}, {@code Learned}.
+ *   <li>I7: replicas at the same slot have the same state (digest, keys, sessions, log time) and
+ *       give the same answers. Checked at each apply, install and start.
+ *   <li>I8: a process begins with all slots that its log says are applied; a promise omits only
+ *       slots that it reports as truncated. Checked at each start and promise.
+ *   <li>I9: a client's command is written in one slot; a repeat gets the first answer. Checked at
+ *       each apply and answer.
+ *   <li>I10: the history is linearizable, in the order of each connection; a read at a former
+ *       leader sees every slot that was applied before; a command that was answered before another
+ *       one was sent has a lower slot; no read misses it. Checked at each answer; the search at the
+ *       end.
+ *   <li>I12: every acknowledged write is readable at the end. Checked by the last reads, as part of
+ *       I10.
+ *   <li>I13: a command that was reported as not done never takes effect. Checked at each apply.
+ *   <li>I14: a healed quorum serves all clients within the bound, and its idle members keep their
+ *       leader. Checked in the second phase.
+ *   <li>I15: no more slots are open than the window holds. Checked at each accept.
+ *   <li>I16: no acceptor answers if its disk may have lost what it said, or if its log has not led
+ *       to the epoch. Checked at each promise, accepted, confirmed.
+ *   <li>I17: the same seed gives the same transcript, also in two JVMs. Checked by {@code
+ *       SameSeedTest}.
+ *   <li>I18: no key ends early: the time of the log advances no faster than the fastest monotonic
+ *       clock. Checked at each applied slot.
+ *   <li>I19: no level that a running process does not know gets into the log. Checked at each
+ *       accept, in worlds with {@code mixed}.
+ *   <li>I20: each epoch has both quorums at the addresses that it lists. Checked at each change of
+ *       the members.
+ *   <li>I21: a change that is done is in the log as it was typed, and one that is not done never
+ *       is. Checked at each answer to an operator, and at each change.
+ *   <li>I22: replicas with one cluster id have one history; a replica that has heard of a later
+ *       epoch begins none. Checked at each applied slot, with an operator who errs ({@code
+ *       MistakesRun}).
+ *   <li>I23: a replica with a wrong state stops within three seconds, and no other one does.
+ *       Checked when a replica stops, and at its messages.
+ *   <li>I24: no slot takes the keys more than a sixth beyond the limit of the smallest member, and
+ *       all replicas count the same memory. Checked at each applied slot, in worlds with {@code
+ *       memory}.
+ *   <li>I25: an acceptor holds only batches that a link carries. Checked at each acceptance, in the
+ *       same worlds.
+ *   <li>I26: the fencing token of a key in a database never falls, also across {@code SWAPDB},
+ *       {@code MOVE} and {@code COPY}. Checked at each applied slot, in worlds with {@code
+ *       databases}.
+ *   <li>I27: {@code SWAPDB}, {@code MOVE}, {@code COPY} and {@code FLUSHDB} change the databases as
+ *       in Redis. Checked at each answer, in the same worlds.
+ *   <li>I28: under one leader no read shows a key that was due when it was sent, or too long a
+ *       remaining time; only a slot ends a key, and it never returns. Checked at each answer, in
+ *       worlds with {@code expiries}.
+ *   <li>I29: no key ends later than necessary: a run counts all of its time, and an opening the
+ *       time since the last slot was applied. Checked at each applied slot.
+ *   <li>I30: no replica takes a state that an operator has restored for another one. Checked at
+ *       each applied slot, with an operator who errs.
+ *   <li>I31: the cluster serves, and survives as many failures, as {@code status} has said; {@code
+ *       recover} is named only without a quorum. Checked after lasting faults ({@code VerdictRun}).
+ *   <li>I32: no key outside the caches is evicted, and no lock. Checked at each applied slot, in
+ *       worlds with {@code caches}.
+ *   <li>I33: caches that are written to many times the memory cause no {@code OOM}. Checked at each
+ *       answer, in the same worlds.
+ *   <li>I34: no replica logs an exception of its own. Checked at each line of its log.
+ *   <li>I35: each request gets one reply, in order, or its connection is closed. Checked at each
+ *       byte that a client reads.
+ *   <li>I36: clients hold no more memory than the plan gives them, and none after they have gone.
+ *       Checked while an event loop is idle, and at the end.
+ *   <li>I37: a habit never gets a wrong reply; once the faults have ended, it gets each reply in
+ *       time. Checked at each reply, in worlds with {@code habits}.
+ *   <li>I38: a command that was sent between {@code MULTI} and {@code EXEC} never runs alone.
+ *       Checked at each reply to a transaction.
+ *   <li>I39: a subscriber gets each message once and in order, and a client with a cache each
+ *       invalidation, or it is disconnected. Checked at each message, and at the end, in worlds
+ *       with {@code listeners}.
+ *   <li>I40: a replica that is cut off closes the connections of its clients. Checked in some
+ *       worlds with {@code habits}.
+ *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;
+ *       no lock or place ends early. Checked after each slot, in worlds with {@code locks}.
+ *   <li>W1: no job stays in a replica's state while a worker there asks for it. Checked at each
+ *       tick, in runs with {@code waiters}.
+ *   <li>W2: each job reaches a worker or stays in its queue; it comes again only if the log has not
+ *       heard of its delivery within 10 s. Checked at the end.
+ *   <li>W4: a delivery is reported soon, and before the next pop of its replica. Checked at each
+ *       tick and pop.
+ *   <li>W5: a timeout ends a wait only if its queues were empty at some moment of it. Checked at
+ *       each reply.
+ *   <li>{@code wire}: a frame that lacks a field is refused, and the field is not read as zero.
+ *       Checked at some frames.
+ *   <li>{@code Violation}: an assertion in the code of the protocol ({@code Invariant.check})
+ *       holds. Checked where it stands.
+ * </ul>
+ *
+ * <p>Three smaller simulations list their own invariants: {@code LocksRun} (L1 to L4), {@code
+ * SingletonsRun} (L5 and L6) and {@code StorageRun}.
  */
 @NullMarked
 package synod.tools.sim.checks;
