@@ -10,7 +10,7 @@ configure() {
   { echo 'insecure = true' && replicas "${@:2}"; } >"$(root_of "$1")/root/synod/conf/synod.conf"
 }
 start() {
-  for n; do at=10.0.0.$n with=N=$n background {{operating.md#five-machines}}; done
+  for n; do at=10.0.0.$n with=N=$n background {{operating.md#without-the-debian-package: replica N}}; done
   vote "${@/#/10.0.0.}"
 }
 # newcomer ADDRESS ID

@@ -40,7 +40,7 @@ install_old
 replicas 1=127.0.0.1 >/etc/synod/synod.conf
 refused 3 'SYNOD_BOOTSTRAP=false synod replica 1'
 says 'replica 1 would begin a new cluster alone'
-with=N=1 typed {{installing.md#a-cluster-on-five-machines: `bootstrap}}
+with=N=1 typed {{operating.md#set-up-the-machines: `bootstrap}}
 says 'replica 1 begins a new cluster in /var/lib/synod/data/1'
 typed 'synod clean'
 test -h /var/lib/synod/logs -a ! -e /var/lib/synod/data
@@ -53,15 +53,15 @@ for n in 1 2; do
   root=$(root_of host$n)
   replicas 1=10.0.0.1 2=10.0.0.2 >"$root/etc/synod/synod.conf"
   env | grep -e ^JAVA_TOOL_OPTIONS -e ^SYNOD_JAVA_OPTS -e ^SYNOD_NO_ARCHIVE >>"$root/etc/default/synod"
-  at=10.0.0.$n typed {{installing.md#a-cluster-on-five-machines: tls.certificates}}
+  at=10.0.0.$n typed {{operating.md#set-up-the-machines: tls.certificates}}
 done
 echo 'backup.directory = /var/backups/synod' >>/etc/synod/synod.conf
 echo 'metrics.directory = /var/lib/prometheus/node-exporter' >>/etc/synod/synod.conf
-typed {{installing.md#a-cluster-on-five-machines: synod certificates}}
+typed {{operating.md#set-up-the-machines: synod certificates}}
 for n in 1 2; do
   scp certificates/{ca.pem,replica-$n.*} host$n:
   at=10.0.0.$n with=N=$n,PASSWORD=first typed \
-    {{installing.md#a-cluster-on-five-machines: install -D .. export}}
+    {{operating.md#set-up-the-machines: install -D .. export}}
 done
 vote 10.0.0.{1,2}
 synod exec 'put greeting hello'
