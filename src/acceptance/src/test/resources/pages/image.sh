@@ -17,7 +17,7 @@ docker stop synod-1
 
 pods='1 2'
 for n in $pods; do machine 10.0.0.$n; done
-with=NAMESPACE=shop typed {{kubernetes.md#first-start-in-kubernetes}}
+with=NAMESPACE=shop typed {{kubernetes.md#without-helm}}
 typed {{kubernetes.md#clients: get secret}}
 password=$(cat $said)
 (cd certificates && typed {{kubernetes.md#clients: redis-cli}} <<<"$password")
@@ -34,7 +34,7 @@ await has_snapshot $volumes/synod-1-backups
 hands_over() { [[ $(kubectl exec synod-$1 -- sh -c "$(block - 2)") == *"replica $2 leads"* ]]; }
 await eval 'hands_over 2 1 || hands_over 1 2'
 
-typed {{kubernetes.md#upgrade-and-settings: backup}} {{kubernetes.md#upgrade-and-settings: finish}}
+typed {{kubernetes.md#upgrade-and-roll-back: backup}} {{kubernetes.md#upgrade-and-roll-back: finish}}
 typed {{kubernetes.md#backup-and-restore: backup .. cat}}
 kubectl exec synod-1 -- synod exec 'put greeting mistake'
 typed {{kubernetes.md#backup-and-restore: HOLD=true .. for n}}
@@ -45,5 +45,5 @@ typed {{kubernetes.md#backup-and-restore: HOLD- .. delete}}
 kubectl wait pods -l $selector --for=condition=Ready
 same hello "$(kubectl exec synod-2 -- synod exec 'get greeting' 2>/dev/null)"
 
-with='NAMESPACE=shop,6 7=6' typed {{kubernetes.md#more-or-fewer-replicas: configmap .. create secret}}
+with='NAMESPACE=shop,6 7=6' typed {{kubernetes.md#changes-without-helm: configmap .. create secret}}
 test -e $volumes/certificates/replica-6.key

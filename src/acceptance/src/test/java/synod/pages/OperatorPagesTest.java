@@ -26,11 +26,11 @@ class OperatorPagesTest {
           Map.entry("helm ", "needs Kubernetes; ChartTest renders the chart"),
           Map.entry("kubectl logs ", "needs Kubernetes"),
           Map.entry("kubectl delete pvc", "needs Kubernetes"),
+          Map.entry("kubectl delete statefulset ", "needs Kubernetes"),
           Map.entry("kubectl drain", "needs Kubernetes"),
           Map.entry("kubectl scale ", "needs Kubernetes"),
           Map.entry("kubectl port-forward", "needs Kubernetes"),
           Map.entry("kubectl set image ", "needs Kubernetes and a registry"),
-          Map.entry("kubectl get pods ", "needs Kubernetes"),
           Map.entry("kubectl exec synod-1 -- synod exec 'member ", "needs pods that come and go"),
           Map.entry("kubectl exec synod-1 -- synod exec \"member ", "needs pods that come and go"),
           Map.entry("sh docs/scripts/restart-pods.sh", "needs the evictions of Kubernetes"));
