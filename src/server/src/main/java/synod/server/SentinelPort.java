@@ -33,8 +33,8 @@ import synod.transport.TimeSlices;
  * The port that is only a sentinel. Its clients need no password.
  *
  * <p>Invariants: 1. no command in its table reads or changes the store; 2. its subscribers get only
- * {@code +switch-master}; 3. its connections and their memory count apart from those of the client
- * port, so a stranger takes nothing from the clients there.
+ * the events of a sentinel; 3. its connections and their memory count apart from those of the
+ * client port, so a stranger takes nothing from the clients there.
  */
 final class SentinelPort implements Dispatcher, AutoCloseable {
   /** A client without a user would be closed when its time to log in is over. */

@@ -14,7 +14,8 @@ import synod.commands.Database.Names;
  * hash puts each name into a bucket, and the cursor is the number of the next bucket.
  *
  * <p>No index has that order, so each call passes over all names. In return it takes a fixed share
- * of them, and the work for each returned name stays constant.
+ * of them, and the work for each returned name stays constant. A script pays steps for each name,
+ * so by default it can sweep about four million names.
  */
 final class Sweep {
   /** The cursor of the first bucket. */
