@@ -1,4 +1,4 @@
-# docs/operate/helm.md has the commands around these values.
+# docs/operate/kubernetes.md has the commands around these values.
 
 image:
   # Where you have pushed synod-VERSION-image.tar.
@@ -67,6 +67,7 @@ extraVolumeMounts: []
 
 # Only replicas reach the ports of replicas.
 networkPolicy:
+  # false leaves the policy to you: the replicas and jobs need the ports 2551, 2561 and 7001.
   enabled: true
   # Who reaches the client port and the metrics, each as 'from' of a NetworkPolicy, such as
   # [{ podSelector: { matchLabels: { app: shop } } }]. Empty: every source, also in a namespace that
