@@ -14,6 +14,9 @@ import synod.storage.files.OpenFile;
  *
  * <p>A missing directory counts as a disk that hangs, for a limited time: a move that is taken back
  * then costs no restart, and no supervisor starts the replica on an empty directory meanwhile.
+ *
+ * <p>It looks only at which lock file is at the path, so it misses files that are overwritten in
+ * place.
  */
 final class DirectoryWatch {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

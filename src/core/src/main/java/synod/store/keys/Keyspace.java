@@ -122,7 +122,11 @@ public final class Keyspace extends SlotContext {
     return keys;
   }
 
-  /** Brings the tables up to date with the commands so far. */
+  /**
+   * Brings the tables up to date with the commands so far. A read between two commands causes this
+   * at one replica only, so no result of a slot may depend on it. Code of a slot therefore finds
+   * keys through this class, or calls this method before it looks for them in the tables.
+   */
   public void writeKeys() {
     databases.writeKeys();
   }

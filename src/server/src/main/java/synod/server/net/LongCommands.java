@@ -19,6 +19,10 @@ import synod.store.keys.Query;
  * <p>A command is expected to cost as much as the last one of its kind at this replica, or as the
  * last ones of this client if that is more. A long one runs alone, so the commands of other clients
  * come between two of them.
+ *
+ * <p>The size of an answer is estimated, although apply knows it and could undo a command whose
+ * answer is too large. The later commands of its pipeline would then have to be sent again each
+ * time, so a pipeline of large pops would take one slot for each.
  */
 final class LongCommands {
   /** The commands in progress take about a twentieth of a second. */
