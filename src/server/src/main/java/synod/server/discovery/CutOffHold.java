@@ -72,7 +72,8 @@ public final class CutOffHold implements Hold {
             .findFirst()
             .ifPresent(this::sendAway);
       }
-      // After the cut, their commands would overwrite what they have written elsewhere since.
+      // Sent again after the cut, their commands would overwrite what they have written elsewhere
+      // since. A copy that has left already may still be chosen.
       replica.giveUpPending();
     }
   }

@@ -1,5 +1,6 @@
 package synod.server.discovery;
 
+import synod.tools.sim.net.Line;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,7 +61,22 @@ final class CutOffTest extends SimulatedFixture {
     assertTrue(writer.isClosedByServer(), "an error would deny a write that may be done");
     assertEquals("+PONG", idle.call("PING").reply());
     reach(Contact.IN_TOUCH);
-    assertEquals(":0", ask("EXISTS", "a"), "the write must not land after the cut");
+    assertEquals(":0", ask("EXISTS", "a"), "the write must not be sent again after the cut");
+  }
+
+  @Test
+  void aSessionFindsTheOutcomeOfAWriteWhoseConnectionWasClosed() {
+    TestClient writer = connect();
+    String session = writer.ask("SYNOD SESSION OPEN").substring(1);
+    world.network().cut(new ReplicaId(1), replica.self());
+    writer.call("SYNOD", "DO", session, "1", "INCR", "a");
+
+    reach(Contact.CUT_OFF);
+
+    assertTrue(writer.isClosedByServer());
+    TestClient again = connect(machine(3), Line.FAST);
+    assertEquals("$1", again.ask("GET a"));
+    assertEquals(":1", again.ask("SYNOD DO " + session + " 1 INCR a"));
   }
 
   @ParameterizedTest
