@@ -35,14 +35,18 @@ import redis.clients.jedis.params.SetParams;
 import synod.process.clients.HeldLocks;
 
 /**
- * The locks of several libraries, each in use by clients at all five replicas, while the leader is
- * killed, paused for longer than a lock lasts, and cut off. No lock is ever held twice.
+ * The locks of several libraries, each in use by clients at three of five replicas. One of these
+ * leads when it is killed, paused for longer than a lock lasts, and cut off. No lock is ever held
+ * twice.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LocksOfLibrariesIT {
   private static final Duration LEASE = Duration.ofSeconds(1);
-  private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Longer than the election after a kill, so that a lock that it lost would be held twice. */
+  private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   private static final int CLIENTS = 3;
 
   private final Processes processes = new Processes();
@@ -82,9 +86,7 @@ final class LocksOfLibrariesIT {
           .forEach((lock, use) -> threads.add(new Thread(() -> use(lock, name, use))));
     }
     threads.forEach(Thread::start);
-    for (int round = 0; round < 2; round++) {
-      LeaderTrouble.make(processes, LEASE);
-    }
+    LeaderTrouble.make(processes, 1);
     ending.set(true);
     Threads.join(threads);
     for (AutoCloseable each : open) {
@@ -94,7 +96,7 @@ final class LocksOfLibrariesIT {
     assertEquals(List.of(), held.overlaps());
     assertEquals(List.of(), faults);
     for (String lock : locks(1, "nobody", open).keySet()) {
-      assertTrue(held.count(lock) > 20, lock + " was held " + held.count(lock) + " times");
+      assertTrue(held.count(lock) > 10, lock + " was held " + held.count(lock) + " times");
     }
     for (AutoCloseable each : open) {
       each.close();

@@ -1,5 +1,8 @@
 package synod.process.clients;
 
+import redis.clients.jedis.Jedis;
+import java.util.stream.Collectors;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -31,7 +34,6 @@ import synod.process.Threads;
 @Tag("full")
 final class JavaClientIT {
   private static final Duration LEASE = Duration.ofSeconds(1);
-  private static final int CLIENTS = 3;
   private static final int PATIENCE_SECONDS = 30;
 
   private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -50,12 +52,13 @@ final class JavaClientIT {
       watcher.watch("sum", start, new Numbers(seen));
 
       List<Thread> threads = new ArrayList<>();
-      for (int i = 0; i < CLIENTS; i++) {
-        threads.add(new Thread(() -> add(processes)));
+      for (int replica : Processes.THREE) {
+        SynodClient adder = clientAt(processes, replica);
+        threads.add(new Thread(() -> add(adder)));
         threads.add(new Thread(() -> lock(processes)));
       }
       threads.forEach(Thread::start);
-      LeaderTrouble.make(processes, LEASE);
+      LeaderTrouble.make(processes, 1);
       Await.until("the lock is often held", () -> held.count("lock") > 100, failures::toString);
       isEnding.set(true);
       Threads.join(threads);
@@ -78,8 +81,33 @@ final class JavaClientIT {
     return SynodClient.connect(processes.addresses().split(",", -1));
   }
 
-  private void add(Processes processes) {
-    try (SynodClient client = client(processes)) {
+  /** A client begins at a random replica. Each needs one, so that a kill leaves a command open. */
+  private static SynodClient clientAt(Processes processes, int replica) {
+    while (true) {
+      Set<String> before = javaClients(processes, replica);
+      SynodClient client = client(processes);
+      client.get("sum").join();
+      if (!before.containsAll(javaClients(processes, replica))) {
+        return client;
+      }
+      client.close();
+    }
+  }
+
+  /** The ids of the connections with RESP3, other than that of this question. */
+  private static Set<String> javaClients(Processes processes, int replica) {
+    try (Jedis jedis = processes.connect(replica)) {
+      return jedis
+          .clientList()
+          .lines()
+          .filter(line -> line.contains(" resp=3") && !line.contains(" cmd=client"))
+          .map(line -> line.split(" ", -1)[0])
+          .collect(Collectors.toSet());
+    }
+  }
+
+  private void add(SynodClient client) {
+    try (client) {
       while (!isEnding.get()) {
         client.increment("sum", 1).join();
         added.incrementAndGet();

@@ -1,5 +1,6 @@
 package synod.process.disks;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
@@ -15,10 +16,10 @@ import synod.process.ConsoleRun;
 import synod.process.Processes;
 import synod.process.Stores;
 
-/** The power goes for all replicas at once: what was not synced is gone, on every disk. */
+/** The power goes for all replicas at once: what was not synced is gone, on every disk. The leader comes back last, so a write that only its disk has would be lost. */
 @Tag("full")
 class PowerCutIT {
-  private static final int MEBIBYTES = 768;
+  private static final int MEBIBYTES = 256;
   private static final int ENOUGH = 500;
   private static final int SNAPSHOTS = 5;
 
@@ -26,43 +27,52 @@ class PowerCutIT {
 
   @Test
   void nothingAcknowledgedIsLost(@TempDir Path directory) {
-    try (Disk disk = Disk.ext4(directory.resolve("disk"), MEBIBYTES);
+    try (Disk one = Disk.ext4(directory.resolve("disk-1"), MEBIBYTES);
+        Disk two = Disk.ext4(directory.resolve("disk-2"), MEBIBYTES);
+        Disk three = Disk.ext4(directory.resolve("disk-3"), MEBIBYTES);
         processes) {
-      Processes.THREE.forEach(id -> processes.keep(id, disk.path().resolve("replica-" + id)));
+      // On one file system, the sync of any replica would commit the journal of all.
+      List<Disk> disks = List.of(one, two, three);
+      Processes.THREE.forEach(id -> processes.keep(id, disks.get(id - 1).path().resolve("data")));
       processes.startThree(directory, Away.SHORT_LOG);
 
-      cutUnderLoad(disk);
-      cutWhileSnapshotsAreMade(disk);
+      cutUnderLoad(disks);
+      cutWhileSnapshotsAreMade(disks);
     }
   }
 
-  private void cutUnderLoad(Disk disk) {
+  private void cutUnderLoad(List<Disk> disks) {
     try (Bursts bursts = new Bursts(processes, "load", Processes.THREE)) {
       bursts.awaitMore(ENOUGH);
 
-      cutThePower(disk);
+      cutThePower(disks);
 
       assertWhole(bursts);
     }
   }
 
-  private void cutWhileSnapshotsAreMade(Disk disk) {
+  private void cutWhileSnapshotsAreMade(List<Disk> disks) {
     try (Bursts bursts = new Bursts(processes, "snapshots", Processes.THREE);
         Snapshots snapshots = new Snapshots()) {
       bursts.awaitMore(ENOUGH);
       snapshots.awaitSome();
 
-      cutThePower(disk);
+      cutThePower(disks);
 
       assertWhole(bursts);
     }
   }
 
-  private void cutThePower(Disk disk) {
-    disk.cut();
+  private void cutThePower(List<Disk> disks) {
+    int leader = processes.awaitLeader(Processes.THREE);
+    List<Integer> followers = processes.others(leader);
+    followers.forEach(id -> disks.get(id - 1).cut());
+    disks.get(leader - 1).cut();
     processes.killAllAtOnce();
-    disk.again();
-    Processes.THREE.forEach(processes::start);
+    disks.forEach(Disk::again);
+    followers.forEach(processes::start);
+    processes.awaitSettled(followers);
+    processes.start(leader);
     processes.awaitSettled(Processes.THREE);
   }
 

@@ -1,5 +1,7 @@
 package synod.process.soak;
 
+import synod.process.LeaderTrouble;
+import java.util.function.IntConsumer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +19,7 @@ import synod.process.Processes;
 
 /**
  * Crashes a role that chance picks each second, and kills a process each twenty, which it starts
- * again a while later. State: by replica, what was done to it.
+ * again a while later. Between two kills it pauses the leader, and cuts one off. State: by replica, what was done to it.
  *
  * <ol>
  *   <li>Never are more than two down; one that was started is down until it serves.
@@ -30,6 +32,12 @@ final class Trouble {
   private static final List<RoleName> ROLES = List.of(RoleName.values());
   private static final int KILL_EACH = 20;
   private static final int FIRST_KILL = 5;
+  private static final int FIRST_PAUSE = 16;
+  private static final int FIRST_CUT = 19;
+
+  /** So long that the others elect a leader, and write with it. */
+  private static final long DEPOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
   private static final int LONGEST_AWAY = 10;
   private static final int MOST_DOWN = 2;
 
@@ -38,6 +46,7 @@ final class Trouble {
   private final Map<Integer, Victim> victims = new TreeMap<>();
   private int kills;
   private int crashes;
+  private int deposed;
 
   Trouble(Processes processes, Random chance) {
     this.processes = processes;
@@ -54,6 +63,10 @@ final class Trouble {
       victims.forEach((id, victim) -> startIfDue(id, victim, now));
       if (second % KILL_EACH == FIRST_KILL) {
         kill(second);
+      } else if (second % KILL_EACH == FIRST_PAUSE) {
+        depose(id -> processes.process(id).pause(), id -> processes.process(id).resume());
+      } else if (second % KILL_EACH == FIRST_CUT) {
+        depose(id -> LeaderTrouble.cutOff(processes, id), id -> processes.synod(id, "HEAL"));
       }
       crash(second);
     }
@@ -78,6 +91,18 @@ final class Trouble {
       processes.process(id).kill();
       victim(id).awayUntil = second + 1 + chance.nextInt(LONGEST_AWAY);
       kills++;
+    }
+  }
+
+  /** The leader goes on running, and its clients stay with it. */
+  private void depose(IntConsumer fault, IntConsumer repair) {
+    List<Integer> serving = serving();
+    if (Processes.ALL.size() - serving.size() < MOST_DOWN) {
+      int leader = processes.awaitLeader(serving);
+      fault.accept(leader);
+      LockSupport.parkNanos(DEPOSED_NANOS);
+      repair.accept(leader);
+      deposed++;
     }
   }
 
@@ -122,7 +147,7 @@ final class Trouble {
   }
 
   String summary() {
-    return kills + " processes killed, " + crashes + " roles crashed";
+    return kills + " processes killed, " + deposed + " leaders deposed, " + crashes + " roles crashed";
   }
 
   /** What was done to one replica. */
