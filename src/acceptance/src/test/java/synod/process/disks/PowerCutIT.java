@@ -1,9 +1,9 @@
 package synod.process.disks;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,10 @@ import synod.process.ConsoleRun;
 import synod.process.Processes;
 import synod.process.Stores;
 
-/** The power goes for all replicas at once: what was not synced is gone, on every disk. The leader comes back last, so a write that only its disk has would be lost. */
+/**
+ * The power goes for all replicas at once: what was not synced is gone, on every disk. The leader
+ * comes back last, so a write that only its disk has would be lost.
+ */
 @Tag("full")
 class PowerCutIT {
   private static final int MEBIBYTES = 256;

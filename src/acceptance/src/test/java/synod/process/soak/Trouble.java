@@ -1,7 +1,5 @@
 package synod.process.soak;
 
-import synod.process.LeaderTrouble;
-import java.util.function.IntConsumer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,15 +9,18 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
+import synod.process.LeaderTrouble;
 import synod.process.Processes;
 
 /**
  * Crashes a role that chance picks each second, and kills a process each twenty, which it starts
- * again a while later. Between two kills it pauses the leader, and cuts one off. State: by replica, what was done to it.
+ * again a while later. Between two kills it pauses the leader, and cuts one off. State: by replica,
+ * what was done to it.
  *
  * <ol>
  *   <li>Never are more than two down; one that was started is down until it serves.
@@ -147,7 +148,12 @@ final class Trouble {
   }
 
   String summary() {
-    return kills + " processes killed, " + deposed + " leaders deposed, " + crashes + " roles crashed";
+    return kills
+        + " processes killed, "
+        + deposed
+        + " leaders deposed, "
+        + crashes
+        + " roles crashed";
   }
 
   /** What was done to one replica. */

@@ -1,6 +1,5 @@
 package synod.server.discovery;
 
-import synod.tools.sim.net.Line;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +14,7 @@ import synod.heap.Account;
 import synod.paxos.ReplicaId;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
 
 /** What the clients of a cut-off replica see. {@code FollowTheLeaderIT} has real libraries. */
