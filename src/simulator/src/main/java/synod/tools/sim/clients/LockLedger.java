@@ -3,6 +3,7 @@ package synod.tools.sim.clients;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Invariant;
@@ -139,7 +140,7 @@ final class LockLedger implements Observer {
               && (holds()
                   ? holder.get().owner().equals(owner)
                       && (holder.get().token() == token || hasUnknownOutcome)
-                  : claims.get(holder.get().owner()).cameAt <= queuedAt);
+                  : claimOf(holder.get()).cameAt <= queuedAt);
       Invariant.check(
           isKept,
           "I41: %s %s for %s ms more, and the lock is %s",
@@ -173,10 +174,14 @@ final class LockLedger implements Observer {
     claims.values().forEach(claim -> claim.checkPromise(holder));
   }
 
+  private Claim claimOf(Holder holder) {
+    return Objects.requireNonNull(claims.get(holder.owner()));
+  }
+
   private void check(Holder holder) {
     Invariant.check(
         holder.equals(last) || holder.token() > last.token(), "I41: %s follows %s", holder, last);
     last = holder;
-    claims.get(holder.owner()).checkAsHolder();
+    claimOf(holder).checkAsHolder();
   }
 }
