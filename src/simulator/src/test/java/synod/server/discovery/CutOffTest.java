@@ -75,7 +75,7 @@ final class CutOffTest extends SimulatedFixture {
 
     assertTrue(writer.isClosedByServer());
     TestClient again = connect(machine(3), Line.FAST);
-    assertEquals("$1", again.ask("GET a"));
+    assertEquals("1", again.ask("GET a"));
     assertEquals(":1", again.ask("SYNOD DO " + session + " 1 INCR a"));
   }
 
