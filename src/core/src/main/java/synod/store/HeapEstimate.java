@@ -7,7 +7,7 @@ import synod.store.keys.StagedSlot;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 
 /**
  * Estimates the heap that slots need which do not fit into this one. Each command runs alone on the
@@ -54,7 +54,7 @@ final class HeapEstimate {
               : numbered.command();
       if (!(command instanceof SessionRequest)) {
         StagedSlot alone = slots.apply(batch);
-        SlotBudget budget = alone.keys().budget();
+        MemoryBudget budget = alone.keys().budget();
         int times = fits(command, alone) ? 1 : UNFINISHED;
         slot += times * budget.mostNeeded();
         growth += times * (times == 1 ? budget.growth() : budget.mostNeeded());

@@ -66,7 +66,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private final ChangeHistory changes;
   private final TableReader reads = new TableReader(this, cursors, state -> 0);
   private final Hooks hooks = new Hooks();
-  private final SlotRunner runner;
+  private final LogApplier applier;
   private volatile StateSummary summary;
   private volatile Optional<Epoch> epoch;
 
@@ -80,7 +80,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     this.summary = StateSummary.read(storage.tables());
     Level.require(summary.level(), summary.applied());
     this.epoch = StoredEpoch.read(storage.tables());
-    this.runner = new SlotRunner(storage, hooks, reads);
+    this.applier = new LogApplier(storage, hooks, reads);
     this.history = new StateSummary.History(summary);
     this.changes = new ChangeHistory(VersionOffset.bound(storage.tables()));
   }
@@ -193,7 +193,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
     begun = slot;
-    SlotRunner.Applied done = runner.apply(summary, batch);
+    LogApplier.Applied done = applier.apply(summary, batch);
     summary = done.summary();
     history.add(summary);
     storage.applied(done.operations());
@@ -206,7 +206,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   Keyspace.Helpers helpers(Cursors ofScans) {
-    return runner.helpers(ofScans);
+    return applier.helpers(ofScans);
   }
 
   private void tellFollowers(SlotEvents events) {
@@ -262,7 +262,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
         || nextExpiry() < time()
         || hasDueHolder(time())
         || caches().hasBacklog()
-        || (storage.tables().size(Table.IMPORTS) > 0 && runner.expiry().hasBacklog());
+        || (storage.tables().size(Table.IMPORTS) > 0 && applier.expiry().hasBacklog());
   }
 
   @Override
@@ -282,7 +282,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     boolean isFirst = !isLoading();
     boolean isLoaded = storage.load();
     if (isFirst) {
-      runner.reload(); // it refers to the old tables
+      applier.reload(); // it refers to the old tables
     }
     return isLoaded;
   }
@@ -313,7 +313,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   private void reload() {
-    runner.reload();
+    applier.reload();
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
     history.add(summary);
@@ -448,7 +448,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   @Override
   public Caches caches() {
-    return runner.caches();
+    return applier.caches();
   }
 
   @Override
@@ -473,7 +473,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public long memory() {
     Tables tables = storage.tables();
-    return Math.max(tables.footprint(), tables.memory() + runner.memoryOfScripts());
+    return Math.max(tables.footprint(), tables.memory() + applier.memoryOfScripts());
   }
 
   /** The part of {@link #footprint} that eviction cannot free. Only this makes a store full. */
@@ -488,7 +488,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /** What the members have announced that they can hold. */
   public StoredCapacities capacities() {
-    return runner.capacities();
+    return applier.capacities();
   }
 
   /** The summary after the last applied slot. */

@@ -22,7 +22,7 @@ import synod.store.locks.StoredLockQueues;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredSubscribers;
-import synod.store.tables.SlotNeeded;
+import synod.store.tables.ReadNeedsSlot;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
@@ -175,7 +175,7 @@ final class TableReader implements StoreReader {
         versions(database, names, time);
       }
       return machine.isLoading();
-    } catch (SlotNeeded due) {
+    } catch (ReadNeedsSlot due) {
       return true;
     }
   }

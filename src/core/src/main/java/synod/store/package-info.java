@@ -28,6 +28,14 @@
  *   <li>What a slot does changes only after a new {@link synod.base.Level} of the log.
  * </ol>
  *
+ * <p><b>Applying a slot.</b> {@code LogApplier} lives as long as the state machine. For each slot
+ * it makes a {@code StagedSlot}, which holds the changed keys until the slot ends, and a {@code
+ * CommandLoop}, which runs the commands. They see the time through a {@code CommandClock}, and
+ * leave {@code SlotEvents} for subscribers. Three limits decide results, and so depend on the log
+ * alone: {@code WorkQuota} for steps, {@code MemoryBudget} for all that the slot holds, and {@code
+ * OutputMemory} for its replies and messages. {@code ApplyWatchdog} looks at the real heap of this
+ * replica, and never changes a result.
+ *
  * <p><b>Bounded queues.</b>
  *
  * <ul>

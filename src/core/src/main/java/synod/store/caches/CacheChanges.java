@@ -10,9 +10,9 @@ import synod.store.log.EvictionPolicy;
 /** Changes which keys belong to which cache. */
 final class CacheChanges {
   private final Caches caches;
-  private final SlotKeys keys;
+  private final EvictionView keys;
 
-  CacheChanges(Caches caches, SlotKeys keys) {
+  CacheChanges(Caches caches, EvictionView keys) {
     this.caches = caches;
     this.keys = keys;
   }

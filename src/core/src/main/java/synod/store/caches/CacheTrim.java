@@ -168,7 +168,7 @@ public final class CacheTrim {
     private boolean goes(int database, Bytes name, Bytes record) {
       Cache cache = caches.of(database, name);
       if (cache == null
-          || !Entries.mayEvict(cache, SlotKeys.Key.of(name, record, 0, 0))
+          || !Entries.mayEvict(cache, EvictionView.Key.of(name, record, 0, 0))
           || imports.holderOf(database).isPresent()) {
         return false;
       }

@@ -50,7 +50,7 @@ public final class Caches {
   /** The growth beyond the limit of memory that eviction has not yet made up for. */
   long debt;
 
-  /** {@link SlotKeys#waste} in the last slot. */
+  /** {@link EvictionView#waste} in the last slot. */
   long wasteBytes;
 
   /** Until this time of the log, keys are evicted down to a state of {@link #lowerLimit} bytes. */

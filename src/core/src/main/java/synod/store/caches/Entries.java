@@ -16,29 +16,29 @@ final class Entries {
 
   private final Caches caches;
   private final CacheIndex index;
-  private final SlotKeys keys;
+  private final EvictionView keys;
   private long seed;
 
-  Entries(Caches caches, CacheIndex index, SlotKeys keys, long seed) {
+  Entries(Caches caches, CacheIndex index, EvictionView keys, long seed) {
     this.caches = caches;
     this.index = index;
     this.keys = keys;
     this.seed = seed;
   }
 
-  static boolean mayEvict(Cache cache, SlotKeys.Key key) {
+  static boolean mayEvict(Cache cache, EvictionView.Key key) {
     return !key.mustStay()
         && cache.policy() != EvictionPolicy.NOEVICTION
         && (!cache.policy().needsExpiry() || key.expiresAt() != Lifetime.NEVER);
   }
 
-  static boolean isTag(Cache cache, SlotKeys.Key key) {
+  static boolean isTag(Cache cache, EvictionView.Key key) {
     return cache.policy().keepsTags() && key.isSet() && key.expiresAt() == Lifetime.NEVER;
   }
 
   /** A command has changed the key, which counts as a use. Returns its entry, if it has one. */
   Optional<CacheEntry> changed(Cache cache, Bytes name) {
-    Optional<SlotKeys.Key> key = keys.find(cache.database(), name);
+    Optional<EvictionView.Key> key = keys.find(cache.database(), name);
     if (key.isEmpty() || !mayEvict(cache, key.get())) {
       forget(cache, name);
       return Optional.empty();
@@ -65,7 +65,7 @@ final class Entries {
     return entry.used(entry.stepsFor(1, keys.now(), seed), keys.now());
   }
 
-  private CacheEntry entry(Cache cache, SlotKeys.Key key, Optional<CacheEntry> uses) {
+  private CacheEntry entry(Cache cache, EvictionView.Key key, Optional<CacheEntry> uses) {
     long time =
         cache.policy().order() == EvictionPolicy.Order.EXPIRY
             ? key.expiresAt()
@@ -76,7 +76,7 @@ final class Entries {
 
   /** Enters some of the keys that the index may lack, and estimates the bytes of the rest. */
   void enterUnseen(Cache cache, Quota quota) {
-    List<Map.Entry<Bytes, SlotKeys.Key>> seen = new ArrayList<>();
+    List<Map.Entry<Bytes, EvictionView.Key>> seen = new ArrayList<>();
     Bytes from = cache.unseen.orElseThrow();
     cache.unseen = Optional.empty();
     keys.scan(
@@ -94,7 +94,7 @@ final class Entries {
           return seen.add(Map.entry(name, key));
         });
     long bytes = 0;
-    for (Map.Entry<Bytes, SlotKeys.Key> each : seen) {
+    for (Map.Entry<Bytes, EvictionView.Key> each : seen) {
       bytes += enter(cache, each.getKey(), each.getValue());
     }
     long left =
@@ -103,7 +103,7 @@ final class Entries {
   }
 
   /** Returns the bytes that the cache gains. */
-  private long enter(Cache cache, Bytes name, SlotKeys.Key key) {
+  private long enter(Cache cache, Bytes name, EvictionView.Key key) {
     if (!cache.equals(caches.of(cache.database(), name))) {
       return 0;
     }

@@ -21,12 +21,12 @@ final class Eviction {
 
   private final Caches caches;
   private final CacheIndex index;
-  private final SlotKeys keys;
+  private final EvictionView keys;
   private final Victims victims;
   private final Quota quota = new Quota(Quota.KEYS_OF_SLOT);
   private long lastUsed;
 
-  Eviction(Caches caches, CacheIndex index, SlotKeys keys, Victims victims) {
+  Eviction(Caches caches, CacheIndex index, EvictionView keys, Victims victims) {
     this.caches = caches;
     this.index = index;
     this.keys = keys;
@@ -136,7 +136,7 @@ final class Eviction {
   /** The entry may be older than its key while the cache {@linkplain Cache#isCounting counts}. */
   void evict(Victim victim) {
     Cache cache = victim.cache();
-    Optional<SlotKeys.Key> key = keys.find(cache.database(), victim.name());
+    Optional<EvictionView.Key> key = keys.find(cache.database(), victim.name());
     index.remove(cache, victim.name(), victim.entry());
     quota.spend(victim.entry().recordBytes());
     if (key.isPresent() && Entries.mayEvict(cache, key.get())) {

@@ -25,7 +25,7 @@ public final class StagedCaches {
 
   private final LoggedTable table;
   private final Caches caches;
-  private final SlotKeys keys;
+  private final EvictionView keys;
   private final CacheIndex index;
   private final Entries entries;
   private final Victims victims;
@@ -51,7 +51,7 @@ public final class StagedCaches {
    * @param table {@link synod.store.tables.Table#CACHES}
    * @param seed differs between slots, and is the same on all replicas
    */
-  public StagedCaches(Caches before, LoggedTable table, SlotKeys keys, long seed) {
+  public StagedCaches(Caches before, LoggedTable table, EvictionView keys, long seed) {
     this.table = table;
     this.caches = before.copy();
     this.keys = keys;

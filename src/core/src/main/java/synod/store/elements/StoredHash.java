@@ -13,8 +13,8 @@ import synod.commands.Database;
 import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
+import synod.store.tables.CommandClock;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.SlotTime;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
 
@@ -27,7 +27,7 @@ import synod.store.tables.StoredValue.ElementsInfo;
  */
 public final class StoredHash implements HashFields, StoredElements.Owner {
   private final StoredElements.Owner key;
-  private final SlotTime time;
+  private final CommandClock time;
 
   /** Fields with an earlier time have expired. */
   private final long now;
@@ -43,7 +43,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
       ElementTables tables,
       StoredElements.Owner key,
       ElementsInfo before,
-      SlotTime time,
+      CommandClock time,
       boolean isImporting) {
     this.key = key;
     this.time = time;

@@ -11,7 +11,7 @@ import synod.store.members.StoredCapacities;
 import synod.store.members.StoredEpoch;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -36,7 +36,7 @@ public final class AgreedLimit {
   private final Tables tables;
   private final Undo undo;
   private final Rules rules;
-  private final SlotBudget budget;
+  private final MemoryBudget budget;
   private final long usedBefore;
   private final long wasteBefore;
   private StoredCapacities capacities = StoredCapacities.NONE;
@@ -97,7 +97,7 @@ public final class AgreedLimit {
     return usedBefore + budget.growth() - flushed;
   }
 
-  /** See {@link synod.store.caches.SlotKeys#waste}. */
+  /** See {@link synod.store.caches.EvictionView#waste}. */
   long waste() {
     boolean mayHaveRegions = agreed().heap() > rules.prices().heap().smallHeap();
     return mayHaveRegions && !rules.trustsCountedMemory() ? wasteBefore : 0;

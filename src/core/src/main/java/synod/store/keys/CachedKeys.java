@@ -14,7 +14,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.store.caches.Cache;
 import synod.store.caches.Caches;
-import synod.store.caches.SlotKeys;
+import synod.store.caches.EvictionView;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
 import synod.store.keys.SlotEvents.KeyChange;
@@ -26,7 +26,7 @@ import synod.store.tables.Table;
 /**
  * Connects a slot with its {@link StagedCaches}: it shows them the keys, and tells them changes.
  */
-final class CachedKeys implements SlotKeys {
+final class CachedKeys implements EvictionView {
   /** So many of the values that one command discards are measured, and stand for all. */
   private static final int MOST_MEASURED = 4096;
 

@@ -6,8 +6,8 @@ import synod.commands.Lifetime;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.KeyRecord;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.Place;
-import synod.store.tables.SlotBudget;
 import synod.store.tables.StoredValue;
 
 /**
@@ -99,7 +99,7 @@ abstract sealed class CachedRecord permits StagedKey {
 
   /** A key that expires has a second record, with its name. */
   void countMemory(KeyRecord last, KeyRecord next) {
-    SlotBudget budget = keys.undo().budget();
+    MemoryBudget budget = keys.undo().budget();
     budget.hold(sizeIfNew(next) - sizeIfNew(last));
     int nameBytes = space.space().prefix() + name.size();
     budget.count(-count(last), nameBytes, last.size());

@@ -31,7 +31,7 @@ import synod.store.log.Command.Transaction;
 import synod.store.log.ReplyCodec;
 import synod.store.tables.ChangeInRead;
 import synod.store.tables.LimitExceeded;
-import synod.store.tables.SlotNeeded;
+import synod.store.tables.ReadNeedsSlot;
 import synod.store.tables.TooLongForLock;
 
 /** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
@@ -191,7 +191,7 @@ public final class Calls {
       keys.side().refused(limit.refusal());
       keys.endRead();
       return new Reply.Failure(keys.dialect().reply(limit.refusal()).text());
-    } catch (SlotNeeded due) {
+    } catch (ReadNeedsSlot due) {
       return Reply.NEEDS_SLOT;
     } catch (ChangeInRead change) {
       return find(arguments, keys).usage().kind().isWrite() ? Reply.NIL : fault(change);

@@ -1,7 +1,7 @@
 package synod.store.keys;
 
 import synod.commands.Database;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.Undo;
 
 /**
@@ -19,7 +19,7 @@ import synod.store.tables.Undo;
  */
 final class Checkpoints {
   private final Keyspace slot;
-  private final SlotBudget budget;
+  private final MemoryBudget budget;
   private final Undo undo;
 
   private Checkpoints(Keyspace slot) {

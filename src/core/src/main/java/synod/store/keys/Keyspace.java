@@ -33,7 +33,7 @@ import synod.store.members.StoredSubscribers;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -43,7 +43,7 @@ import synod.store.tables.Tables;
  * earlier commands in its slot. Elements go into the tables at once. The record of a key does so
  * when something reads the keys from the tables: see {@link StagedKey}.
  */
-public final class Keyspace extends SlotContext {
+public final class Keyspace extends CommandContext {
   /** Null unless this is a slot, and the state has caches or a command was for them. */
   private @Nullable CachedKeys cached;
 
@@ -72,11 +72,11 @@ public final class Keyspace extends SlotContext {
   }
 
   /** Follows the scripts that only read. They run on the thread that applies slots. */
-  public interface ReadingScripts extends SlotBudget.Watcher {
+  public interface ReadingScripts extends MemoryBudget.Watcher {
     default void called(CalledCommands called) {}
 
     @Override
-    default void grown(SlotBudget read) {}
+    default void grown(MemoryBudget read) {}
   }
 
   /** The keys for the commands of a batch. */

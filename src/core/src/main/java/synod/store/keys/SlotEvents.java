@@ -176,7 +176,7 @@ public record SlotEvents(
     private static final int MAX_CLEARINGS = 64;
 
     private final Undo undo;
-    private final SlotMemory memory;
+    private final OutputMemory memory;
     private final List<KeyChange> changes = new ArrayList<>(4);
     private final Notifications notifications = new Notifications(this);
     private List<Publication> messages = List.of();
@@ -204,7 +204,7 @@ public record SlotEvents(
 
     private record Drafted(StagedKey key, int place, KeyChange change) {}
 
-    Collector(Undo undo, SlotMemory memory) {
+    Collector(Undo undo, OutputMemory memory) {
       this.undo = undo;
       this.memory = memory;
     }

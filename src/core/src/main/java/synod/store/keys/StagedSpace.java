@@ -13,7 +13,7 @@ import synod.commands.Lifetime;
 import synod.commands.StringParts;
 import synod.store.tables.Footprint;
 import synod.store.tables.KeyRecord;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.Space;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.SpaceDirectory.Owner;
@@ -133,7 +133,7 @@ final class StagedSpace {
 
   /** The record is a copy. Commands that only look at keys could copy the whole state. */
   private void keep(StagedKey key) {
-    SlotBudget budget = slot.budget();
+    MemoryBudget budget = slot.budget();
     if (slot.isReadOnly() && budget.needed() > KEPT_BY_READ) {
       return;
     }

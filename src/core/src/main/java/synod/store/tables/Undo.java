@@ -17,7 +17,7 @@ import synod.commands.CommandLimits;
 public final class Undo {
   private final Rules rules;
   private final Tariff tariff;
-  private final SlotBudget budget;
+  private final MemoryBudget budget;
   private final List<Runnable> actions;
 
   /** Those of the actions that go when their effect has succeeded, the innermost last. */
@@ -131,7 +131,7 @@ public final class Undo {
     this.rules = rules;
     this.tariff = tariff;
     this.actions = new ArrayList<>(tariff == Tariff.READ_ONLY ? 0 : 16);
-    this.budget = new SlotBudget(rules.prices());
+    this.budget = new MemoryBudget(rules.prices());
   }
 
   /** For a table whose costs decide nothing. */
@@ -162,7 +162,7 @@ public final class Undo {
   }
 
   /** The memory of the slot. A command that exceeds it is taken back. */
-  public SlotBudget budget() {
+  public MemoryBudget budget() {
     return budget;
   }
 

@@ -15,7 +15,7 @@
  *
  * <ul>
  *   <li>All that a slot holds: keys that it has read or changed, replies, the undo log ({@code
- *       SlotBudget}). Bound: what the state leaves of the smallest heap: at most half of it, at
+ *       MemoryBudget}). Bound: what the state leaves of the smallest heap: at most half of it, at
  *       least 24 MiB. At the bound: a command is deferred, or gets {@code OOM} if it is too large
  *       alone.
  *   <li>Leaves and pages that change before a snapshot has them ({@code FrozenLeaves}). Bound: its

@@ -1,10 +1,10 @@
 package synod.store.tables;
 
 /** Ends a read whose reply would be {@link synod.commands.Reply#NEEDS_SLOT}. */
-public final class SlotNeeded extends RuntimeException {
+public final class ReadNeedsSlot extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  public SlotNeeded() {
+  public ReadNeedsSlot() {
     super("the read needs a later slot", null, false, false);
   }
 }

@@ -21,7 +21,7 @@ import synod.store.log.CommandId;
 import synod.store.log.SessionId;
 
 /** One gateway sends twelve long scripts in one batch, and another one a short command. */
-class SlotWorkTest {
+class WorkQuotaTest {
   private static final long BUSY = new SessionId(new ReplicaId(1), 1).value();
   private static final long OTHER = new SessionId(new ReplicaId(2), 1).value();
   private static final int SCRIPTS = 12;

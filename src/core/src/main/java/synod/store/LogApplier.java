@@ -27,7 +27,7 @@ import synod.store.tables.Tables;
  * Applies slots to the tables of a {@link KvStateMachine}. Between them it keeps what each would
  * otherwise decode again: the sessions, the capacities, the caches and the compiled scripts.
  */
-final class SlotRunner {
+final class LogApplier {
   /** A command takes about as long as so many steps of a script. */
   private static final int STEPS_OF_OPERATION = 200;
 
@@ -42,7 +42,7 @@ final class SlotRunner {
   private volatile StoredCapacities capacities;
   private volatile Caches caches;
 
-  SlotRunner(Storage storage, Hooks hooks, TableReader reads) {
+  LogApplier(Storage storage, Hooks hooks, TableReader reads) {
     this.storage = storage;
     this.hooks = hooks;
     this.reads = reads;
@@ -76,7 +76,8 @@ final class SlotRunner {
 
   /** Applies the slot that follows this summary. */
   Applied apply(StateSummary summary, Batch batch) {
-    SlotWatch watch = new SlotWatch(storage, capacities.agreed().heap(), summary.rules(), hooks);
+    ApplyWatchdog watch =
+        new ApplyWatchdog(storage, capacities.agreed().heap(), summary.rules(), hooks);
     if (Batch.isLarge(batch.commands().size())) {
       watch.takesLong();
     }
@@ -91,7 +92,7 @@ final class SlotRunner {
   record Applied(
       List<CommandResult> results, StateSummary summary, SlotEvents events, long operations) {}
 
-  private Applied applyNext(StateSummary summary, Batch batch, SlotWatch watch) {
+  private Applied applyNext(StateSummary summary, Batch batch, ApplyWatchdog watch) {
     List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
     Tables tables = storage.tables();
     StagedSlot slot = begin(atLevelOf(summary, batch), batch, watch);
@@ -118,7 +119,7 @@ final class SlotRunner {
 
   /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
   private List<CommandResult> runWithinHeap(
-      List<Command.Numbered> commands, StagedSlot slot, SlotWatch watch) {
+      List<Command.Numbered> commands, StagedSlot slot, ApplyWatchdog watch) {
     if (!watch.isNeeded()) {
       return run(commands, slot);
     }
@@ -144,20 +145,19 @@ final class SlotRunner {
     slot.handOverLocks();
     exactlyOnce.limitTo(capacities.agreed());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
-    List<CommandResult> results =
-        new SlotCommands(slot, hooks, reads).runAll(commands, exactlyOnce);
+    List<CommandResult> results = new CommandLoop(slot, hooks, reads).runAll(commands, exactlyOnce);
     slot.endOrphans(exactlyOnce::isSuperseded);
     return results;
   }
 
-  private StagedSlot begin(StateSummary before, Batch batch, SlotWatch watch) {
+  private StagedSlot begin(StateSummary before, Batch batch, ApplyWatchdog watch) {
     StagedSlot slot = new StagedSlot(storage.tables(), ofSlots, before, batch);
     slot.keys().limit().begin(capacities);
     slot.keys().budget().watchWith(watch);
     return slot;
   }
 
-  private HeapTooSmall tooSmall(StateSummary summary, Batch batch, SlotWatch watch) {
+  private HeapTooSmall tooSmall(StateSummary summary, Batch batch, ApplyWatchdog watch) {
     long slot = summary.applied() + 1;
     var estimate = new HeapEstimate(next -> begin(summary, next, watch), reads.memory());
     Optional<Batch> next = Optional.of(batch);

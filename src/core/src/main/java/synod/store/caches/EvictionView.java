@@ -11,7 +11,7 @@ import synod.commands.Lifetime;
 import synod.store.tables.StoredValue;
 
 /** What the caches need of the keys in a slot. They use it only between commands. */
-public interface SlotKeys {
+public interface EvictionView {
   /**
    * A stored key, which may have expired.
    *

@@ -11,13 +11,13 @@ import synod.store.tables.Undo;
  *
  * <p>Only commands that can be undone are refused. All others need about as much as they have sent.
  */
-final class SlotMemory {
+final class OutputMemory {
   private final Undo undo;
   private final Rules rules;
   private long used;
   private long usedBeforeCommand;
 
-  SlotMemory(Undo undo, Rules rules) {
+  OutputMemory(Undo undo, Rules rules) {
     this.undo = undo;
     this.rules = rules;
   }

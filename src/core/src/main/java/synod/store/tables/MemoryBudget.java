@@ -12,7 +12,7 @@ import synod.commands.Database;
  * <p>A slot holds the keys that it has read or changed, its replies and messages, and what {@link
  * Undo} keeps.
  */
-public final class SlotBudget {
+public final class MemoryBudget {
   /** {@link #watcher} hears of each further step of this size. */
   private static final long STEP = 2L << 20;
 
@@ -48,13 +48,13 @@ public final class SlotBudget {
   private boolean hasWorked;
   private long untoldSteps;
 
-  SlotBudget(Prices prices) {
+  MemoryBudget(Prices prices) {
     this.prices = prices;
   }
 
   /** Sees a slot grow. It may end the replica, and decides nothing else. */
   public interface Watcher {
-    void grown(SlotBudget slot);
+    void grown(MemoryBudget slot);
 
     default void takesLong() {}
 

@@ -19,10 +19,10 @@ import synod.commands.usage.RedisCommand;
 import synod.paxos.Batch;
 import synod.paxos.time.TimeOfDay;
 import synod.store.legacy.StagingCharges;
+import synod.store.tables.CommandClock;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
-import synod.store.tables.SlotBudget;
-import synod.store.tables.SlotTime;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
@@ -32,7 +32,7 @@ import synod.store.tables.Undo;
  * The part of a {@link Keyspace} that knows no key: the time, rules and limits of a slot, its undo
  * log, and the events of its calls. It is a superclass so that a slot or a read makes one object.
  */
-public abstract sealed class SlotContext implements Database permits Keyspace {
+public abstract sealed class CommandContext implements Database permits Keyspace {
   /** More do not fit into the ids of one slot. */
   private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
 
@@ -40,9 +40,9 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   final StateSummary before;
   final Batch batch;
   final Rules rules;
-  final SlotTime time;
+  final CommandClock time;
   final Undo undo;
-  final SlotMemory memory;
+  final OutputMemory memory;
   final AgreedLimit limit;
   private final boolean isReadOnly;
   private int elementIds;
@@ -57,15 +57,15 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   private boolean isInParts;
 
   /** {@code age}: how many ms ago the last slot was applied; null unless this is for a read. */
-  SlotContext(Tables tables, StateSummary before, Batch batch, @Nullable LongSupplier age) {
+  CommandContext(Tables tables, StateSummary before, Batch batch, @Nullable LongSupplier age) {
     this.tables = tables;
     this.isReadOnly = age != null;
     this.before = before;
     this.batch = batch;
     this.rules = Rules.of(before.levelWith(batch));
     this.undo = new Undo(rules, isReadOnly ? Undo.Tariff.READ_ONLY : tariffOf(rules));
-    this.time = new SlotTime(before, batch, age == null ? () -> 0 : age);
-    this.memory = new SlotMemory(undo, rules);
+    this.time = new CommandClock(before, batch, age == null ? () -> 0 : age);
+    this.memory = new OutputMemory(undo, rules);
     this.limit = new AgreedLimit(tables, undo, rules);
   }
 
@@ -80,7 +80,7 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
     return time.now();
   }
 
-  SlotTime time() {
+  CommandClock time() {
     return time;
   }
 
@@ -138,7 +138,7 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   }
 
   /** The memory that the present slot may still take. */
-  SlotMemory memory() {
+  OutputMemory memory() {
     return memory;
   }
 
@@ -147,7 +147,7 @@ public abstract sealed class SlotContext implements Database permits Keyspace {
   }
 
   /** All that the slot holds in memory. */
-  public SlotBudget budget() {
+  public MemoryBudget budget() {
     return undo.budget();
   }
 

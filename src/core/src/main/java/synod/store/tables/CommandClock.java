@@ -14,7 +14,7 @@ import synod.paxos.time.TimeOfDay;
  * <p>A read may be ahead of its slot. Yet only a slot may end a key: the time of the next leader
  * may lag behind that of the read, and the key would return.
  */
-public final class SlotTime {
+public final class CommandClock {
   private final long now;
   private final long timeOfDay;
   private final LongSupplier age;
@@ -24,7 +24,7 @@ public final class SlotTime {
   private long ahead;
 
   /** {@code age}: for reads, how many ms ago the last slot was applied. */
-  public SlotTime(StateSummary before, Batch batch, LongSupplier age) {
+  public CommandClock(StateSummary before, Batch batch, LongSupplier age) {
     LogTime time = before.timeWith(batch);
     this.now = time.time();
     this.timeOfDay = time.timeOfDay();
@@ -50,7 +50,7 @@ public final class SlotTime {
   /** Ends a read that is ahead of its slot if the two times would give different replies. */
   public void requireSlotIf(boolean differs) {
     if (differs && ahead > 0) {
-      throw new SlotNeeded();
+      throw new ReadNeedsSlot();
     }
   }
 

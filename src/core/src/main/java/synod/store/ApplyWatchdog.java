@@ -1,13 +1,13 @@
 package synod.store;
 
 import synod.base.Rules;
-import synod.store.tables.SlotBudget;
+import synod.store.tables.MemoryBudget;
 
 /**
  * Watches the memory and the work of one slot at this replica. It tells the followers that the slot
  * takes long, and ends a slot for which the heap is too small. It never changes a result.
  */
-final class SlotWatch implements SlotBudget.Watcher {
+final class ApplyWatchdog implements MemoryBudget.Watcher {
   /** A slot that has needed so much memory so far may take long. */
   private static final long LONG_BYTES = 8 << 20;
 
@@ -18,7 +18,7 @@ final class SlotWatch implements SlotBudget.Watcher {
   private boolean hasTold;
 
   /** The rules and the agreed heap are those before the slot. */
-  SlotWatch(KvStateMachine.Storage storage, long agreedHeap, Rules rules, Hooks hooks) {
+  ApplyWatchdog(KvStateMachine.Storage storage, long agreedHeap, Rules rules, Hooks hooks) {
     this.storage = storage;
     this.agreedHeap = agreedHeap;
     this.hooks = hooks;
@@ -26,7 +26,7 @@ final class SlotWatch implements SlotBudget.Watcher {
   }
 
   @Override
-  public void grown(SlotBudget slot) {
+  public void grown(MemoryBudget slot) {
     requireHeap(slot);
     if (slot.needed() > LONG_BYTES) {
       takesLong();
@@ -53,7 +53,7 @@ final class SlotWatch implements SlotBudget.Watcher {
     return storage.heap() < agreedHeap;
   }
 
-  void requireHeap(SlotBudget slot) {
+  void requireHeap(MemoryBudget slot) {
     long heap = storage.heap();
     boolean isAtRisk = isNeeded() && storage.tables().memory() + slot.needed() > heap / 3;
     if (isAtRisk && slot.needed() > 0 && !storage.hasHeapFor(Math.max(0, slot.growth()))) {

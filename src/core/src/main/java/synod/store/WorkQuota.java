@@ -16,7 +16,7 @@ import synod.base.Rules;
  * <p>Large answers have a quota too. An answer cannot be made again, so its gateway needs the
  * chance to wait until its clients have taken the earlier ones.
  */
-final class SlotWork {
+final class WorkQuota {
   private final Rules rules;
 
   /** By session. Null until a quota is used up or a command is deferred, as in few slots. */
@@ -31,7 +31,7 @@ final class SlotWork {
     private boolean isDeferred;
   }
 
-  SlotWork(Rules rules) {
+  WorkQuota(Rules rules) {
     this.rules = rules;
   }
 

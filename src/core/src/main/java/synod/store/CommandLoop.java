@@ -14,21 +14,21 @@ import synod.store.log.Command;
 import synod.store.log.CommandId;
 import synod.store.sessions.ExactlyOnce;
 
-/** Runs the commands of one slot in order: each once, and as far as its {@link SlotWork} lasts. */
-final class SlotCommands {
+/** Runs the commands of one slot in order: each once, and as far as its {@link WorkQuota} lasts. */
+final class CommandLoop {
   private final StagedSlot slot;
   private final Keyspace keys;
   private final Hooks hooks;
   private final InterimState interim;
-  private final SlotWork work;
+  private final WorkQuota work;
   private final boolean tellsCommands;
 
-  SlotCommands(StagedSlot slot, Hooks hooks, TableReader reader) {
+  CommandLoop(StagedSlot slot, Hooks hooks, TableReader reader) {
     this.slot = slot;
     this.keys = slot.keys();
     this.hooks = hooks;
     this.interim = new InterimState(keys, reader);
-    this.work = new SlotWork(keys.rules());
+    this.work = new WorkQuota(keys.rules());
     this.tellsCommands = hooks.wantCommands();
   }
 
