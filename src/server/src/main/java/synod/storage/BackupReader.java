@@ -1,15 +1,10 @@
 package synod.storage;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.paxos.learner.Snapshots;
 import synod.storage.files.DurableFiles.From;
-import synod.storage.log.LogBounds;
 import synod.storage.snapshots.Heap;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.KvStateMachine;
@@ -42,27 +37,6 @@ public final class BackupReader {
     public void install() {
       throw new UnsupportedOperationException("a backup installs no snapshots");
     }
-  }
-
-  /**
-   * Reads a backup back from the disk, without holding its keys in memory.
-   *
-   * @throws StoreException if the file is not a backup, or damaged
-   */
-  public static void verify(Path file) {
-    try {
-      SnapshotFile.ofBackup(file).verify(() -> false);
-    } catch (MalformedException e) {
-      throw new StoreException("the copy is damaged: " + e.getMessage(), e);
-    }
-  }
-
-  /** The data directory that holds this file. A backup there would be lost with the replica. */
-  public static Optional<Path> dataDirectoryAround(Path file) {
-    return Stream.iterate(file, Objects::nonNull, Path::getParent)
-        .filter(directory -> Files.exists(directory.resolve(Identity.FILE)))
-        .filter(directory -> LogBounds.paths(directory).stream().anyMatch(Files::exists))
-        .findFirst();
   }
 
   /**

@@ -16,7 +16,6 @@ import synod.base.UserText;
 import synod.paxos.ReplicaId;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.From;
-import synod.storage.log.LogBounds;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.SnapshotWriter;
 import synod.store.StateRepair;
@@ -308,10 +307,10 @@ public final class BackupRestore {
    * @throws StoreException if it is not
    */
   public static void requireEmpty(Path data) {
-    DirectorySwap.requireNotInterrupted(data);
+    SwapCommand.requireNotInterrupted(data);
     List<Path> harmless =
         List.of(
-            DirectorySwap.Command.RESTORE.draft(data),
+            SwapCommand.RESTORE.draft(data),
             data.resolve(DirectoryLock.FILE),
             data.resolve("lost+found"));
     if (Files.exists(data)
@@ -350,10 +349,7 @@ public final class BackupRestore {
     Path snapshots = SnapshotFile.directory(data);
     DurableFiles.create(data);
     DurableFiles.create(snapshots);
-    int level = StateSummary.read(tables).level();
-    Identity identity = Identity.create(self).withClusterId(clusterId).withLevel(level);
-    identity.write(data);
-    LogBounds.open(data, DirectoryCheck.freshBounds(identity)).close();
+    DataDirectory.initialize(data, self, clusterId, StateSummary.read(tables).level());
     if (preparedFor.isEmpty()) {
       StateRepair.startEpoch(offset(clusterId), tables);
       preparedFor = OptionalLong.of(clusterId);

@@ -175,6 +175,13 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Gives an empty directory the identity of a new member of this cluster, and an empty log. */
+  public static void initialize(Path path, Owner owner, long clusterId, int level) {
+    Identity identity = Identity.create(owner).withClusterId(clusterId).withLevel(level);
+    identity.write(path);
+    LogBounds.open(path, DirectoryCheck.freshBounds(identity)).close();
+  }
+
   /**
    * Opens the directory, and creates it if there is none. The new incarnation is durable when this
    * returns.

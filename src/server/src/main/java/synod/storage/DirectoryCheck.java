@@ -44,7 +44,7 @@ record DirectoryCheck(
     List<String> notes) {
 
   static DirectoryCheck run(Path data, DataDirectory.Owner owner) {
-    DirectorySwap.requireNotInterrupted(data);
+    SwapCommand.requireNotInterrupted(data);
     Optional<Identity> last = Identity.read(data);
     LogBounds.Copies copies = LogBounds.read(data);
     if (last.isEmpty()) {
@@ -145,8 +145,8 @@ record DirectoryCheck(
 
   /** An empty store would serve in the place of the restored one. */
   private static void requireNoRestore(Path data) {
-    if (Files.exists(DirectorySwap.Command.RESTORE.draft(data))) {
-      throw DirectorySwap.Command.RESTORE.interrupted(data);
+    if (Files.exists(SwapCommand.RESTORE.draft(data))) {
+      throw SwapCommand.RESTORE.interrupted(data);
     }
   }
 

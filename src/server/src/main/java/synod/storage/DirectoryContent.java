@@ -3,8 +3,10 @@ package synod.storage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.paxos.DiskStatus;
 import synod.storage.files.DurableFiles;
@@ -13,7 +15,7 @@ import synod.storage.log.LogBounds;
 /** What a data directory holds, as far as its small files tell. Takes no lock, and only reads. */
 public final class DirectoryContent {
   /** The files of a replica, the identity first. */
-  static final List<String> FILES =
+  private static final List<String> FILES =
       List.of(
           Identity.FILE,
           "fence.1",
@@ -38,7 +40,30 @@ public final class DirectoryContent {
 
   /** Whether a replica has left any of its files in the directory. */
   public static boolean hasData(Path data) {
-    return FILES.stream().map(data::resolve).anyMatch(Files::exists);
+    return !filesOfReplica(data).isEmpty();
+  }
+
+  /** The files that a replica has left in the directory, the identity first. */
+  public static List<Path> filesOfReplica(Path data) {
+    return FILES.stream().map(data::resolve).filter(Files::exists).toList();
+  }
+
+  /** The data directory that holds this file. A backup there would be lost with the replica. */
+  public static Optional<Path> directoryAround(Path file) {
+    return Stream.iterate(file, Objects::nonNull, Path::getParent)
+        .filter(directory -> Files.exists(directory.resolve(Identity.FILE)))
+        .filter(directory -> LogBounds.paths(directory).stream().anyMatch(Files::exists))
+        .findFirst();
+  }
+
+  /** Whether the replica has found that its state differs from that of the others. */
+  public static boolean isDiverged(Path data) {
+    return DivergedDirectory.isMarked(data);
+  }
+
+  /** Whether the checksums of the state are to be computed again from its records. */
+  public static boolean needsRecount(Path data) {
+    return Files.exists(data.resolve(DurableState.RECOUNT));
   }
 
   /** Whether Synod gives this name to a file in a data directory. */
@@ -67,7 +92,7 @@ public final class DirectoryContent {
   }
 
   /** Nothing if it is missing or damaged, or if this user may not read it. */
-  static Optional<Identity> identity(Path data) {
+  public static Optional<Identity> identity(Path data) {
     try {
       return Identity.read(data);
     } catch (StoreException unreadable) {

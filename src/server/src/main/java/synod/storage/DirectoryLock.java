@@ -23,8 +23,8 @@ import synod.storage.files.DurableFiles.CloseStack;
  * that: the JVM has one table of locks for all class loaders, by the number of the file and not by
  * its name. Windows opens no directory; it does not drop locks in that way either.
  */
-final class DirectoryLock implements AutoCloseable {
-  static final String FILE = "lock";
+public final class DirectoryLock implements AutoCloseable {
+  public static final String FILE = "lock";
 
   private final CloseStack closing = new CloseStack();
 
@@ -35,7 +35,7 @@ final class DirectoryLock implements AutoCloseable {
    *
    * @throws StoreException if it is in use, by this process or by another one
    */
-  static DirectoryLock take(Path directory) {
+  public static DirectoryLock take(Path directory) {
     DirectoryLock lock = new DirectoryLock();
     try {
       if (!lock.takeShared(directory) || !lock.takeExclusive(directory.resolve(FILE))) {
@@ -54,7 +54,7 @@ final class DirectoryLock implements AutoCloseable {
    *
    * @throws StoreException if it is in use
    */
-  static DirectoryLock takeToRead(Path directory) {
+  public static DirectoryLock takeToRead(Path directory) {
     DirectoryLock lock = new DirectoryLock();
     Path file = directory.resolve(FILE);
     try {

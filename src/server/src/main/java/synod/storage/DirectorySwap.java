@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
@@ -34,43 +33,10 @@ public final class DirectorySwap implements AutoCloseable {
   private static final String KEPT = "before-recovery.";
 
   private final CloseStack locks = new CloseStack();
-  private final Command command;
+  private final SwapCommand command;
   private final List<Path> targets;
 
-  /** Each command has its own names for DRAFT and COMPLETE, and finishes only its own work. */
-  public enum Command {
-    RESTORE("restore", "restoring", "restored"),
-    RECOVER("recover", "recovering.tmp", "recovering");
-
-    private final String word;
-    private final String draft;
-    private final String complete;
-
-    Command(String word, String draft, String complete) {
-      this.word = word;
-      this.draft = draft;
-      this.complete = complete;
-    }
-
-    Path draft(Path data) {
-      return data.resolve(draft);
-    }
-
-    private Path complete(Path data) {
-      return data.resolve(complete);
-    }
-
-    /** Whether this command was interrupted in the directory after its new files were complete. */
-    public boolean hasCommitted(Path data) {
-      return Files.exists(complete(data));
-    }
-
-    StoreException interrupted(Path data) {
-      return new StoreException("'" + word + "' was interrupted in " + data + ": repeat it");
-    }
-  }
-
-  private DirectorySwap(Command command, List<Path> targets) {
+  private DirectorySwap(SwapCommand command, List<Path> targets) {
     this.command = command;
     this.targets = List.copyOf(targets);
   }
@@ -83,11 +49,11 @@ public final class DirectorySwap implements AutoCloseable {
    * @throws StoreException if a replica runs on one of them, or if it is half replaced and this
    *     command cannot finish that
    */
-  public static DirectorySwap lock(Command command, List<Path> targets, List<Path> others) {
+  public static DirectorySwap lock(SwapCommand command, List<Path> targets, List<Path> others) {
     DirectorySwap swap = new DirectorySwap(command, targets);
     try {
       others.forEach(other -> swap.locks.push(DirectoryLock.takeToRead(other)));
-      others.forEach(DirectorySwap::requireNotInterrupted);
+      others.forEach(SwapCommand::requireNotInterrupted);
       targets.forEach(swap::lock);
       swap.takeBackIfUndecided();
       return swap;
@@ -101,7 +67,7 @@ public final class DirectorySwap implements AutoCloseable {
     DurableFiles.create(target);
     locks.push(DirectoryLock.take(target));
     if (!command.hasCommitted(target)) {
-      requireNotInterrupted(target);
+      SwapCommand.requireNotInterrupted(target);
     }
   }
 
@@ -116,15 +82,6 @@ public final class DirectorySwap implements AutoCloseable {
   private boolean hasMovedNothing(Path target) {
     Path originals = command.complete(target).resolve(ORIGINALS);
     return Files.exists(originals) && DurableFiles.list(originals).isEmpty();
-  }
-
-  /** Such a directory has some old files and some new ones. */
-  public static void requireNotInterrupted(Path data) {
-    for (Command command : Command.values()) {
-      if (command.hasCommitted(data)) {
-        throw command.interrupted(data);
-      }
-    }
   }
 
   /** Whether an earlier run has decided the swap. {@link #finish} does the rest. */
@@ -196,23 +153,14 @@ public final class DirectorySwap implements AutoCloseable {
   }
 
   private static Optional<Path> keepOriginals(Path data, Path originals) {
-    move(DirectoryContent.FILES.stream().map(data::resolve).filter(Files::exists), originals);
+    move(DirectoryContent.filesOfReplica(data).stream(), originals);
     if (DurableFiles.list(originals).isEmpty()) {
       DurableFiles.delete(originals);
       return Optional.empty();
     }
-    Path kept = firstFree(data, KEPT);
+    Path kept = DurableFiles.firstFree(data, KEPT);
     DurableFiles.rename(originals, kept);
     return Optional.of(kept);
-  }
-
-  /** The prefix with the lowest number from 1 on that no file in the directory has. */
-  static Path firstFree(Path data, String prefix) {
-    return IntStream.iterate(1, number -> number + 1)
-        .mapToObj(number -> data.resolve(prefix + number))
-        .filter(path -> !Files.exists(path))
-        .findFirst()
-        .orElseThrow();
   }
 
   private static void move(Stream<Path> files, Path to) {

@@ -111,7 +111,7 @@ final class DivergedDirectory {
     Path kept = data.resolve(KEPT);
     if (Files.exists(kept)) {
       // A repair that is repeated sets aside only what it has learned meanwhile.
-      DurableFiles.rename(kept, DirectorySwap.firstFree(data, KEPT + "."));
+      DurableFiles.rename(kept, DurableFiles.firstFree(data, KEPT + "."));
     }
     DurableFiles.rename(aside, kept);
     return Optional.of(

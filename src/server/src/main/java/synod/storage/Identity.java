@@ -38,7 +38,7 @@ import synod.store.log.SessionId;
  * @param history the incarnation that opened the directory last, and those before it
  * @param formatOfSnapshots the format that the level of a snapshot here needs, or {@link #ANY}
  */
-record Identity(
+public record Identity(
     DataDirectory.Owner owner, long clusterId, IncarnationHistory history, int formatOfSnapshots) {
   static final String FILE = "identity";
 
@@ -103,7 +103,7 @@ record Identity(
     return new Identity(owner, 0, IncarnationHistory.of(first), ANY);
   }
 
-  Incarnation incarnation() {
+  public Incarnation incarnation() {
     return history.latest();
   }
 
@@ -155,7 +155,7 @@ record Identity(
   // ---------------------------------------------------------------- the file
 
   /** Reads the identity of a data directory. Returns nothing if the file does not exist. */
-  static Optional<Identity> read(Path data) {
+  public static Optional<Identity> read(Path data) {
     Path file = data.resolve(FILE);
     try {
       return Files.exists(file)

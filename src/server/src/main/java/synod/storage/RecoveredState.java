@@ -273,7 +273,7 @@ public final class RecoveredState {
     long id = survivor.identity().clusterId();
     long covered = id == formerClusterId || id == 0 ? applied : 0;
     boolean isKnown = survivor.lastSlot() <= covered || read.contains(fingerprint(survivor));
-    if (!isKnown && !DivergedDirectory.isMarked(survivor.path())) {
+    if (!isKnown && !DirectoryContent.isDiverged(survivor.path())) {
       throw new StoreException(
           String.format(
               Locale.ROOT,

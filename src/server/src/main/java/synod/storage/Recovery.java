@@ -163,7 +163,7 @@ public final class Recovery {
 
   /** A state that differed from those of a majority is better only than none. */
   private void readAll(List<Path> directories, CloseStack closing) {
-    directories.stream().filter(DivergedDirectory::isMarked).forEach(diverged::add);
+    directories.stream().filter(DirectoryContent::isDiverged).forEach(diverged::add);
     directories.stream()
         .filter(path -> !diverged.contains(path))
         .forEach(path -> read(path, closing));

@@ -1,7 +1,6 @@
 package synod.storage;
 
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +60,7 @@ record Survivor(
     KvStateMachine machine = KvStateMachine.open(new BackupReader.InMemory(tables));
     long secret = identity.get().incarnation().directory();
     LogReader.Inspected log = LogReader.inspect(path.resolve("log"), machine, secret, closing);
-    if (Files.exists(path.resolve(DurableState.RECOUNT))) {
+    if (DirectoryContent.needsRecount(path)) {
       machine.countAnew();
     }
     List<StateSummary> states = machine.summaries(0, Integer.MAX_VALUE);
@@ -106,7 +105,7 @@ record Survivor(
   }
 
   private static Optional<Recovery.Flaw> flaw(Path data, LogReader.Inspected log) {
-    if (DivergedDirectory.isMarked(data)) {
+    if (DirectoryContent.isDiverged(data)) {
       return Optional.of(Recovery.Flaw.DIVERGED);
     }
     Optional<BoundsRecord> bounds = LogBounds.read(data).newest();

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -277,5 +278,14 @@ public final class DurableFiles {
     } catch (IOException e) {
       return reason(e);
     }
+  }
+
+  /** The prefix with the lowest number from 1 on that no file in the directory has. */
+  public static Path firstFree(Path data, String prefix) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> data.resolve(prefix + number))
+        .filter(path -> !Files.exists(path))
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -25,7 +25,10 @@ import synod.backup.BackupFiles;
 import synod.backup.replay.NotRestorable.Reason;
 import synod.base.StoreException;
 import synod.storage.BackupRestore;
+import synod.store.StateRepair;
+import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StateSummary;
+import synod.store.tables.Tables;
 
 /** A history of slots 1 to 9, one a second, with snapshots at slots 2 and 6. */
 final class PastRestoreTest {
@@ -232,7 +235,7 @@ final class PastRestoreTest {
   private WrittenHistory restoredAt(Instant at) throws IOException {
     PastRestore past = restore(directory, slot(5));
     long id = past.clusterId(OptionalLong.empty(), LATER);
-    WrittenHistory next = WrittenHistory.restored(past.state(), id, at);
+    WrittenHistory next = restoredFrom(past.state(), id, at);
     next.snapshotOf(past.state().point().time());
     next.slot();
     next.slot("set second life");
@@ -278,7 +281,7 @@ final class PastRestoreTest {
   private long restoreAndGoOn(RestoreTarget target, Instant at) throws IOException {
     PastRestore past = restore(directory, target);
     WrittenHistory next =
-        WrittenHistory.restored(past.state(), past.clusterId(OptionalLong.empty(), at(at)), at);
+        restoredFrom(past.state(), past.clusterId(OptionalLong.empty(), at(at)), at);
     next.slot();
     next.snapshot();
     return next.slot("set lock taken");
@@ -297,5 +300,13 @@ final class PastRestoreTest {
     var behind = at(START.plusSeconds(150));
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.empty(), behind));
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL), LATER));
+  }
+
+  /** The history of the store that a restore with this id makes of a state. */
+  private static WrittenHistory restoredFrom(PastState state, long clusterId, Instant start)
+      throws IOException {
+    Tables tables = state.tables();
+    StateRepair.startEpoch(new RestoreOffset(clusterId >>> 24), tables);
+    return new WrittenHistory(state.history().path().resolveSibling(""), clusterId, start, tables);
   }
 }

@@ -19,13 +19,12 @@ import synod.backup.LogWriter;
 import synod.backup.Receipt;
 import synod.backup.RestorePoint;
 import synod.base.Bytes;
+import synod.memory.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
-import synod.storage.BackupReader;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
-import synod.store.StateRepair;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
@@ -60,7 +59,7 @@ public final class WrittenHistory {
       throws IOException {
     this.folder = Files.createDirectories(BackupFiles.history(directory, clusterId));
     this.tables = tables;
-    this.machine = BackupReader.open(tables);
+    this.machine = KvStateMachine.open(new MemoryState(tables));
     this.session =
         new SessionId(new ReplicaId(1), start.toEpochMilli() - RestoreOffset.START_OF_2026).value();
     this.now = start;
@@ -72,14 +71,6 @@ public final class WrittenHistory {
     now = restored;
     snapshot();
     now = own;
-  }
-
-  /** The history of the store that a restore with this id makes of a state. */
-  static WrittenHistory restored(PastState state, long clusterId, Instant start)
-      throws IOException {
-    Tables tables = state.tables();
-    StateRepair.startEpoch(new RestoreOffset(clusterId >>> 24), tables);
-    return new WrittenHistory(state.history().path().resolveSibling(""), clusterId, start, tables);
   }
 
   public Path folder() {

@@ -43,15 +43,18 @@ import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Tools;
+import synod.memory.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
 import synod.paxos.time.TimeOfDay;
-import synod.storage.BackupReader;
+import synod.storage.files.DurableFiles.From;
 import synod.storage.files.FileKind;
+import synod.storage.snapshots.SnapshotFile;
 import synod.store.KvStateMachine;
 import synod.store.Transfers;
+import synod.store.tables.Tables;
 
 /** Replicas apply one slot a second, and each has a pass of its writer after it. */
 class BackupWriterTest {
@@ -158,7 +161,8 @@ class BackupWriterTest {
     Range last = history.ranges().get(history.ranges().size() - 1);
     for (StoredSnapshot snapshot : history.snapshots()) {
       if (snapshot.point().slot() >= last.first().slot()) {
-        KvStateMachine state = (KvStateMachine) BackupReader.open(snapshot.file());
+        Tables tables = SnapshotFile.ofBackup(snapshot.file()).load(From.CACHE, () -> false);
+        KvStateMachine state = KvStateMachine.open(new MemoryState(tables));
         try (SlotReader slots = history.slotsAfter(state.applied())) {
           for (var next = slots.next(); next.isPresent(); next = slots.next()) {
             state.apply(next.get().slot(), next.get().batch());

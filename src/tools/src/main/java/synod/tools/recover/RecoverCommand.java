@@ -11,9 +11,9 @@ import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory.Owner;
 import synod.storage.DirectorySwap;
-import synod.storage.DirectorySwap.Command;
 import synod.storage.RecoveredState;
 import synod.storage.Recovery;
+import synod.storage.SwapCommand;
 import synod.tools.offline.KnownBackups;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
@@ -52,7 +52,8 @@ public final class RecoverCommand {
     }
     // Before the locks, which would make a directory in the place of one that was moved away.
     requireStopped();
-    try (DirectorySwap swap = DirectorySwap.lock(Command.RECOVER, plan.targets(), plan.given())) {
+    try (DirectorySwap swap =
+        DirectorySwap.lock(SwapCommand.RECOVER, plan.targets(), plan.given())) {
       if (swap.wasInterrupted()) {
         resume(swap);
         return;
@@ -95,9 +96,9 @@ public final class RecoverCommand {
   }
 
   private void preview() {
-    DirectorySwap locks = DirectorySwap.lock(Command.RECOVER, List.of(), plan.sources());
+    DirectorySwap locks = DirectorySwap.lock(SwapCommand.RECOVER, List.of(), plan.sources());
     try (locks) {
-      plan.targets().forEach(DirectorySwap::requireNotInterrupted);
+      plan.targets().forEach(SwapCommand::requireNotInterrupted);
       arguments.from().ifPresentOrElse(this::received, () -> read(Optional.empty()));
       report.dryRun();
     }

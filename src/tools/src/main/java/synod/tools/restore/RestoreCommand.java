@@ -25,6 +25,7 @@ import synod.storage.BackupRestore.Known;
 import synod.storage.DataDirectory.Owner;
 import synod.storage.DirectoryContent;
 import synod.storage.DirectorySwap;
+import synod.storage.SwapCommand;
 import synod.store.tables.StateSummary;
 import synod.tools.offline.KnownBackups;
 import synod.tools.offline.RunningReplicas;
@@ -67,15 +68,14 @@ public final class RestoreCommand {
     List<Path> targets = List.copyOf(owners.keySet());
     requireStopped();
     // Before the backup is read, which may take long, and again under the locks.
-    if (targets.stream().noneMatch(DirectorySwap.Command.RESTORE::hasCommitted)) {
+    if (targets.stream().noneMatch(SwapCommand.RESTORE::hasCommitted)) {
       targets.forEach(BackupRestore::requireEmpty);
     }
     Source source = read();
     OptionalLong given = arguments.clusterId();
     given.ifPresent(id -> requireUnused(id, source));
     long fresh = clusterId(source);
-    try (DirectorySwap swap =
-        DirectorySwap.lock(DirectorySwap.Command.RESTORE, targets, List.of())) {
+    try (DirectorySwap swap = DirectorySwap.lock(SwapCommand.RESTORE, targets, List.of())) {
       long clusterId = swap.wasInterrupted() ? interruptedId(swap, source) : fresh;
       if (!swap.wasInterrupted()) {
         targets.forEach(BackupRestore::requireEmpty);

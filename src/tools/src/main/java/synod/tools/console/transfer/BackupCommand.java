@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.client.ErrorCode;
-import synod.storage.BackupReader;
+import synod.storage.DirectoryContent;
 import synod.storage.PassingBackup;
 import synod.storage.files.WholeFile;
+import synod.storage.snapshots.SnapshotFile;
+import synod.store.encoding.MalformedException;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.MemberFields;
@@ -258,7 +260,7 @@ public final class BackupCommand {
       throw new ConsoleCommand.Failed(
           file + " is there already: name a file that is not there yet");
     }
-    Optional<Path> data = BackupReader.dataDirectoryAround(file);
+    Optional<Path> data = DirectoryContent.directoryAround(file);
     if (data.isPresent()) {
       throw new ConsoleCommand.Failed(file + " lies within the data directory " + data.get());
     }
@@ -277,11 +279,20 @@ public final class BackupCommand {
       throws IOException {
     try (WholeFile whole = new WholeFile(file)) {
       copy(connection, offer, whole.out()::write);
-      BackupReader.verify(whole.sync());
+      verify(whole.sync());
       if (isEmptyDirectory(file)) {
         Files.delete(file);
       }
       whole.complete();
+    }
+  }
+
+  /** Reads the backup back from the disk, without holding its keys in memory. */
+  private static void verify(Path file) {
+    try {
+      SnapshotFile.ofBackup(file).verify(() -> false);
+    } catch (MalformedException e) {
+      throw new StoreException("the copy is damaged: " + e.getMessage(), e);
     }
   }
 
