@@ -13,10 +13,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import synod.process.Await;
 import synod.tools.console.Commands;
+import synod.tools.console.TransferCommands;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Daemon;
-import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.Screen;
 
 /** A console that runs some lines on a thread of its own. */
@@ -41,8 +41,8 @@ final class RunningImport implements AutoCloseable {
         new Commands(
             new ClusterClient(List.of(new Address(1, "127.0.0.1", port))),
             screen,
-            new Launcher(Path.of("run-cluster.sh"), screen),
-            Path.of("target"));
+            new Commands.Locations(Path.of("run-cluster.sh"), Path.of("target")),
+            TransferCommands::new);
     result = new FutureTask<>(() -> List.of(lines).stream().allMatch(commands::run));
     Daemon.start("console", result);
   }

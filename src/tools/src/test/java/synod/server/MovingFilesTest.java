@@ -30,13 +30,13 @@ import synod.storage.BackupRestore;
 import synod.store.SnapshotWriter;
 import synod.store.tables.Tables;
 import synod.tools.console.Commands;
-import synod.tools.console.ConsoleFixture;
+import synod.tools.console.TransferFixture;
 import synod.tools.console.remote.Address;
 
 /** {@code import} of the files that real servers write. */
 @Tag("full")
 final class MovingFilesTest extends MovingFixture {
-  private ConsoleFixture last;
+  private TransferFixture last;
 
   @TempDir Path directory;
 
@@ -51,7 +51,7 @@ final class MovingFilesTest extends MovingFixture {
 
   /** Runs lines in one console, and returns whether all have succeeded. */
   private boolean console(String... lines) {
-    last = new ConsoleFixture() {};
+    last = new TransferFixture();
     Commands commands = last.commands(new Address(1, "127.0.0.1", server.port()));
     return Arrays.stream(lines).allMatch(commands::run);
   }

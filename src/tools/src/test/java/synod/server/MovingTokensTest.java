@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import synod.server.call.ServerSettings;
-import synod.tools.console.ConsoleFixture;
+import synod.tools.console.TransferFixture;
 import synod.tools.console.remote.Address;
 
 /** {@code import} from another Synod, whose fencing tokens are higher than those of the store. */
@@ -19,7 +19,7 @@ final class MovingTokensTest extends ServerFixture {
   private final SoleReplica other = new SoleReplica(loop);
   private final Server from = Server.open(ExampleSettings.of(limits()), loop, other.service());
   private final Jedis source = new Jedis("127.0.0.1", from.port(), 60_000);
-  private final ConsoleFixture console = new ConsoleFixture() {};
+  private final TransferFixture console = new TransferFixture();
   private Jedis store;
 
   @Override

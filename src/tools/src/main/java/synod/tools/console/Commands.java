@@ -22,7 +22,6 @@ import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.cluster.SettingsCommands;
 import synod.tools.console.cluster.UpgradeCommand;
 import synod.tools.console.explain.ExplainCommands;
-import synod.tools.console.follow.FollowCommand;
 import synod.tools.console.load.BenchCommand;
 import synod.tools.console.load.LoadCommand;
 import synod.tools.console.remote.Address;
@@ -35,7 +34,6 @@ import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.top.TopCommand;
 import synod.tools.console.trace.TraceCommand;
-import synod.tools.console.transfer.ExportCommand;
 import synod.tools.console.transfer.PrefixCommands;
 
 /** All commands, by name. State: whether {@code exit} was called. */
@@ -60,23 +58,33 @@ public final class Commands {
   private final Launcher launcher;
   private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();
   private final TopCommand top;
-  private final FollowCommand follow;
+  private final Transfers transfers;
   private ConsoleCommand.Waiter waiter = CountDownLatch::await;
   private Question question = Question.NOBODY;
   private boolean ended;
 
-  /** {@code run}: the directory for pictures. */
-  public Commands(ClusterClient client, Screen screen, Launcher launcher, Path run) {
+  /**
+   * The files of an installation that a console needs.
+   *
+   * @param script starts and stops replicas; {@link Launcher#NONE} if they run elsewhere
+   * @param run the directory for the command history and for pictures
+   */
+  public record Locations(Path script, Path run) {}
+
+  public Commands(
+      ClusterClient client, Screen screen, Locations locations, Transfers.Factory transfers) {
+    Path run = locations.run();
     this.client = client;
     this.screen = screen;
-    this.launcher = launcher;
+    this.launcher = new Launcher(locations.script(), screen);
     this.top = new TopCommand(client, screen, launcher);
-    this.follow = new FollowCommand(client, screen, this::ask, System.getenv());
+    this.transfers = transfers.of(client, screen, launcher, this::ask);
     new DataCommands(client, screen, launcher).all().forEach(this::add);
     new PrefixCommands(client, screen, this::ask).all().forEach(this::add);
-    add(follow.command());
-    add(new ExportCommand(client, screen, launcher).command());
-    new ReplicaCommands(client, screen, launcher).all().forEach(this::add);
+    this.transfers.commands().forEach(this::add);
+    new ReplicaCommands(client, screen, launcher, this.transfers::printUnfinished)
+        .all()
+        .forEach(this::add);
     new MemberCommands(client, screen).all().forEach(this::add);
     add(
         new RepairCommand(client, screen, launcher, run, arguments -> find("member").run(arguments))
@@ -122,6 +130,14 @@ public final class Commands {
     return client;
   }
 
+  Launcher launcher() {
+    return launcher;
+  }
+
+  Transfers transfers() {
+    return transfers;
+  }
+
   boolean ended() {
     return ended;
   }
@@ -134,7 +150,7 @@ public final class Commands {
   /** Enables the live view on a terminal. */
   void useTerminal(Terminal terminal) {
     top.useTerminal(terminal);
-    follow.finishOnEnter(() -> Prompt.hasEnter(terminal));
+    transfers.finishOnEnter(() -> Prompt.hasEnter(terminal));
     askWith(text -> Prompt.ask(terminal, text));
   }
 

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.RollingRestart;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.RawText;
@@ -29,21 +28,18 @@ public final class ConsoleSession {
   private static final int CANNOT_LOG_IN = 4;
 
   private final Screen screen;
-  private final Launcher launcher;
   private final Path directory;
   private final Commands commands;
 
-  /**
-   * Makes a console that has not connected yet.
-   *
-   * @param script starts and stops replicas; {@link Launcher#NONE} if they run elsewhere
-   * @param directory for the command history and for pictures
-   */
-  public ConsoleSession(ClusterClient client, Screen screen, Path script, Path directory) {
+  /** Makes a console that has not connected yet. */
+  public ConsoleSession(
+      ClusterClient client,
+      Screen screen,
+      Commands.Locations locations,
+      Transfers.Factory transfers) {
     this.screen = screen;
-    this.launcher = new Launcher(script, screen);
-    this.directory = directory;
-    this.commands = new Commands(client, screen, launcher, directory);
+    this.directory = locations.run();
+    this.commands = new Commands(client, screen, locations, transfers);
   }
 
   /**
@@ -114,7 +110,7 @@ public final class ConsoleSession {
   /** For the launcher, which has checked that all replicas run on this machine. */
   private int restartAll() {
     try {
-      new RollingRestart(commands.client(), screen, launcher).run();
+      new RollingRestart(commands.client(), screen, commands.launcher()).run();
       return 0;
     } catch (ConsoleCommand.Failed e) {
       screen.printError(commands.client().causeOf(e).getMessage());
@@ -127,7 +123,7 @@ public final class ConsoleSession {
     if (asJson) {
       screen.beginJson();
     }
-    boolean isImporting = status.printTo(screen);
+    boolean isImporting = status.printTo(screen, commands.transfers()::printUnfinished);
     screen.endJson();
     if (status.areAllDown()) {
       return NONE_RUNS;

@@ -14,7 +14,6 @@ import synod.diagnostics.Fact;
 import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.cluster.StoreComparison;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -127,7 +126,7 @@ final class Demo {
 
   private void removeKeys() throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
-      new KeyReader(store).scan(prefix, store::delete);
+      store.scan(prefix, store::delete);
     }
   }
 

@@ -14,7 +14,9 @@ import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.config.Settings;
+import synod.tools.console.Commands;
 import synod.tools.console.ConsoleSession;
+import synod.tools.console.TransferCommands;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.HelpTable;
@@ -339,7 +341,8 @@ public final class Main {
   private int console(String mode, List<String> arguments) throws Refused, IOException {
     Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
     ClusterClient client = ConsoleTarget.client(url, installation);
-    return new ConsoleSession(client, Terminal.screen(), script, installation.run())
+    var locations = new Commands.Locations(script, installation.run());
+    return new ConsoleSession(client, Terminal.screen(), locations, TransferCommands::new)
         .run(mode, arguments);
   }
 }

@@ -33,7 +33,8 @@ public final class ConsoleProcess {
             .map(at -> new Address(Integer.parseInt(at[0]), "127.0.0.1", Integer.parseInt(at[1])))
             .toList();
     Screen screen = new Screen(new PrintStream(System.out, false, UTF_8), 0, Screen.Style.PLAIN);
+    var locations = new Commands.Locations(Path.of(launcher), Path.of(directory));
     return new ConsoleSession(
-        new ClusterClient(addresses), screen, Path.of(launcher), Path.of(directory));
+        new ClusterClient(addresses), screen, locations, TransferCommands::new);
   }
 }

@@ -11,10 +11,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Awkward;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 
 final class ScriptInputTest extends ConsoleFixture {
@@ -58,9 +61,12 @@ final class ScriptInputTest extends ConsoleFixture {
   @Test
   void runsNoCommandLineWithALetterThatJavaCouldNotDecode() throws IOException {
     try (FakeReplica replica = new FakeReplica(request -> "+OK\r\n")) {
-      int port = replica.address(1).port();
+      var locations = new Commands.Locations(Launcher.NONE, Path.of("target"));
+      ClusterClient client = new ClusterClient(List.of(replica.address(1)));
 
-      int code = ConsoleProcess.run(port, "exec", "put a 1", "put b Gr\ufffde");
+      int code =
+          new ConsoleSession(client, screen, locations, NO_TRANSFERS)
+              .run("exec", List.of("put a 1", "put b Gr\ufffde"));
 
       assertEquals(1, code);
       assertEquals(List.of(), replica.requests());

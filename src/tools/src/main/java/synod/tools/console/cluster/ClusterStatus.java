@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import synod.tools.console.follow.UnfinishedImport;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
@@ -158,8 +157,12 @@ public final class ClusterStatus {
 
   // ---------------------------------------------------------------- output
 
-  /** Returns whether an import holds a database, which then refuses the writes of programs. */
-  public boolean printTo(Screen screen) {
+  /**
+   * Returns whether an import holds a database, which then refuses the writes of programs.
+   *
+   * @param printImports prints the unfinished imports that a replica knows, and has that answer
+   */
+  public boolean printTo(Screen screen, Predicate<Address> printImports) {
     if (up.isEmpty() && !isForbidden() && replicas.get(0).id() == Address.NO_ID) {
       replicas.forEach(given -> screen.print("no replica answers at " + given));
       return false;
@@ -173,8 +176,7 @@ public final class ClusterStatus {
     roomLines().forEach(screen::print);
     BackupLines.of(up.values()).forEach(screen::print);
     // Without a quorum the read would wait.
-    return serves()
-        && bestInformed().map(replica -> UnfinishedImport.printAll(replica, screen)).orElse(false);
+    return serves() && bestInformed().map(printImports::test).orElse(false);
   }
 
   /** What the keys leave of the memory at the fullest replica, and the long tasks of each. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
@@ -24,11 +25,15 @@ public final class ReplicaCommands {
   private final ClusterClient client;
   private final Screen screen;
   private final Launcher launcher;
+  private final Predicate<Address> printImports;
 
-  public ReplicaCommands(ClusterClient client, Screen screen, Launcher launcher) {
+  /** {@code printImports}: see {@link ClusterStatus#printTo}. */
+  public ReplicaCommands(
+      ClusterClient client, Screen screen, Launcher launcher, Predicate<Address> printImports) {
     this.client = client;
     this.screen = screen;
     this.launcher = launcher;
+    this.printImports = printImports;
   }
 
   public List<ConsoleCommand> all() {
@@ -85,7 +90,7 @@ public final class ReplicaCommands {
 
   private void status() throws ConsoleCommand.Failed {
     ClusterStatus status = ClusterStatus.querySettled(client.replicas());
-    status.printTo(screen);
+    status.printTo(screen, printImports);
     if (status.up().isEmpty()) {
       Poll.requireAdmission(client.replicas());
       throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);

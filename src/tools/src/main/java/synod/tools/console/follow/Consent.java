@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 
@@ -65,7 +65,7 @@ final class Consent {
 
   private static String describe(Map<Integer, Long> keys) {
     return keys.entrySet().stream()
-        .map(each -> KeyReader.counted(each.getValue()) + " in database " + each.getKey())
+        .map(each -> KeyText.counted(each.getValue()) + " in database " + each.getKey())
         .collect(Collectors.joining(" and "));
   }
 

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import synod.backup.replay.Options;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
@@ -252,7 +252,7 @@ public final class FollowCommand {
     if (state.note(Doubts.COMPARED).isEmpty()) {
       screen.print("warning: not all keys were compared with the source, so some may be missing");
     } else if (doubted > 0) {
-      screen.print("warning: " + KeyReader.counted(doubted) + " may differ from the source");
+      screen.print("warning: " + KeyText.counted(doubted) + " may differ from the source");
     }
   }
 }

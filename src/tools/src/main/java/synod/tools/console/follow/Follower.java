@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -227,7 +227,7 @@ final class Follower {
       int failed = doubts.failed().size();
       report.event(
           "caught up"
-              + (failed == 0 ? "" : ", but " + KeyReader.counted(failed) + " cannot be copied")
+              + (failed == 0 ? "" : ", but " + KeyText.counted(failed) + " cannot be copied")
               + (isFinishing ? "" : ". " + finish.howTo()));
     }
   }
@@ -273,6 +273,6 @@ final class Follower {
             .map(server -> server.lag().describe(now))
             .distinct()
             .collect(Collectors.joining("; "))
-        + comparison.progress().map(keys -> "; comparing: " + KeyReader.counted(keys)).orElse("");
+        + comparison.progress().map(keys -> "; comparing: " + KeyText.counted(keys)).orElse("");
   }
 }

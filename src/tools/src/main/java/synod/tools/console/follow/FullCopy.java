@@ -3,7 +3,7 @@ package synod.tools.console.follow;
 import java.io.IOException;
 import java.util.List;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.transfer.ImportTally;
@@ -50,7 +50,7 @@ final class FullCopy {
       throw new ConsoleCommand.Failed(
           reason(continues)
               + ", so a full copy would replace the "
-              + KeyReader.counted(keys)
+              + KeyText.counted(keys)
               + " that the store has of it, and delete "
               + lost[0]
               + " of them. Nothing was replaced: '--follow --delete' allows that, and '--follow"
@@ -90,13 +90,12 @@ final class FullCopy {
         new RdbLoader(target.in(scope.home()), options, tally)
             .load(server.link().rdb().open(), progress("copying"));
     loaded.notes().forEach(report::event);
-    String keys = KeyReader.counted(tally.copied() + tally.same());
+    String keys = KeyText.counted(tally.copied() + tally.same());
     report.event("copied " + keys + " in " + ImportReport.seconds(System.nanoTime() - began));
     tally
         .refused()
         .forEach(
-            (why, its) ->
-                report.event("not copied: " + KeyReader.counted(its.count()) + ": " + why));
+            (why, its) -> report.event("not copied: " + KeyText.counted(its.count()) + ": " + why));
     // A source that is a replica passes on the stream of its master, without a SELECT of its own.
     String selected = loaded.aux().getOrDefault("repl-stream-db", "");
     return copy.in(selected.matches("[0-9]{1,9}") ? Integer.parseInt(selected) : 0);
@@ -111,16 +110,15 @@ final class FullCopy {
     long[] keys = {0};
     for (int database : target.state().databases()) {
       CommandSender store = target.in(database);
-      new KeyReader(store)
-          .scan(
-              "",
-              names -> {
-                Interruption.check();
-                List<String> own = names.stream().filter(it -> source.owns(server, it)).toList();
-                keys[0] += own.size();
-                report.progress("looking for deleted keys: " + keys[0]);
-                visitor.accept(store, survey.names().missing(database, own));
-              });
+      store.scan(
+          "",
+          names -> {
+            Interruption.check();
+            List<String> own = names.stream().filter(it -> source.owns(server, it)).toList();
+            keys[0] += own.size();
+            report.progress("looking for deleted keys: " + keys[0]);
+            visitor.accept(store, survey.names().missing(database, own));
+          });
     }
     return keys[0];
   }
@@ -129,7 +127,7 @@ final class FullCopy {
     long size = Math.max(1, server.link().rdb().size());
     return (keys, bytes) -> {
       Interruption.check();
-      report.progress(phase + ": " + KeyReader.counted(keys) + ", " + 100 * bytes / size + "%");
+      report.progress(phase + ": " + KeyText.counted(keys) + ", " + 100 * bytes / size + "%");
     };
   }
 }

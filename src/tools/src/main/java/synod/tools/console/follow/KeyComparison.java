@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.tools.console.follow.DatabaseMapping.SourceKey;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.transfer.KeyCopier;
 
@@ -60,7 +59,8 @@ final class KeyComparison {
     doubts.retryFailed();
     for (int database : target.state().databases()) {
       int there = target.scope().source(database);
-      new KeyReader(target.in(database))
+      target
+          .in(database)
           .scan(
               KeyCopier.UNFINISHED,
               parts -> parts.forEach(name -> doubts.doubt(new SourceKey(there, name))));

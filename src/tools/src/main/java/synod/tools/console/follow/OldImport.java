@@ -8,6 +8,7 @@ import java.util.UUID;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -133,15 +134,14 @@ record OldImport(int database, Map<String, String> fields) {
     long[] keys = {0};
     for (int each : databases) {
       store.select(each);
-      new KeyReader(store)
-          .scan(
-              "",
-              names -> {
-                Interruption.check();
-                release(store, names, change);
-                keys[0] += names.size();
-                report.progress("correcting times of expiry: " + KeyReader.counted(keys[0]));
-              });
+      store.scan(
+          "",
+          names -> {
+            Interruption.check();
+            release(store, names, change);
+            keys[0] += names.size();
+            report.progress("correcting times of expiry: " + KeyText.counted(keys[0]));
+          });
       store.callSure("DEL", INDEX);
     }
     store.select(database);

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import synod.tools.console.follow.CommandStream.Received;
 import synod.tools.console.follow.DatabaseMapping.SourceKey;
 import synod.tools.console.follow.ProgramWrites.Change;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TextTable;
@@ -77,7 +77,7 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
 
   private ConsoleCommand.Failed different(Doubts doubts) {
     String keys =
-        (doubts.hasComparedAll() ? "" : "at least ") + KeyReader.counted(doubts.failed().size());
+        (doubts.hasComparedAll() ? "" : "at least ") + KeyText.counted(doubts.failed().size());
     boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
     return new ConsoleCommand.Failed(
         (doubts.failed().isEmpty() ? "libraries" : keys)

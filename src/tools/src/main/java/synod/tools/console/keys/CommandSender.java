@@ -15,8 +15,7 @@ public interface CommandSender {
    * Sends commands that belong together in groups of one size. The replies of a group are handed on
    * as they arrive, so that no others are in memory. {@code replies} must not call this server.
    */
-  default void callGroups(
-      int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
+  default void callGroups(int size, List<List<String>> commands, Sink<List<RespReply>> replies)
       throws ConsoleCommand.Failed {
     for (int i = 0; i < commands.size(); i += size) {
       replies.accept(call(commands.subList(i, i + size)));
@@ -35,6 +34,23 @@ public interface CommandSender {
       throw new ConsoleCommand.Failed(arguments[0] + ": " + failure.message(), failure.code());
     }
     return reply;
+  }
+
+  /** Visits the names of all keys that begin like this, page by page. A name may come twice. */
+  default void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
+    String cursor = "0";
+    do {
+      RespReply reply =
+          prefix.isEmpty()
+              ? callSure("SCAN", cursor, "COUNT", "200")
+              : callSure("SCAN", cursor, "MATCH", KeyText.escaped(prefix) + "*", "COUNT", "1000");
+      List<RespReply> parts = reply.array();
+      cursor = parts.get(0).raw();
+      List<String> names = parts.get(1).array().stream().map(RespReply::raw).toList();
+      if (!names.isEmpty()) {
+        pages.accept(names);
+      }
+    } while (!cursor.equals("0"));
   }
 
   /** Deletes keys, if there are any. */

@@ -20,10 +20,10 @@ public final class HashPieces {
   private static final int MOST_FIELDS = 512;
 
   private final String to;
-  private final KeyReader.Sink<List<String>> commands;
+  private final Sink<List<String>> commands;
 
   /** The commands write to the key {@code to}. */
-  public HashPieces(String to, KeyReader.Sink<List<String>> commands) {
+  public HashPieces(String to, Sink<List<String>> commands) {
     this.to = to;
     this.commands = commands;
   }

@@ -18,8 +18,6 @@ public final class KeyReader {
 
   public static final int LARGE = 256 << 10;
 
-  private static final String PAGE = "200";
-
   /** A piece has about this many bytes. The first one of a value has few elements. */
   private static final int PIECE_BYTES = 256 << 10;
 
@@ -69,35 +67,6 @@ public final class KeyReader {
     public boolean isLarge() {
       return bytes >= LARGE;
     }
-  }
-
-  /** Receives something that may fail. */
-  public interface Sink<T> {
-    void accept(T next) throws ConsoleCommand.Failed;
-  }
-
-  // ---------------------------------------------------------------- names
-
-  /** Visits the names of all keys that begin like this, page by page. A name may come twice. */
-  public void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
-    String cursor = "0";
-    do {
-      RespReply reply =
-          prefix.isEmpty()
-              ? server.callSure("SCAN", cursor, "COUNT", PAGE)
-              : server.callSure("SCAN", cursor, "MATCH", escaped(prefix) + "*", "COUNT", "1000");
-      List<RespReply> parts = reply.array();
-      cursor = parts.get(0).raw();
-      List<String> names = parts.get(1).array().stream().map(RespReply::raw).toList();
-      if (!names.isEmpty()) {
-        pages.accept(names);
-      }
-    } while (!cursor.equals("0"));
-  }
-
-  /** A prefix as a pattern that matches nothing else. */
-  static String escaped(String prefix) {
-    return prefix.replaceAll("([*?\\[\\]\\\\^])", "\\\\$1");
   }
 
   // ---------------------------------------------------------------- sizes
@@ -324,10 +293,5 @@ public final class KeyReader {
     if (arguments.size() > 2) {
       commands.accept(arguments);
     }
-  }
-
-  /** Returns "1 key", "2 keys", and so on. */
-  public static String counted(long keys) {
-    return keys + (keys == 1 ? " key" : " keys");
   }
 }

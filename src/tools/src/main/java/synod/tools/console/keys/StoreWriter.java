@@ -78,8 +78,7 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
   }
 
   @Override
-  public void callGroups(
-      int size, List<List<String>> commands, KeyReader.Sink<List<RespReply>> replies)
+  public void callGroups(int size, List<List<String>> commands, Sink<List<RespReply>> replies)
       throws ConsoleCommand.Failed {
     int[] done = {0};
     Await await = new Await(patience, DELAY_MS);

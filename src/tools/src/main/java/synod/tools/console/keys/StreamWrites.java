@@ -34,7 +34,7 @@ public final class StreamWrites {
   public static final String RELEASE = "XNACK";
 
   private final String key;
-  private final KeyReader.Sink<List<String>> commands;
+  private final Sink<List<String>> commands;
 
   /** The next pending entry of each group. */
   private final PriorityQueue<Claim> claims = new PriorityQueue<>(Comparator.comparing(Claim::id));
@@ -59,7 +59,7 @@ public final class StreamWrites {
   }
 
   /** The key must not exist. The first command creates it. */
-  public StreamWrites(String key, KeyReader.Sink<List<String>> commands) {
+  public StreamWrites(String key, Sink<List<String>> commands) {
     this.key = key;
     this.commands = commands;
   }

@@ -29,7 +29,7 @@ final class ValueDigest {
   private ValueDigest() {}
 
   /** {@code pieces}: also gets the commands that would write the value. */
-  static String of(KeyReader reader, KeyReader.Entry key, KeyReader.Sink<List<String>> pieces)
+  static String of(KeyReader reader, KeyReader.Entry key, Sink<List<String>> pieces)
       throws ConsoleCommand.Failed {
     ValueDigest digest = new ValueDigest();
     reader.readInPieces(

@@ -29,6 +29,7 @@ import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
 import synod.tools.console.keys.KeySelection;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.remote.ClusterClient;
@@ -173,7 +174,7 @@ public final class ExportCommand {
       if (copy.expired > 0) {
         System.err.println(
             "warning: "
-                + KeyReader.counted(copy.expired)
+                + KeyText.counted(copy.expired)
                 + " of the export expired meanwhile. Loading such a key deletes the key of its name");
       }
       return copy.keys;
@@ -222,7 +223,7 @@ public final class ExportCommand {
       if (selected.isOneName()) {
         add(List.of(raw(selected.start())));
       } else {
-        reader.scan(raw(selected.start()), this::add);
+        store.scan(raw(selected.start()), this::add);
       }
       for (Map.Entry<String, HeldElements.OfKey> emptied : new LinkedHashMap<>(held).entrySet()) {
         write(List.of("DEL", emptied.getKey()));

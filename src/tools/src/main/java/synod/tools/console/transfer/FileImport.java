@@ -11,7 +11,7 @@ import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
 import synod.storage.files.FileKind;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
@@ -154,7 +154,7 @@ final class FileImport {
     return new ConsoleCommand.Failed(
         problem
             + ". Written before that: "
-            + KeyReader.counted(tally.copied())
+            + KeyText.counted(tally.copied())
             + (loader.libraries() > 0 ? ", and libraries of functions" : "")
             + "; nothing was deleted");
   }

@@ -2,12 +2,13 @@ package synod.tools.console.transfer;
 
 import java.util.List;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
+import synod.tools.console.keys.Sink;
 import synod.tools.console.shell.ConsoleCommand;
 
 /** Keys that are counted for a question to the user, and then looked for again to be deleted. */
 interface FoundKeys {
-  void scan(KeyReader.Sink<List<String>> pages) throws ConsoleCommand.Failed;
+  void scan(Sink<List<String>> pages) throws ConsoleCommand.Failed;
 
   default long count() throws ConsoleCommand.Failed {
     long[] count = {0};
@@ -21,7 +22,7 @@ interface FoundKeys {
     scan(
         names -> {
           if (deleted[0] + names.size() > agreed) {
-            String done = "deleted " + KeyReader.counted(deleted[0]);
+            String done = "deleted " + KeyText.counted(deleted[0]);
             throw new ConsoleCommand.Failed(
                 done + "; there are more than " + agreed + " now: run it again");
           }

@@ -3,7 +3,7 @@ package synod.tools.console.transfer;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
@@ -48,7 +48,7 @@ final class ImportProgress {
     return String.format(
         Locale.ROOT,
         "read %s in %.1f s, %.0f keys/s",
-        KeyReader.counted(keys),
+        KeyText.counted(keys),
         seconds,
         keys / seconds);
   }

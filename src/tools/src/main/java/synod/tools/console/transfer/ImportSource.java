@@ -15,7 +15,7 @@ import synod.client.ErrorCode;
 import synod.client.resp.RespReader;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.DatabaseSizes;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespConnection;
@@ -188,7 +188,7 @@ public final class ImportSource implements CommandSender, AutoCloseable {
         .filter(size -> !size.getKey().equals(database.get()))
         .map(
             size ->
-                "not read: " + KeyReader.counted(size.getValue()) + " in database " + size.getKey())
+                "not read: " + KeyText.counted(size.getValue()) + " in database " + size.getKey())
         .toList();
   }
 

@@ -10,7 +10,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.client.ErrorCode;
 import synod.commands.RefusalCode;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -138,7 +138,7 @@ public final class ImportTally {
       screen.print(table());
       long count = refused.values().stream().mapToLong(Refused::count).sum();
       throw new ConsoleCommand.Failed(
-          KeyReader.counted(count) + " could not be copied: see the table");
+          KeyText.counted(count) + " could not be copied: see the table");
     }
     if (lacking.isPresent()) {
       throw new ConsoleCommand.Failed("not all " + lacking.get() + " could be copied: see above");

@@ -2,7 +2,8 @@ package synod.tools.console.transfer;
 
 import java.util.List;
 import synod.tools.console.keys.CommandSender;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
+import synod.tools.console.keys.Sink;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
@@ -26,7 +27,7 @@ public record Leftovers(CommandSender store, Screen screen, Question question) {
     if (count == 0) {
       return;
     }
-    String keys = KeyReader.counted(count) + " that the source does not have";
+    String keys = KeyText.counted(count) + " that the source does not have";
     if (!isConfirmed && !question.ask("delete " + keys)) {
       screen.print("kept " + keys);
       return;
@@ -35,18 +36,18 @@ public record Leftovers(CommandSender store, Screen screen, Question question) {
     screen.print("deleted", deleted, "deleted: " + deleted);
   }
 
-  private void scan(Source source, List<Integer> databases, KeyReader.Sink<List<String>> found)
+  private void scan(Source source, List<Integer> databases, Sink<List<String>> found)
       throws ConsoleCommand.Failed {
     for (int database : databases) {
       if (source.covers(database)) {
         store.select(database);
-        new KeyReader(store).scan("", names -> pass(source.missing(database, names), found));
+        store.scan("", names -> pass(source.missing(database, names), found));
       }
     }
   }
 
   /** Another import may be gathering a value. */
-  private static void pass(List<String> missing, KeyReader.Sink<List<String>> found)
+  private static void pass(List<String> missing, Sink<List<String>> found)
       throws ConsoleCommand.Failed {
     List<String> names =
         missing.stream().filter(name -> !name.startsWith(KeyCopier.UNFINISHED)).toList();

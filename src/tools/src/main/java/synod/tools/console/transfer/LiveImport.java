@@ -8,7 +8,6 @@ import java.util.Optional;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
-import synod.tools.console.keys.KeyReader;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
@@ -102,18 +101,17 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     String all = source.callSure("DBSIZE").display();
     ImportProgress progress = new ImportProgress(screen);
     long[] read = {0};
-    new KeyReader(source)
-        .scan(
-            "",
-            names -> {
-              tokens.follow();
-              if (tokens.hasRaised()) {
-                copier.rewriteEqualKeys();
-              }
-              copier.copy(names);
-              read[0] += names.size();
-              progress.show(() -> title + progress.rate(read[0]) + " of " + all);
-            });
+    source.scan(
+        "",
+        names -> {
+          tokens.follow();
+          if (tokens.hasRaised()) {
+            copier.rewriteEqualKeys();
+          }
+          copier.copy(names);
+          read[0] += names.size();
+          progress.show(() -> title + progress.rate(read[0]) + " of " + all);
+        });
     progress.end();
     screen.print(title + progress.rate(read[0]));
   }

@@ -2,7 +2,8 @@ package synod.tools.console.transfer;
 
 import java.util.ArrayList;
 import java.util.List;
-import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
+import synod.tools.console.keys.Sink;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
@@ -60,13 +61,12 @@ public final class PrefixCommands {
         });
     shown.forEach(screen::printKey);
     String rest = count[0] > shown.size() ? ", the first " + shown.size() + " are shown" : "";
-    screen.print("keys", count[0], KeyReader.counted(count[0]) + rest);
+    screen.print("keys", count[0], KeyText.counted(count[0]) + rest);
   }
 
-  private void scan(String prefix, KeyReader.Sink<List<String>> pages)
-      throws ConsoleCommand.Failed {
+  private void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
-      new KeyReader(store).scan(prefix, pages);
+      store.scan(prefix, pages);
     }
   }
 
@@ -88,14 +88,14 @@ public final class PrefixCommands {
 
   private void deleteAll(StoreWriter store, String prefix, boolean isConfirmed)
       throws ConsoleCommand.Failed {
-    FoundKeys found = pages -> new KeyReader(store).scan(prefix, pages);
+    FoundKeys found = pages -> store.scan(prefix, pages);
     long count = found.count();
-    String keys = KeyReader.counted(count) + (count == 1 ? " that begins" : " that begin");
+    String keys = KeyText.counted(count) + (count == 1 ? " that begins" : " that begin");
     if (count == 0) {
       screen.print("(none)");
     } else if (isConfirmed || question.ask("delete " + keys + " with " + RawText.display(prefix))) {
       long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
-      screen.print("deleted", deleted, "deleted " + KeyReader.counted(deleted));
+      screen.print("deleted", deleted, "deleted " + KeyText.counted(deleted));
     } else {
       screen.print("nothing was deleted");
     }

@@ -75,7 +75,7 @@ public final class Preflight {
     Optional<Integer> only = source.onlyDatabase();
     for (int database : only.isPresent() ? List.of(only.get()) : source.databases()) {
       source.select(database);
-      reader.scan(
+      source.scan(
           "",
           names ->
               isFound[0] |=

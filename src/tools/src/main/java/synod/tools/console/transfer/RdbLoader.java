@@ -29,6 +29,7 @@ import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.FunctionLibraries;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.KeyText;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -196,7 +197,7 @@ public final class RdbLoader {
       flush();
       notRead.forEach(
           (number, count) ->
-              notes.add("not read: " + KeyReader.counted(count) + " in database " + number));
+              notes.add("not read: " + KeyText.counted(count) + " in database " + number));
       return new Loaded(aux, names, keys, reader.offset(), List.copyOf(notes));
     }
 

@@ -19,6 +19,7 @@ import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.HashPieces;
 import synod.tools.console.keys.KeyDump;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.Sink;
 import synod.tools.console.keys.StreamWrites;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -206,7 +207,7 @@ final class RdbValue implements AutoCloseable {
     return value;
   }
 
-  private static void write(Dumped piece, String to, KeyReader.Sink<List<String>> commands)
+  private static void write(Dumped piece, String to, Sink<List<String>> commands)
       throws ConsoleCommand.Failed {
     if (!(piece instanceof Dumped.Text text)) {
       writeElements(piece, to, commands);
@@ -220,7 +221,7 @@ final class RdbValue implements AutoCloseable {
   }
 
   /** Gives the commands that add elements to a list, set, sorted set or hash. */
-  static void writeElements(Dumped value, String to, KeyReader.Sink<List<String>> commands)
+  static void writeElements(Dumped value, String to, Sink<List<String>> commands)
       throws ConsoleCommand.Failed {
     List<String> elements = new ArrayList<>();
     if (value instanceof Dumped.Fields hash) {

@@ -3,6 +3,7 @@ package synod.tools.console.transfer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.tools.console.keys.KeyReader;
+import synod.tools.console.keys.Sink;
 import synod.tools.console.shell.ConsoleCommand;
 
 /**
@@ -10,7 +11,7 @@ import synod.tools.console.shell.ConsoleCommand;
  * and each would wait for a slot of its own. Unlike a pipeline, a script keeps its order when it is
  * sent again; unlike a transaction, it can have a number in a session.
  */
-final class ScriptBatch implements KeyReader.Sink<List<String>> {
+final class ScriptBatch implements Sink<List<String>> {
   /** Each command has the number of its arguments before it. The first error is the reply. */
   private static final String SCRIPT =
       """
@@ -26,11 +27,11 @@ final class ScriptBatch implements KeyReader.Sink<List<String>> {
   private static final int MOST_ARGUMENTS = 1000;
 
   private final String key;
-  private final KeyReader.Sink<List<String>> commands;
+  private final Sink<List<String>> commands;
   private final List<String> arguments = new ArrayList<>();
   private long bytes;
 
-  ScriptBatch(String key, KeyReader.Sink<List<String>> commands) {
+  ScriptBatch(String key, Sink<List<String>> commands) {
     this.key = key;
     this.commands = commands;
   }

@@ -132,7 +132,7 @@ final class ClusterStatusTest {
   void looksForNoImportWhileTheStoreDoesNotServe() throws IOException {
     try (FakeReplica one = new FakeReplica(arguments -> status(1, 1))) {
       ClusterStatus.query(List.of(one.address(1), FakeReplica.closed(2), FakeReplica.closed(3)))
-          .printTo(new ConsoleFixture() {}.screen);
+          .printTo(new ConsoleFixture() {}.screen, replica -> false);
 
       assertEquals(List.of(List.of("SYNOD", "STATUS")), one.requests());
     }

@@ -22,11 +22,11 @@ import synod.commands.table.WaitingCommands;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
-import synod.tools.console.ConsoleFixture;
+import synod.tools.console.TransferFixture;
 import synod.tools.console.shell.ConsoleCommand;
 
 /** The keys of a backup become commands for a Redis. */
-final class BackupKeysTest extends ConsoleFixture {
+final class BackupKeysTest extends TransferFixture {
   private final StateMachineFixture state = new StateMachineFixture();
 
   private void writeBackup(Path to) throws IOException {

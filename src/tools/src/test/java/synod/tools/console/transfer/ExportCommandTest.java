@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.BackupExport;
-import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
+import synod.tools.console.TransferFixture;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
@@ -26,7 +26,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** Where {@code export} writes. */
-final class ExportCommandTest extends ConsoleFixture {
+final class ExportCommandTest extends TransferFixture {
 
   @Test
   void writesNoErrorIntoTheData() throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.Payload;
-import synod.tools.console.ConsoleFixture;
+import synod.tools.console.TransferFixture;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.ExpiryTimes;
 import synod.tools.console.keys.KeyDump;
@@ -30,7 +30,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
 /** Copies keys that change or end while they are copied. */
-final class KeyCopierTest extends ConsoleFixture {
+final class KeyCopierTest extends TransferFixture {
   private static final RespReply GONE = new RespReply.Whole(-2);
   private static final RespReply NEVER = new RespReply.Whole(-1);
   private static final RespReply UNKNOWN = new RespReply.Failure("ERR unknown command");
