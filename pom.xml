@@ -19,7 +19,11 @@
 
   <!-- A module uses only those above it. docs/internals/contributing.md describes them. -->
   <modules>
-    <module>src/core</module>
+    <module>src/base</module>
+    <module>src/paxos</module>
+    <module>src/lua</module>
+    <module>src/state</module>
+    <module>src/gateway</module>
     <module>src/client</module>
     <module>src/server</module>
     <module>src/tools</module>
@@ -400,6 +404,65 @@
         <tests.seed>new</tests.seed>
         <sim.fresh>2000</sim.fresh>
       </properties>
+    </profile>
+    <profile>
+      <!-- Mutation testing, in place of the tests: docs/internals/verification.md. -->
+      <id>pit</id>
+      <properties>
+        <pit.classes>synod.paxos.*,synod.ring.*,synod.gateway.*,synod.store.*</pit.classes>
+        <pit.tests>synod.paxos.*Test,synod.ring.*Test,synod.gateway.*Test,synod.store.*Test</pit.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <!-- It runs JUnit 6 too: pitest-maven takes the launcher of the tests' own version. -->
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <targetClasses>${pit.classes}</targetClasses>
+              <targetTests>${pit.tests}</targetTests>
+              <!-- Some modules have none of these classes. -->
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <!-- They run thousands of worlds, so each mutation would take seconds. -->
+              <excludedTestClasses>
+                <param>synod.*SeedsTest</param>
+              </excludedTestClasses>
+              <!-- Each class has its own process, which lives too short for the second compiler. -->
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>-Xmx600m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+              <threads>2</threads>
+              <!-- A busy machine must not look like an endless loop, which counts as killed. -->
+              <timeoutConstant>10000</timeoutConstant>
+              <reportsDirectory>${top}/target/pit-reports/${project.artifactId}</reportsDirectory>
+              <timestampedReports>false</timestampedReports>
+              <verbosity>NO_SPINNER</verbosity>
+              <outputFormats>HTML,CSV,XML</outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- src/benchmarks/run.sh builds with it: docs/reference/performance.md. -->

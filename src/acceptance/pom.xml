@@ -42,7 +42,28 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-paxos</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-lua</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-state</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

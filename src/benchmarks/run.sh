@@ -100,8 +100,8 @@ case $benchmark in
       -rf json -rff target/jmh.json "${@:2}"
     ;;
   scripts)
-    [ -n "${SKIP_BUILD:-}" ] || mvn -B -q -pl src/core test-compile >&2
-    "$java" -cp src/core/target/classes:src/core/target/test-classes \
+    [ -n "${SKIP_BUILD:-}" ] || mvn -B -q -pl src/state -am test-compile >&2
+    "$java" -cp "$(printf '%s:' src/{base,paxos,lua,state}/target/{,test-}classes)" \
       synod.store.keys.HostileLoops | sort -n
     ;;
   help | -h | --help) usage ;;

@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
+      <artifactId>synod-base</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -49,13 +49,6 @@
     <dependency>
       <groupId>synod</groupId>
       <artifactId>synod</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>synod</groupId>
-      <artifactId>synod-tools</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -54,7 +54,7 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
+      <artifactId>synod-base</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

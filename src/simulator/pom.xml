@@ -33,7 +33,21 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-paxos</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-state</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -48,13 +62,6 @@
     <dependency>
       <groupId>synod</groupId>
       <artifactId>synod</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>synod</groupId>
-      <artifactId>synod-tools</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -57,13 +57,6 @@
     </dependency>
 
     <dependency>
-      <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>

@@ -39,7 +39,14 @@
 
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-core</artifactId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-state</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotWriter;
 import synod.store.Transfers;

@@ -23,7 +23,7 @@ import synod.diagnostics.RoleName;
 import synod.fixtures.Clocks;
 import synod.gateway.Gateway;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;

@@ -13,7 +13,7 @@ import synod.base.Bytes;
 import synod.config.Settings;
 import synod.memory.ForwardingJournal;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Acceptance;
 import synod.paxos.Network;
 import synod.paxos.ReplicaId;

@@ -25,7 +25,7 @@ import synod.fixtures.RealCluster;
 import synod.fixtures.Waits;
 import synod.gateway.ChangeOutcome;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Assertions;
 import synod.config.Settings;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.ReplicaId;
 import synod.paxos.time.LogClock;
 import synod.replica.ReplicaAssembly;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.fixtures.ChildJvm;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Acceptance;
 import synod.paxos.Journal;
 import synod.store.KvStateMachine;

@@ -26,7 +26,7 @@ import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.fixtures.QuickSyncs;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.storage.BackupRestore.Known;
 import synod.storage.files.DurableFiles;
 import synod.storage.snapshots.SnapshotFile;

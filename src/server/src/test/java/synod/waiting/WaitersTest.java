@@ -25,7 +25,7 @@ import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
 import synod.gateway.Confirmation;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;

@@ -17,7 +17,7 @@ import synod.client.ClientSettings;
 import synod.client.SynodClient;
 import synod.config.BadSettings;
 import synod.config.Settings;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.ReplicaId;
 import synod.replica.api.Replica;
 import synod.store.KvStateMachine;

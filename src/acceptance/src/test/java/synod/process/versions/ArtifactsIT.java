@@ -135,6 +135,10 @@ class ArtifactsIT {
     "synod-client, synod.client",
     "synod-testing, synod.testing",
     "synod-pekko, synod.pekko",
+    "synod-base, synod.base",
+    "synod-paxos, synod.paxos",
+    "synod-lua, synod.lua",
+    "synod-state, synod.state",
     "synod-core, synod.core",
     "synod-tools, synod.tools",
     "synod-sim, synod.simulator"
@@ -181,8 +185,9 @@ class ArtifactsIT {
 
     Set<String> expected = names(HOME.resolve("target/lib"));
     expected.removeIf(name -> name.matches("(logback|jline).*"));
-    Stream.of("synod", "synod-core", "synod-client")
-        .forEach(artifact -> expected.add(artifact + "-" + version() + ".jar"));
+    expected.add("synod-" + version() + ".jar");
+    Stream.of("base", "paxos", "lua", "state", "core", "client")
+        .forEach(module -> expected.add("synod-" + module + "-" + version() + ".jar"));
     assertEquals(expected, names(application.resolve("libraries")));
   }
 

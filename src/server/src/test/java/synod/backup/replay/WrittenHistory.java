@@ -19,7 +19,7 @@ import synod.backup.LogWriter;
 import synod.backup.Receipt;
 import synod.backup.RestorePoint;
 import synod.base.Bytes;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;

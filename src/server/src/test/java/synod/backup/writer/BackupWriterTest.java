@@ -43,7 +43,7 @@ import synod.backup.replay.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Tools;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;

@@ -17,7 +17,7 @@ import synod.diagnostics.RoleName;
 import synod.fixtures.Clocks;
 import synod.fixtures.Samples;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Event;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Incarnation;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;

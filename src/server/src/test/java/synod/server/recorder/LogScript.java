@@ -30,7 +30,6 @@ import synod.store.log.EvictionPolicy;
 
 /** Runs the lines of a script on a log. {@code recorder/README.txt} explains them. */
 final class LogScript {
-  private static final Path SAMPLES = Path.of("src/core/src/test/resources");
   private static final Pattern NUMBERS = Pattern.compile("\\d+( bytes| MiB)?");
 
   private final GrowingLog log;
@@ -183,8 +182,9 @@ final class LogScript {
 
   /** Runs the lines for each sample of a file that other tests use. */
   private void each(String kind, String file, String lines) {
+    Path samples = Path.of("src", kind.equals("lua") ? "lua" : "state", "src/test/resources", file);
     try {
-      for (String sample : Files.readAllLines(SAMPLES.resolve(file))) {
+      for (String sample : Files.readAllLines(samples)) {
         if (!sample.isBlank() && !sample.startsWith("# ") && !sample.equals("#")) {
           last = kind.equals("payload") ? payloadIn(sample) : scriptIn(sample);
           Bytes kept = last;

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import synod.base.Bytes;
 import synod.commands.Reply;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;

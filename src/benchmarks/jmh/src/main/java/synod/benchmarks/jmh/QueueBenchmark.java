@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.commands.Reply;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Invariant;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;

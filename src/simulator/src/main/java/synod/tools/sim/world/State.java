@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.memory.MemorySnapshots;
-import synod.memory.MemoryState;
+import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;

@@ -1,0 +1,28 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>synod</groupId>
+    <artifactId>synod-parent</artifactId>
+    <version>0.4.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>synod-paxos</artifactId>
+  <name>Synod Paxos</name>
+  <description>Multi-Paxos, and the ring that elects its leader. No threads, clocks or sockets.</description>
+
+  <properties>
+    <module.name>synod.paxos</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>
