@@ -26,7 +26,10 @@
     <module>src/gateway</module>
     <module>src/client</module>
     <module>src/server</module>
-    <module>src/tools</module>
+    <module>src/console</module>
+    <module>src/offline</module>
+    <module>src/transfer</module>
+    <module>src/launcher</module>
     <module>src/testing</module>
     <module>src/pekko</module>
     <module>src/simulator</module>
@@ -191,7 +194,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
-              <include>src/migrate/*.java</include>
+              <include>rocksdb/*.java</include>
             </includes>
             <googleJavaFormat><version>${formatter.version}</version></googleJavaFormat>
             <removeUnusedImports/>

@@ -153,7 +153,7 @@ main() {
     find_trial "$@"
     find_run
   fi
-  help=$here/src/tools/src/main/resources/synod/tools/launcher/help.txt
+  help=$here/src/console/src/main/resources/synod/tools/console/shell/help.txt
   case ${1:-} in help | -h | --help) [ ! -r "$help" ] || show_help "${2:-}" ;; esac
   # Under C, Java takes no letter but those of ASCII from a command line.
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac

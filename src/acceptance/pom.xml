@@ -84,6 +84,20 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
+      <artifactId>synod-console</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-transfer</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
       <artifactId>synod-tools</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

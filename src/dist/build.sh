@@ -35,7 +35,7 @@ libraries() (
 
 # Prints the launcher's commands for another reader: see commands.awk.
 commands() {
-  sed 's/run-cluster\.sh/synod/g' src/tools/src/main/resources/synod/tools/launcher/help.txt |
+  sed 's/run-cluster\.sh/synod/g' src/console/src/main/resources/synod/tools/console/shell/help.txt |
     awk -v as="$1" -f src/dist/commands.awk
 }
 

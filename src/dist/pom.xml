@@ -109,7 +109,7 @@
         <version>3.6.2</version>
         <executions>
           <execution>
-            <!-- One jar with the core, the client, the server and the tools. -->
+            <!-- One jar with all modules that the launcher depends on. -->
             <id>synod-jar</id>
             <goals>
               <goal>shade</goal>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-tools</artifactId>
+      <artifactId>synod-console</artifactId>
       <version>${project.version}</version>
     </dependency>
 

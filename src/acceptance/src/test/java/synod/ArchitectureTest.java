@@ -260,12 +260,28 @@ class ArchitectureTest {
         "trace",
         "explain",
         "cluster",
-        "follow",
-        "spool",
-        "transfer",
+        "backup",
         "keys",
         "remote",
         "shell");
+  }
+
+  @Test
+  void thePackagesOfImportAndExportHaveAnOrder() {
+    inOrder("synod.tools.transfer", ITSELF, "follow", "spool", "copy", "values");
+  }
+
+  @Test
+  void thePackagesOfTheOfflineToolsHaveAnOrder() {
+    inOrder(
+        "synod.tools.offline",
+        "backups",
+        "migrate",
+        "recover",
+        "restore",
+        ITSELF,
+        "replay",
+        "directories");
   }
 
   @Test

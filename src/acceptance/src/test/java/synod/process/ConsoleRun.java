@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import synod.tools.console.ConsoleProcess;
+import synod.tools.transfer.ConsoleProcess;
 
 /** The console as run-cluster.sh starts it, for one command; or that script itself. */
 public record ConsoleRun(int exitCode, String output) {

@@ -33,7 +33,7 @@ import synod.fixtures.Relay;
 import synod.server.call.ServerSettings;
 import synod.testing.TestStore;
 import synod.tools.console.remote.RespReply;
-import synod.tools.console.transfer.ImportSource;
+import synod.tools.transfer.copy.ImportSource;
 
 /** {@code import --follow} with real servers as sources. */
 @Tag("full")

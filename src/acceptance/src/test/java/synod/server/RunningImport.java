@@ -13,11 +13,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import synod.process.Await;
 import synod.tools.console.Commands;
-import synod.tools.console.TransferCommands;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.shell.Screen;
+import synod.tools.transfer.TransferCommands;
 
 /** A console that runs some lines on a thread of its own. */
 final class RunningImport implements AutoCloseable {

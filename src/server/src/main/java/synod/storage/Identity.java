@@ -63,7 +63,7 @@ public record Identity(
   /** The snapshots below level 9 need no format of their own. */
   static final int ANY = 0;
 
-  /** The package {@code synod.tools.migrate} reads it. */
+  /** The package {@code synod.tools.offline.migrate} reads it. */
   private static final int FORMAT_IN_ROCKSDB = 3;
 
   /** New directories begin in the lower half, which leaves room for a million processes. */
@@ -107,7 +107,7 @@ public record Identity(
     return history.latest();
   }
 
-  Members members() {
+  public Members members() {
     return owner.members();
   }
 

@@ -1,8 +1,7 @@
 /**
  * The data directory of a replica: one log on disk, and snapshots of the state in memory. The
- * replica package opens and closes {@link synod.storage.DataDirectory}. Tools make a new cluster
- * from a backup ({@link synod.storage.BackupRestore}) or from the directories of stopped replicas
- * ({@link synod.storage.Recovery}), and put it in place by {@link synod.storage.DirectorySwap}.
+ * replica package opens and closes {@link synod.storage.DataDirectory}. The offline tools read a
+ * directory through {@link synod.storage.DirectoryContent}.
  *
  * <ol>
  *   <li>A directory belongs to one replica of one cluster. One process at a time has it open.

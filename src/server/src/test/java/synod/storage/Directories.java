@@ -25,7 +25,7 @@ public final class Directories {
   private Directories() {}
 
   /** The owner of a directory in a cluster of five. */
-  static DataDirectory.Owner owner(String cluster, int replica) {
+  public static DataDirectory.Owner owner(String cluster, int replica) {
     return new DataDirectory.Owner(cluster, new ReplicaId(replica), members(1, 2, 3, 4, 5));
   }
 

@@ -23,9 +23,9 @@ import synod.process.Processes;
 import synod.process.ReplicaProcess;
 import synod.process.Stores;
 import synod.process.Writers;
-import synod.storage.BackupRestore;
 import synod.storage.DataDirectory;
 import synod.store.tables.StateSummary;
+import synod.tools.offline.directories.BackupRestore;
 
 /** A store that is lost as a whole comes back from the backup that was made while it served. */
 @Tag("full")

@@ -26,10 +26,10 @@ import synod.process.Await;
 import synod.process.Away;
 import synod.process.ConsoleRun;
 import synod.process.Processes;
-import synod.storage.BackupRestore;
 import synod.storage.DataDirectory;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
+import synod.tools.offline.directories.BackupRestore;
 
 /** An operator gives a replica the wrong disk. No two histories mix, and there is a way back. */
 @Tag("full")

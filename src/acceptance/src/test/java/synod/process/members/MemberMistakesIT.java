@@ -21,8 +21,8 @@ import synod.commands.Reply;
 import synod.process.Await;
 import synod.process.ConsoleRun;
 import synod.process.Processes;
-import synod.storage.BackupReader;
 import synod.store.log.Command.CallLimits;
+import synod.tools.offline.directories.BackupReader;
 
 /**
  * An operator mistypes ports, and works with files that are out of date. The console's file always

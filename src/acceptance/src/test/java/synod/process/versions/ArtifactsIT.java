@@ -61,7 +61,7 @@ class ArtifactsIT {
             "deploy",
             "-Pquick",
             "-DadditionalJOption=-J" + ONE_COMPILER,
-            "--projects=src/pekko,src/testing,src/simulator",
+            "--projects=src/launcher,src/pekko,src/testing,src/simulator",
             "--also-make",
             "-DaltDeploymentRepository=directory::" + deployed.toUri()));
     // The applications must find Synod in the deployed directory.
@@ -140,6 +140,9 @@ class ArtifactsIT {
     "synod-lua, synod.lua",
     "synod-state, synod.state",
     "synod-core, synod.core",
+    "synod-console, synod.console",
+    "synod-offline, synod.offline",
+    "synod-transfer, synod.transfer",
     "synod-tools, synod.tools",
     "synod-sim, synod.simulator"
   })

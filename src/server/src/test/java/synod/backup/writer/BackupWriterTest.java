@@ -39,7 +39,7 @@ import synod.backup.RestorePoint;
 import synod.backup.SlotReader;
 import synod.backup.StoredSnapshot;
 import synod.backup.Verification;
-import synod.backup.replay.WrittenHistory;
+import synod.backup.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.fixtures.Tools;

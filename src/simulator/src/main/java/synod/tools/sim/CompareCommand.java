@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import synod.backup.replay.Options.WrongUse;
 import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.Options.WrongUse;
 
 /**
  * {@code ./run-cluster.sh compare}: shows one crash under two-phase commit and under Paxos. Exit

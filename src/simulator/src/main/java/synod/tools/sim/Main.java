@@ -6,9 +6,9 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import synod.backup.replay.Options.WrongUse;
 import synod.tools.check.CheckCommand;
 import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.Options.WrongUse;
 
 /** Runs the launcher's commands that need the jar of the simulator. */
 public final class Main {

@@ -2,9 +2,9 @@ package synod.tools.sim;
 
 import java.util.List;
 import java.util.Optional;
-import synod.backup.replay.Options;
-import synod.backup.replay.Options.WrongUse;
 import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.Options;
+import synod.tools.console.shell.Options.WrongUse;
 
 /**
  * The command line of {@code simulate}.

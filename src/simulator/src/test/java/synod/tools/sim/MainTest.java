@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import synod.backup.replay.Options.WrongUse;
+import synod.tools.console.shell.Options.WrongUse;
 
 /** The output and the exit codes of {@code simulate} and {@code compare}. */
 class MainTest {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import synod.backup.replay.Options;
+import synod.tools.console.shell.Options;
 import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;

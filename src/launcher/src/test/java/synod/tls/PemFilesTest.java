@@ -1,0 +1,234 @@
+package synod.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.RSAPrivateKey;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import synod.tools.certificates.Certificates;
+
+/** What is wrong with a file is said by its name. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PemFilesTest {
+  private Path made = Path.of("");
+
+  @BeforeAll
+  void make(@TempDir Path directory) {
+    made = Certificates.in(directory, 1);
+  }
+
+  private static void assertRefused(Path file, String problem, PemFiles files) {
+    CertificateFileException refusal = assertThrows(CertificateFileException.class, files::load);
+    assertTrue(refusal.getMessage().startsWith(file + " " + problem), refusal::getMessage);
+  }
+
+  @Test
+  void aClientNeedsNoCertificateOfItsOwn(@TempDir Path directory) throws IOException {
+    Files.copy(made.resolve("ca.pem"), directory.resolve("ca.pem"));
+
+    PemFiles files = PemFiles.ofClient(directory);
+
+    assertEquals(Optional.empty(), files.identity());
+    assertEquals("TLS", files.load().getProtocol());
+  }
+
+  /** The certificates of both ends and of the authority are made for different times. */
+  @Test
+  void theFirstCertificateThatExpiresCounts(@TempDir Path directory) throws Exception {
+    Instant own = notAfter(made.resolve("replica-1.pem"));
+    Instant authority = notAfter(made.resolve("ca.pem"));
+    assertTrue(own.isBefore(authority), own + " and " + authority);
+
+    assertEquals(own, PemFiles.ofReplica(made, 1).expires());
+
+    Files.copy(made.resolve("ca.pem"), directory.resolve("ca.pem"));
+    assertEquals(authority, PemFiles.ofClient(directory).expires());
+  }
+
+  private static Instant notAfter(Path file) throws Exception {
+    try (InputStream text = Files.newInputStream(file)) {
+      return ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text))
+          .getNotAfter()
+          .toInstant();
+    }
+  }
+
+  @Test
+  void missingFilesAreNamed(@TempDir Path directory) throws IOException {
+    assertRefused(directory.resolve("ca.pem"), "does not exist", PemFiles.ofReplica(directory, 1));
+    Files.copy(made.resolve("ca.pem"), directory.resolve("ca.pem"));
+    assertRefused(
+        directory.resolve("replica-1.pem"), "does not exist", PemFiles.ofReplica(directory, 1));
+  }
+
+  @Test
+  void theKeyMustBelongToTheCertificate(@TempDir Path directory) throws IOException {
+    for (String name : new String[] {"ca.pem", "replica-1.pem", "replica-1.key"}) {
+      Files.copy(made.resolve(name), directory.resolve(name));
+    }
+    Path key = directory.resolve("replica-1.key");
+    PemFiles files = PemFiles.ofReplica(directory, 1);
+    files.load();
+
+    Files.copy(made.resolve("client.key"), key, StandardCopyOption.REPLACE_EXISTING);
+    assertRefused(key, "is not the key of the certificate in", files);
+
+    Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n");
+    assertRefused(key, "is protected by a password: 'openssl pkcs8", files);
+
+    Files.writeString(key, "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
+    assertRefused(key, "holds no EC key", files);
+  }
+
+  @Test
+  void textIsNoCertificate(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("ca.pem"), "hello\n");
+
+    assertRefused(file, "is no certificate", PemFiles.ofClient(directory));
+  }
+
+  // ---------------------------------------------------------------- as others make them
+
+  private Path copyOfReplica1(Path directory) throws IOException {
+    for (String name : new String[] {"ca.pem", "replica-1.pem", "replica-1.key"}) {
+      Files.copy(made.resolve(name), directory.resolve(name));
+    }
+    return directory;
+  }
+
+  /** While an authority is replaced, the file has both. */
+  @Test
+  void anExpiredAuthorityIsNamedAndTheOthersAreUsed(@TempDir Path directory) throws IOException {
+    Path file = copyOfReplica1(directory).resolve("ca.pem");
+    String expired =
+        Files.readString(Path.of("src/launcher/src/test/resources/tls/expired-authority.pem"));
+    PemFiles files = PemFiles.ofReplica(directory, 1);
+    assertEquals(List.of(), files.warnings());
+
+    Files.writeString(file, expired + Files.readString(file));
+    files.load();
+    assertEquals(
+        List.of(file + ": CN=old authority has expired on 2016-01-01T00:00:00Z: it is not trusted"),
+        files.warnings());
+
+    Files.writeString(file, expired);
+    assertRefused(file, "is not valid now: CN=old authority has expired", files);
+  }
+
+  @Test
+  void keyAndCertificatesMayBeInOneFileInAnyOrder(@TempDir Path directory) throws IOException {
+    copyOfReplica1(directory);
+    Path certificate = directory.resolve("replica-1.pem");
+    Path key = directory.resolve("replica-1.key");
+    String all =
+        Files.readString(key)
+            + Files.readString(directory.resolve("ca.pem"))
+            + Files.readString(certificate);
+
+    Files.writeString(certificate, all);
+    PemFiles.ofReplica(directory, 1).load();
+    Files.delete(key);
+    PemFiles.ofReplica(directory, 1).load();
+  }
+
+  private enum Form {
+    BYTE_ORDER_MARK,
+    UTF_16,
+    LINE_ENDS_OF_WINDOWS,
+    LINE_ENDS_OF_OLD_MACS,
+    LINE_ENDS_OF_JSON,
+    INDENTED,
+    WITH_TEXT;
+
+    byte[] write(String pem) {
+      return switch (this) {
+        case BYTE_ORDER_MARK -> ("\ufeff" + pem).getBytes(UTF_8);
+        case UTF_16 -> ("\ufeff" + pem).getBytes(UTF_16LE);
+        case LINE_ENDS_OF_WINDOWS -> pem.replace("\n", "\r\n").getBytes(UTF_8);
+        case LINE_ENDS_OF_OLD_MACS -> pem.replace("\n", "\r").getBytes(UTF_8);
+        case LINE_ENDS_OF_JSON -> pem.replace("\n", "\\n").getBytes(UTF_8);
+        case INDENTED -> pem.replaceAll("(?m)^", "\t  ").getBytes(UTF_8);
+        case WITH_TEXT -> ("Bag Attributes\n  friendlyName: Z\u00fcrich\n" + pem).getBytes(UTF_8);
+      };
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aFileHasSeveralForms(Form form, @TempDir Path directory) throws IOException {
+    copyOfReplica1(directory);
+    for (Path file : PemFiles.ofReplica(directory, 1).all()) {
+      Files.write(file, form.write(Files.readString(file)));
+    }
+
+    PemFiles.ofReplica(directory, 1).load();
+  }
+
+  /** {@code openssl ecparam -genkey} and {@code openssl genrsa -traditional} write them. */
+  @ParameterizedTest
+  @CsvSource({"EC, 256", "RSA, 2048"})
+  void keysOfOlderFormatsAreRead(String algorithm, int bits, @TempDir Path directory)
+      throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    generator.initialize(bits);
+    KeyPair pair = generator.generateKeyPair();
+    byte[] inner = octetsOfPkcs8(pair.getPrivate().getEncoded());
+    String type = algorithm + " PRIVATE KEY";
+    Path file =
+        Files.writeString(
+            directory.resolve("old.key"),
+            "-----BEGIN "
+                + type
+                + "-----\n"
+                + Base64.getMimeEncoder().encodeToString(inner)
+                + "\n-----END "
+                + type
+                + "-----\n");
+
+    PrivateKey key = PemText.read(file).key(pair.getPublic());
+
+    assertEquals(secret(pair.getPrivate()), secret(key));
+  }
+
+  private static BigInteger secret(PrivateKey key) {
+    return key instanceof ECPrivateKey ec ? ec.getS() : ((RSAPrivateKey) key).getPrivateExponent();
+  }
+
+  /** The third element of the sequence, after the version and the algorithm: RFC 5208, 5. */
+  private static byte[] octetsOfPkcs8(byte[] encoded) {
+    int algorithm = content(encoded, 0) + 3;
+    int octets = content(encoded, algorithm) + encoded[algorithm + 1];
+    return Arrays.copyOfRange(encoded, content(encoded, octets), encoded.length);
+  }
+
+  private static int content(byte[] encoded, int element) {
+    byte length = encoded[element + 1];
+    return element + 2 + (length < 0 ? length & 0x7f : 0);
+  }
+}

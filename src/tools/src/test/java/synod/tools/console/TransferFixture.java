@@ -1,9 +1,0 @@
-package synod.tools.console;
-
-/** A console with import and export, whose screen is a string. */
-public class TransferFixture extends ConsoleFixture {
-  @Override
-  protected final Transfers.Factory transfers() {
-    return TransferCommands::new;
-  }
-}

@@ -1,0 +1,81 @@
+package synod.tools.transfer.copy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import synod.base.Bytes;
+import synod.base.StoreException;
+import synod.base.UserText;
+import synod.commands.Reply;
+import synod.store.StoreReader;
+import synod.store.log.Command.CallLimits;
+import synod.store.tables.SpaceDirectory;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
+import synod.tools.offline.directories.BackupReader;
+
+/** Answers reads from a backup, as a replica would. State: the database. */
+public final class BackupKeys implements CommandSender {
+  private static final CallLimits LIMITS =
+      new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, false);
+
+  private final StoreReader state;
+  private int database;
+
+  public BackupKeys(StoreReader state) {
+    this.state = state;
+  }
+
+  public static BackupKeys open(Path file) throws ConsoleCommand.Failed {
+    if (!Files.isRegularFile(file)) {
+      throw new ConsoleCommand.Failed(
+          "there is no file " + UserText.inLine(file.toString()) + " on this machine");
+    }
+    try {
+      return new BackupKeys(BackupReader.open(file));
+    } catch (StoreException e) {
+      throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public List<RespReply> call(List<List<String>> commands) {
+    return commands.stream().map(this::read).toList();
+  }
+
+  @Override
+  public void select(int next) {
+    database = next;
+  }
+
+  @Override
+  public List<Integer> databases() {
+    return state.databases().stream().map(SpaceDirectory.Size::database).toList();
+  }
+
+  private RespReply read(List<String> arguments) {
+    return converted(
+        state.read(
+            arguments.stream().map(argument -> Bytes.of(RawText.toBytes(argument))).toList(),
+            LIMITS.in(database)));
+  }
+
+  private static RespReply converted(Reply reply) {
+    if (reply instanceof Reply.Bulk bulk) {
+      return new RespReply.Text(RawText.fromBytes(bulk.bytes().array()));
+    } else if (reply instanceof Reply.Simple simple) {
+      return new RespReply.Text(simple.text());
+    } else if (reply instanceof Reply.Int number) {
+      return new RespReply.Whole(number.value());
+    } else if (reply instanceof Reply.Array array) {
+      return new RespReply.Items(array.items().stream().map(BackupKeys::converted).toList());
+    } else if (reply instanceof Reply.Pairs pairs) {
+      return converted(new Reply.Array(pairs.flat()));
+    } else if (reply instanceof Reply.Failure failure) {
+      return new RespReply.Failure(failure.text());
+    }
+    return new RespReply.Nil();
+  }
+}

@@ -1,0 +1,113 @@
+package synod.tools.transfer.copy;
+
+import java.util.OptionalLong;
+import synod.store.sessions.RestoreOffset;
+import synod.store.tables.StoredValue;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.remote.ErrorSentences;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Screen;
+
+/**
+ * Keeps the versions and fencing tokens of the store above those of a source that is a Synod too.
+ * Tokens follow from slots, so a new cluster would begin with lower ones, which the resources would
+ * refuse.
+ */
+final class FencingTokens {
+  /**
+   * The tokens of 32,768 slots. The store stays so far ahead, because the source may give a lock
+   * between a look at its tokens and the copy of that key.
+   */
+  private static final long LEAD = StoredValue.version(1 << 15, 0);
+
+  private final ImportSource source;
+  private final CommandSender store;
+  private final Screen screen;
+  private final boolean isSynod;
+
+  /** All new tokens of the store are known to be greater. */
+  private long fence;
+
+  private boolean hasRaised;
+
+  FencingTokens(ImportSource source, CommandSender store, Screen screen)
+      throws ConsoleCommand.Failed {
+    this.source = source;
+    this.store = store;
+    this.screen = screen;
+    this.isSynod = source.isSynod();
+  }
+
+  /** Raises the tokens of the store if those of the source come near. */
+  void follow() throws ConsoleCommand.Failed {
+    if (!isSynod) {
+      return;
+    }
+    // A linearizable read brings a replica that is behind up to date.
+    source.callSure("DBSIZE");
+    long given =
+        bound(source)
+            .orElseThrow(
+                () ->
+                    new ConsoleCommand.Failed(
+                        "the user of "
+                            + source.name()
+                            + " needs +info, so that its fencing tokens can be carried forward"));
+    if (fence < given + LEAD) {
+      fence = bound(store).orElse(0);
+    }
+    if (fence < given + LEAD) {
+      raise(given + 2 * LEAD);
+      if (!hasRaised && isAheadOfClock(given)) {
+        screen.print(
+            "warning: the fencing tokens of "
+                + source.name()
+                + " are ahead of the clock, so a restore of Synod needs --above (docs/operate/backup.md#fencing-tokens)");
+      }
+      hasRaised = true;
+    }
+  }
+
+  /** If so, a key that the store has already may have a lower token than at the source. */
+  boolean hasRaised() {
+    return hasRaised;
+  }
+
+  private static boolean isAheadOfClock(long token) {
+    return RestoreOffset.of(System.currentTimeMillis() - RestoreOffset.START_OF_2026)
+        .filter(now -> now.lastSkippedSlot() < StoredValue.slotOf(token))
+        .isPresent();
+  }
+
+  private void raise(long token) throws ConsoleCommand.Failed {
+    RespReply reply = store.callOne("SYNOD", "FENCE", Long.toString(token));
+    if (reply instanceof RespReply.Failure failure) {
+      throw new ConsoleCommand.Failed(
+          "fencing tokens would fall below those of " + source.name() + ": " + cause(failure));
+    }
+    fence = token;
+  }
+
+  private static String cause(RespReply.Failure failure) {
+    return ErrorSentences.deniesCommand(failure)
+        ? "the user of Synod needs +synod|fence"
+        : failure.message();
+  }
+
+  /** Empty if {@code INFO} is refused. Versions up to 0.3.0 tell only their slot. */
+  private static OptionalLong bound(CommandSender synod) throws ConsoleCommand.Failed {
+    OptionalLong bound = field(synod, "replication", "fencing_token_bound");
+    return bound.isPresent()
+        ? bound
+        : field(synod, "paxos", "applied").stream()
+            .map(slot -> StoredValue.versionBefore(slot + 1))
+            .findAny();
+  }
+
+  private static OptionalLong field(CommandSender synod, String section, String name)
+      throws ConsoleCommand.Failed {
+    String value = ImportSource.fieldsOfInfo(synod.callOne("INFO", section)).get(name);
+    return value == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
+  }
+}

@@ -1,0 +1,146 @@
+package synod.tools.transfer.copy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import synod.commands.Imports;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.KeyDump;
+import synod.tools.transfer.values.KeyReader;
+
+/** Copies keys from a running Redis into the store. */
+public final class KeyCopier {
+  /** The types that the store has, in the words of {@code TYPE}. */
+  static final List<String> TYPES = List.of("string", "hash", "set", "zset", "list", "stream");
+
+  /** How keys begin in which large values are gathered before they get their names. */
+  public static final String UNFINISHED = Imports.UNFINISHED;
+
+  private final CommandSender source;
+  private final CommandSender store;
+  private final KeyReader reader;
+  private final ExpiryTimes times;
+  private final ImportTally tally;
+  private boolean rewritesEqualKeys;
+
+  public KeyCopier(
+      CommandSender source, CommandSender store, ExpiryTimes times, ImportTally tally) {
+    this.source = source;
+    this.store = store;
+    this.times = times;
+    this.tally = tally;
+    this.reader = new KeyReader(source, times.clockShift());
+  }
+
+  ImportTally tally() {
+    return tally;
+  }
+
+  /** From now on a key that the store has with the same value is written too. */
+  void rewriteEqualKeys() {
+    rewritesEqualKeys = true;
+  }
+
+  /** Copies keys with these names. The tally lists each key that either side refuses. */
+  public void copy(List<String> names) throws ConsoleCommand.Failed {
+    List<KeyReader.Entry> batch = new ArrayList<>();
+    long bytes = 0;
+    for (KeyReader.Entry key : reader.describe(names, this::unreadable)) {
+      if (!TYPES.contains(key.type())) {
+        tally.refuse("type " + key.type(), key.name());
+      } else if (key.isLarge()) {
+        copyLarge(key);
+      } else {
+        batch.add(key);
+        bytes += key.bytes();
+      }
+      if (bytes > SmallValues.BATCH_BYTES) {
+        copySmall(batch);
+        batch.clear();
+        bytes = 0;
+      }
+    }
+    if (!batch.isEmpty()) {
+      copySmall(batch);
+    }
+  }
+
+  private void copySmall(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
+    SmallValues values = new SmallValues(store, tally);
+    List<KeyDump> dumps = dump(keys);
+    for (KeyDump refused : rewritesEqualKeys ? values.writeAll(dumps) : values.write(dumps)) {
+      copyLarge(refused.key());
+    }
+  }
+
+  private void unreadable(String name, ConsoleCommand.Failed failure) throws ConsoleCommand.Failed {
+    tally.refuse(KeyReader.problemOfKey(failure), name);
+  }
+
+  /** Leaves out keys that have gone meanwhile. */
+  private List<KeyDump> dump(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
+    List<RespReply> replies;
+    try {
+      replies = source.call(times.withDumps(keys));
+    } catch (ConsoleCommand.Failed e) {
+      return dumpEach(keys, e);
+    }
+    List<KeyDump> dumps = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      RespReply reply = replies.get(2 * i + 1);
+      RespReply worst = replies.get(2 * i) instanceof RespReply.Failure time ? time : reply;
+      if (worst instanceof RespReply.Failure failure) {
+        unreadable(
+            keys.get(i).name(), new ConsoleCommand.Failed(failure.message(), failure.code()));
+        continue;
+      }
+      String payload = reply.raw();
+      // A key that was created between the two commands has a time that nobody knows.
+      OptionalLong expiry = times.read(replies.get(2 * i));
+      if (expiry.isPresent() && !payload.isEmpty()) {
+        KeyDump dump = new KeyDump(keys.get(i), expiry.getAsLong(), payload);
+        dumps.add(dump.shifted(times.clockShift()));
+      }
+    }
+    return dumps;
+  }
+
+  /** One of the keys has made all of them fail. */
+  private List<KeyDump> dumpEach(List<KeyReader.Entry> keys, ConsoleCommand.Failed failure)
+      throws ConsoleCommand.Failed {
+    String problem = KeyReader.problemOfKey(failure);
+    List<KeyDump> dumps = new ArrayList<>();
+    for (KeyReader.Entry key : keys) {
+      if (keys.size() == 1) {
+        tally.refuse(problem, key.name());
+      } else {
+        dumps.addAll(dump(List.of(key)));
+      }
+    }
+    return dumps;
+  }
+
+  private void copyLarge(KeyReader.Entry key) throws ConsoleCommand.Failed {
+    if (key.type().equals("string") && key.bytes() > KeyDump.LONGEST) {
+      tally.refuse(ImportTally.LONG_VALUES, key.name());
+      return;
+    }
+    LargeValue value = new LargeValue(store, tally, key);
+    OptionalLong expiry;
+    try {
+      if (!value.isRefused()) {
+        reader.readInPieces(key, value.unfinished(), value::add);
+        value.flush();
+      }
+      expiry = times.read(source.callOne(times.command(), key.name()));
+    } catch (ConsoleCommand.Failed e) {
+      unreadable(key.name(), e);
+      value.discard();
+      return;
+    }
+    value.finish(expiry);
+  }
+}

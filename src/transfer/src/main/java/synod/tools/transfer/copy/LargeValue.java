@@ -1,0 +1,179 @@
+package synod.tools.transfer.copy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import synod.client.ErrorCode;
+import synod.commands.RefusalCode;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.HashPieces;
+import synod.tools.transfer.values.KeyReader;
+import synod.tools.transfer.values.StreamWrites;
+
+/**
+ * Gathers a value in the store under another name, so that nobody sees a part of it. Its commands
+ * are applied once, however often they are sent. None is sent after an error.
+ */
+final class LargeValue {
+  /** An unfinished value of an import that was interrupted expires after this time. */
+  private static final String LIFETIME_MS = String.valueOf(TimeUnit.DAYS.toMillis(1));
+
+  /** As a store below level 8 refuses such a hash when it is small. */
+  private static final RespReply.Failure FIELDS_EXPIRE =
+      new RespReply.Failure(RefusalCode.UNKNOWN_KIND.error("fields that expire").text());
+
+  private final CommandSender store;
+  private final ImportTally tally;
+  private final KeyReader.Entry key;
+  private final String session;
+
+  /** No other import has the same session, so none writes to this key. */
+  private final String unfinished;
+
+  private final ScriptBatch batch;
+  private Optional<RespReply.Failure> failure = Optional.empty();
+  private Optional<Boolean> canRelease = Optional.empty();
+  private long count;
+  private boolean hasFieldTimes;
+
+  LargeValue(CommandSender store, ImportTally tally, KeyReader.Entry key)
+      throws ConsoleCommand.Failed {
+    this.store = store;
+    this.tally = tally;
+    this.key = key;
+    this.session = store.callSure("SYNOD", "SESSION", "OPEN").display();
+    this.unfinished = KeyCopier.UNFINISHED + session;
+    this.batch = new ScriptBatch(unfinished, this::gather);
+    if (SmallValues.refusesName(store.callOne("EXISTS", key.name()))) {
+      failure = Optional.of(new RespReply.Failure(RefusalCode.LONG_KEY.error("", "").text()));
+    }
+    send("DEL", unfinished);
+  }
+
+  /** The key to which the commands for {@link #add} write. */
+  String unfinished() {
+    return unfinished;
+  }
+
+  /** Whether the rest of the value will be discarded. */
+  boolean isRefused() {
+    return failure.isPresent();
+  }
+
+  /** Each entry of a stream and each time of a field needs a command, so these go in scripts. */
+  void add(List<String> command) throws ConsoleCommand.Failed {
+    if (command.get(0).equals(HashPieces.EXPIRE)) {
+      checkFieldTimes();
+      batch.accept(command);
+    } else if (command.get(0).equals(StreamWrites.RELEASE)) {
+      batch.accept(canRelease() ? command : StreamWrites.withoutRelease(command));
+    } else if (key.type().equals("stream")) {
+      batch.accept(command);
+    } else {
+      batch.flush();
+      gather(command);
+    }
+  }
+
+  /** Below level 9 the store refuses the command before it looks for the group. */
+  private boolean canRelease() throws ConsoleCommand.Failed {
+    if (canRelease.isEmpty()) {
+      RespReply reply =
+          store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
+      canRelease = Optional.of(!reply.is(ErrorCode.ERR));
+    }
+    return canRelease.get();
+  }
+
+  private void checkFieldTimes() throws ConsoleCommand.Failed {
+    if (!hasFieldTimes && failure.isEmpty() && !HashPieces.hasTimes(store, unfinished)) {
+      failure = Optional.of(FIELDS_EXPIRE);
+    }
+    hasFieldTimes = true;
+  }
+
+  private void gather(List<String> command) throws ConsoleCommand.Failed {
+    sendOnce(command);
+    if (count == 1) {
+      send("PEXPIRE", unfinished, LIFETIME_MS);
+    }
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  /** Writes the commands that wait for others. */
+  void flush() throws ConsoleCommand.Failed {
+    batch.flush();
+  }
+
+  /**
+   * Gives the value its name, or removes it. Returns false if the tally has not counted the key: it
+   * has no elements, or has expired.
+   *
+   * @param expiry as in {@link ExpiryTimes#read}. If the key has gone, a part of it may be missing
+   */
+  boolean finish(OptionalLong expiry) throws ConsoleCommand.Failed {
+    flush();
+    if (count > 0 && expiry.isPresent() && name(expiry.getAsLong())) {
+      store.callOne("SYNOD", "SESSION", "CLOSE", session);
+      tally.addCopied();
+      return true;
+    }
+    discard();
+    if (failure.isPresent()) {
+      refuse(failure.get());
+    }
+    return failure.isPresent();
+  }
+
+  /** Smaller keys may fit when this one is removed. */
+  private void refuse(RespReply.Failure refusal) throws ConsoleCommand.Failed {
+    if (refusal.is(ErrorCode.OOM)) {
+      tally.refuse("large values beyond store.max-memory", key.name());
+    } else if (refusal.is(ErrorCode.NOPERM)) {
+      tally.refuse("large values, by way of synod:import:*: " + refusal.message(), key.name());
+    } else {
+      tally.refuse(refusal, key.name());
+    }
+  }
+
+  /** Removes what was gathered. */
+  void discard() throws ConsoleCommand.Failed {
+    store.callOne("SYNOD", "SESSION", "CLOSE", session);
+    store.callOne("DEL", unfinished);
+  }
+
+  private boolean name(long expiry) throws ConsoleCommand.Failed {
+    if (expiry > 0) {
+      send("PEXPIREAT", unfinished, String.valueOf(expiry));
+    } else {
+      send("PERSIST", unfinished);
+    }
+    sendOnce(List.of("RENAME", unfinished, key.name()));
+    boolean isGone = failure.filter(error -> error.is(ErrorCode.NO_SUCH_KEY)).isPresent();
+    if (isGone && (expiry > 0 || hasFieldTimes)) {
+      failure = Optional.empty();
+      return false;
+    }
+    return failure.isEmpty();
+  }
+
+  private void sendOnce(List<String> command) throws ConsoleCommand.Failed {
+    String number = String.valueOf(++count);
+    List<String> arguments =
+        new ArrayList<>(List.of("SYNOD", "DO", session, number, "ACKED", number));
+    arguments.addAll(command);
+    send(arguments.toArray(String[]::new));
+  }
+
+  private void send(String... arguments) throws ConsoleCommand.Failed {
+    if (failure.isEmpty() && store.callOne(arguments) instanceof RespReply.Failure refusal) {
+      failure = Optional.of(refusal);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package synod.tools.transfer.follow;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import synod.tools.console.keys.KeyText;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.TextTable;
+import synod.tools.transfer.copy.ImportTally;
+import synod.tools.transfer.follow.CommandStream.Received;
+import synod.tools.transfer.follow.DatabaseMapping.SourceKey;
+import synod.tools.transfer.follow.ProgramWrites.Change;
+
+/** The end of an import whose source is idle. Its databases are released only if all is equal. */
+record Switchover(Source source, Target target, ImportReport report, Screen screen) {
+  private static final int NAMED = 5;
+
+  void run(KeyComparison comparison, Doubts doubts, ChangeApplier changes)
+      throws ConsoleCommand.Failed {
+    report.close();
+    print(comparison, doubts);
+    if (!doubts.areNone() || !comparison.otherLibraries().isEmpty()) {
+      throw different(doubts);
+    }
+    target.fence().end();
+    report.event("all is equal: start the programs with Synod now");
+    for (Upstream server : source.links()) {
+      Optional<String> late = lateWrite(server, changes.translatorOf(server));
+      if (late.isPresent()) {
+        screen.print(late.get());
+        throw new ConsoleCommand.Failed("writes may be missing in Synod: see above");
+      }
+    }
+  }
+
+  private void print(KeyComparison comparison, Doubts doubts) {
+    if (doubts.hasComparedAll()) {
+      long keys = Long.parseLong(target.state().note(Doubts.COMPARED));
+      screen.print("compared", keys, "compared: " + keys);
+    }
+    if (screen.isJson()) {
+      // Scripts for version 0.2.0 read this field. That version compared after the switch.
+      screen.print("changed", 0, "changed in Synod since the switch: 0");
+    }
+    long copied = comparison.copiedAgain();
+    screen.print("copied_again", copied, "copied again: " + copied);
+    long different = doubts.failed().size() + (long) comparison.otherLibraries().size();
+    screen.print("different", different, "different: " + different);
+    if (!doubts.failed().isEmpty()) {
+      screen.print(table(doubts.failed()));
+    }
+    comparison.otherLibraries().forEach(screen::print);
+  }
+
+  private static TextTable table(Map<SourceKey, String> failed) {
+    Map<String, List<SourceKey>> byReason = new TreeMap<>();
+    failed.forEach((key, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>()).add(key));
+    TextTable table = new TextTable("difference", "keys", "such as");
+    byReason.forEach(
+        (why, keys) -> {
+          List<String> names = keys.stream().limit(NAMED).map(Switchover::shown).toList();
+          table.add(List.of(why, String.valueOf(keys.size()), String.join("  ", names)));
+        });
+    return table;
+  }
+
+  private static String shown(SourceKey key) {
+    return ImportTally.shown(key.name())
+        + (key.database() == 0 ? "" : " (db" + key.database() + ")");
+  }
+
+  private ConsoleCommand.Failed different(Doubts doubts) {
+    String keys =
+        (doubts.hasComparedAll() ? "" : "at least ") + KeyText.counted(doubts.failed().size());
+    boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
+    return new ConsoleCommand.Failed(
+        (doubts.failed().isEmpty() ? "libraries" : keys)
+            + " could not be copied, so the import is not finished and its databases take no"
+            + " writes. "
+            + (isShared
+                ? "Programs may have written to Synod during the import of version 0.2.0: '--follow"
+                    + " --finish --delete' replaces that"
+                : "Remove the cause and finish again")
+            + ", or end it with what it has: 'import --follow --abandon'");
+  }
+
+  /** A line if a program has stayed with the source. A source that is gone takes no writes. */
+  private Optional<String> lateWrite(Upstream server, Translator translator)
+      throws ConsoleCommand.Failed {
+    OptionalLong end = server.measure();
+    try {
+      while (server.stream().position().offset() < end.orElse(0)) {
+        List<Change> batch =
+            server.stream().batch().stream()
+                .map(command -> new Change(command, translator.translate(command)))
+                .toList();
+        Optional<Received> write = ProgramWrites.any(batch, target);
+        if (write.isPresent()) {
+          return Optional.of("A program still writes to the source: " + write.get().describe());
+        }
+        LockSupport.parkNanos(ChangeApplier.POLL_NS / 10);
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("The source does not tell what it has done since the switch.");
+    }
+  }
+}

@@ -1,0 +1,358 @@
+package synod.tools.transfer.copy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import synod.base.Bytes;
+import synod.commands.dump.Dumped;
+import synod.commands.dump.Payload;
+import synod.tools.console.keys.CommandSender;
+import synod.tools.console.remote.RespReply;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
+import synod.tools.transfer.TransferFixture;
+import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.KeyDump;
+import synod.tools.transfer.values.KeyReader;
+
+/** Copies keys that change or end while they are copied. */
+final class KeyCopierTest extends TransferFixture {
+  private static final RespReply GONE = new RespReply.Whole(-2);
+  private static final RespReply NEVER = new RespReply.Whole(-1);
+  private static final RespReply UNKNOWN = new RespReply.Failure("ERR unknown command");
+  private static final RespReply DONE = new RespReply.Text("OK");
+
+  /** A server that answers commands by their text, or the first of their words. */
+  private static final class Server implements CommandSender {
+    private final Map<String, RespReply> answers = new TreeMap<>();
+    private final List<String> requests = new ArrayList<>();
+    private long mostValues;
+
+    private Server with(String command, RespReply answer) {
+      answers.put(command, answer);
+      return this;
+    }
+
+    private Server withKey(String name, String type, long length) {
+      return with("SCAN", items(new RespReply.Text("0"), items(new RespReply.Text(name))))
+          .with("TYPE " + name, new RespReply.Text(type))
+          .with("STRLEN " + name, new RespReply.Whole(length))
+          .with("HLEN " + name, new RespReply.Whole(length))
+          .with("LLEN " + name, new RespReply.Whole(length));
+    }
+
+    @Override
+    public List<RespReply> call(List<List<String>> commands) {
+      long values = commands.stream().filter(arguments -> arguments.get(0).equals("DUMP")).count();
+      mostValues = Math.max(mostValues, values);
+      return commands.stream().map(this::answer).toList();
+    }
+
+    private RespReply answer(List<String> arguments) {
+      String text = String.join(" ", arguments);
+      requests.add(text);
+      return answers.getOrDefault(text, answers.getOrDefault(arguments.get(0), DONE));
+    }
+
+    /** The writes of a copy, without the words that number them. */
+    private List<String> writes() {
+      return requests.stream()
+          .map(text -> text.replaceFirst("^SYNOD DO \\d+ \\d+ ACKED \\d+ ", ""))
+          .filter(
+              text -> text.matches("(HSET|RPUSH|SET|RESTORE|PEXPIRE|PEXPIREAT|PERSIST|RENAME) .*"))
+          .toList();
+    }
+  }
+
+  private static RespReply items(RespReply... items) {
+    return new RespReply.Items(List.of(items));
+  }
+
+  private static RespReply texts(String... texts) {
+    return new RespReply.Items(
+        List.of(texts).stream().map(text -> (RespReply) new RespReply.Text(text)).toList());
+  }
+
+  private static Server server() {
+    return new Server()
+        .with("TIME", texts("1000", "0"))
+        .with("PEXPIRETIME", GONE)
+        .with("INFO", new RespReply.Text("db0:keys=1,expires=0,avg_ttl=0"))
+        .with("FUNCTION", UNKNOWN)
+        .with("SYNOD HELD", items())
+        .with("HPTTL", UNKNOWN)
+        .with("HPEXPIRETIME", UNKNOWN);
+  }
+
+  private static Server store() {
+    return server()
+        .with("DUMP", new RespReply.Nil())
+        .with("SYNOD SESSION OPEN", new RespReply.Text("7"));
+  }
+
+  private static RespReply dumped(String value) {
+    return dumped(new Dumped.Text(Bytes.of(RawText.toBytes(value))));
+  }
+
+  private static RespReply dumped(Dumped value) {
+    return new RespReply.Text(RawText.fromBytes(Payload.write(value).array()));
+  }
+
+  private static KeyCopier copier(Server source, Server store) throws ConsoleCommand.Failed {
+    return new KeyCopier(source, store, ExpiryTimes.between(source, store), new ImportTally());
+  }
+
+  private String exported(Server store, Path directory) throws IOException, ConsoleCommand.Failed {
+    Path file = directory.resolve("exported");
+    ExportCommand.export(store, file.toString(), screen);
+    return Files.readString(file, ISO_8859_1)
+        .replaceAll("[*$]\\d+\r\n", "")
+        .replace("\r\n", " ")
+        .strip();
+  }
+
+  @Test
+  void exportsNoHeldJobWhoseKeyHasBecomeAString(@TempDir Path directory) throws Exception {
+    RespReply one = new RespReply.Whole(1);
+    RespReply pop = items(one, one, new RespReply.Whole(0), NEVER, texts("lpush", "jobs", "job"));
+    Server store =
+        store()
+            .withKey("jobs", "string", 4)
+            .with("SYNOD HELD", items(pop))
+            .with("SYNOD HELD 1 1", items())
+            .with("DUMP jobs", dumped("text"))
+            .with("PEXPIRETIME jobs", NEVER);
+
+    assertEquals("SET jobs text", exported(store, directory));
+  }
+
+  private static Server withLargeHash() {
+    return server()
+        .withKey("h", "hash", 1500)
+        .with("HSCAN", items(new RespReply.Text("0"), texts("f", "v")));
+  }
+
+  @Test
+  void importsNoPartOfAValueThatEndsMeanwhile() throws ConsoleCommand.Failed {
+    Server store = store();
+    KeyCopier copier = copier(withLargeHash(), store);
+
+    copier.copy(List.of("h"));
+
+    assertEquals(0, copier.tally().copied());
+    assertTrue(store.writes().stream().noneMatch(write -> write.startsWith("RENAME")));
+  }
+
+  @Test
+  void gathersALargeValueWhereNoOtherImportWrites() throws ConsoleCommand.Failed {
+    Server store = store();
+    Server source = withLargeHash().with("PEXPIRETIME h", NEVER);
+
+    copier(source, store).copy(List.of("h"));
+    store.with("SYNOD SESSION OPEN", new RespReply.Text("8"));
+    copier(source, store).copy(List.of("h"));
+
+    assertEquals(
+        List.of(
+            "HSET synod:import:7 f v",
+            "PEXPIRE synod:import:7 86400000",
+            "PERSIST synod:import:7",
+            "RENAME synod:import:7 h",
+            "HSET synod:import:8 f v",
+            "PEXPIRE synod:import:8 86400000",
+            "PERSIST synod:import:8",
+            "RENAME synod:import:8 h"),
+        store.writes());
+  }
+
+  @Test
+  void goesOnWhenAValueEndsBeforeItHasItsName() throws ConsoleCommand.Failed {
+    Server source = withLargeHash().with("PEXPIRETIME h", new RespReply.Whole(1_000_001));
+    Server store = store().with("SYNOD", new RespReply.Failure("ERR no such key"));
+    store.with("SYNOD DO 7 1 ACKED 1 HSET synod:import:7 f v", DONE);
+    KeyCopier copier = copier(source, store);
+
+    copier.copy(List.of("h"));
+
+    assertEquals(0, copier.tally().copied());
+    assertEquals(Map.of(), copier.tally().refused());
+  }
+
+  @Test
+  void copiesNoLockThatWasTakenBetweenItsTimeAndItsValue(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    Server source = server().withKey("lock", "string", 1).with("DUMP lock", dumped("me"));
+    Server store = store();
+
+    copier(source, store).copy(List.of("lock"));
+
+    assertEquals(List.of(), store.writes());
+    assertEquals("", exported(source, directory));
+    source.with("PEXPIRETIME lock", NEVER);
+    Files.delete(directory.resolve("exported"));
+    assertEquals("SET lock me", exported(source, directory));
+  }
+
+  @Test
+  void exportsNoPartOfAValueThatEndsMeanwhile(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    assertEquals("DEL h HSET h f v DEL h", exported(withLargeHash(), directory));
+  }
+
+  @Test
+  void exportsManyValuesWithOnlyOneInMemory(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    Server store =
+        server()
+            .with("SCAN", items(new RespReply.Text("0"), texts("a", "b", "c")))
+            .with("TYPE", new RespReply.Text("string"))
+            .with("STRLEN", new RespReply.Whole(1))
+            .with("PEXPIRETIME", NEVER)
+            .with("DUMP", dumped("x"));
+
+    assertEquals("SET a x SET b x SET c x", exported(store, directory));
+    assertEquals(1, store.mostValues);
+  }
+
+  @Test
+  void readsLongElementsBehindShortOnesOneByOne(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    RespReply refusal = new RespReply.Failure("ERR the reply is larger than 8 MiB");
+    Server store =
+        server()
+            .withKey("h", "hash", 1500)
+            .with("PEXPIRETIME", NEVER)
+            .with("HSCAN", refusal)
+            .with("HSCAN h 0 COUNT 4", items(new RespReply.Text("9"), texts("a", "1", "b", "2")))
+            .with("HSCAN h 9 COUNT 1", items(new RespReply.Text("0"), texts("c", "long")));
+
+    assertEquals("DEL h HSET h a 1 b 2 c long", exported(store, directory));
+
+    Server longer =
+        server()
+            .withKey("l", "list", 1500)
+            .with("PEXPIRETIME", NEVER)
+            .with("DUMP", refusal)
+            .with("LRANGE", refusal)
+            .with("LRANGE l 0 3", texts("a", "b", "c", "d"))
+            .with("LRANGE l 4 4", texts("long"))
+            .with("LRANGE l 5 8", texts());
+    Files.delete(directory.resolve("exported"));
+    assertEquals("DEL l RPUSH l a b c d long", exported(longer, directory));
+  }
+
+  @Test
+  void aStoreBelowLevel8TakesNoLargeHashWithFieldsThatExpire() throws ConsoleCommand.Failed {
+    Server source =
+        withLargeHash()
+            .with("PEXPIRETIME h", NEVER)
+            .with("HPEXPIRETIME h FIELDS 1 f", items(new RespReply.Whole(2_000_000)));
+    Server store = store();
+    KeyCopier copier = copier(source, store);
+
+    copier.copy(List.of("h"));
+    assertEquals(
+        Map.of("fields that expire", new ImportTally.Refused(1, List.of("h"))),
+        copier.tally().refused());
+    assertTrue(store.writes().stream().noneMatch(write -> write.startsWith("RENAME")));
+
+    source.with("HPEXPIRETIME h FIELDS 1 f", items(NEVER));
+    copier.copy(List.of("h"));
+    assertEquals(1, copier.tally().copied());
+  }
+
+  @Test
+  void aFieldWhoseTimeIsUnknownIsNotCopiedAsOneThatStays(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    Server source = withLargeHash().with("PEXPIRETIME h", NEVER).with("HPTTL", items(NEVER));
+
+    assertThrows(ConsoleCommand.Failed.class, () -> exported(source, directory));
+    source.with("HPEXPIRETIME", items(GONE));
+    assertEquals("DEL h", exported(source, directory));
+  }
+
+  @Test
+  void fieldsKeepTheTimeThatTheyHaveLeftWhenTheClocksDiffer() {
+    Bytes field = Bytes.utf8("f");
+    KeyReader.Entry key = new KeyReader.Entry("h", "hash", 1);
+    LongFunction<KeyDump> until =
+        time ->
+            new KeyDump(
+                key, 0, dumped(new Dumped.Fields(Map.of(field, field), Map.of(field, time))).raw());
+
+    assertEquals(until.apply(5300), until.apply(5000).shifted(300));
+    assertTrue(until.apply(5000).isSameAs(until.apply(5002)));
+    assertFalse(until.apply(5000).isSameAs(until.apply(5300)));
+  }
+
+  @Test
+  void exportsAQueueInUseAtOneMoment(@TempDir Path directory)
+      throws IOException, ConsoleCommand.Failed {
+    List<Bytes> jobs = Collections.nCopies(1500, Bytes.of(RawText.toBytes("job")));
+    Server store =
+        server()
+            .withKey("l", "list", jobs.size())
+            .with("PEXPIRETIME", NEVER)
+            .with("DUMP l", dumped(new Dumped.Items(jobs)));
+
+    assertEquals(jobs.size(), exported(store, directory).split(" job", -1).length - 1);
+
+    List<Bytes> more = Collections.nCopies(500_001, Bytes.of(RawText.toBytes("job")));
+    store
+        .with("DUMP l", dumped(new Dumped.Items(more)))
+        .with("LRANGE l 0 3", texts("piece"))
+        .with("LRANGE", texts());
+    Files.delete(directory.resolve("exported"));
+    assertEquals("DEL l RPUSH l piece", exported(store, directory), "too many for one payload");
+  }
+
+  @Test
+  void writesLongElementsOneByOneAndPairsTogether() throws ConsoleCommand.Failed {
+    String value = "x".repeat(KeyReader.LARGE + 1);
+    for (String command : List.of("RPUSH", "SADD", "HSET", "ZADD")) {
+      List<Integer> lengths = new ArrayList<>();
+
+      KeyReader.write(
+          command,
+          "k",
+          List.of("1", value, value, value),
+          arguments -> lengths.add(arguments.size()));
+
+      boolean hasPairs = command.equals("HSET") || command.equals("ZADD");
+      assertEquals(hasPairs ? List.of(4, 4) : List.of(4, 3, 3), lengths, command);
+    }
+  }
+
+  @Test
+  void importsAHashWhoseFieldsFitOneByOne() throws ConsoleCommand.Failed {
+    RespReply tooLong =
+        new RespReply.Failure("ERR argument of 70000 bytes, at most 65536 are stored");
+    Server source =
+        server()
+            .withKey("h", "hash", 2)
+            .with("PEXPIRETIME", NEVER)
+            .with("DUMP h", dumped("any"))
+            .with("HSCAN", items(new RespReply.Text("0"), texts("f", "v")));
+    Server store = store().with("RESTORE", tooLong);
+    KeyCopier copier = copier(source, store);
+
+    copier.copy(List.of("h"));
+
+    assertEquals(Map.of(), copier.tally().refused());
+    assertEquals(1, copier.tally().copied());
+  }
+}
