@@ -17,7 +17,7 @@
     </license>
   </licenses>
 
-  <!-- A module uses only those above it. docs/internals/contributing.md describes them. -->
+  <!-- A module uses only those above it. src/README.md describes them. -->
   <modules>
     <module>src/base</module>
     <module>src/paxos</module>

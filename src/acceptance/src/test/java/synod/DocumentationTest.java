@@ -74,6 +74,7 @@ class DocumentationTest {
   private static List<Path> pages() {
     List<Path> pages = new ArrayList<>(below("docs"));
     pages.add(Path.of("README.md"));
+    pages.add(Path.of("src", "README.md"));
     pages.removeIf(page -> !page.toString().endsWith(".md"));
     return pages;
   }

@@ -3,7 +3,7 @@
  * the addresses of the replicas; the console calls that script back to start and kill processes.
  *
  * <p>The console talks to replicas by RESP over TCP, like any other client. It uses no code of the
- * server except the formats of traces and of {@code DUMP}, so it loads few classes and starts in a
+ * server except the formats of traces and of backups, so it loads few classes and starts in a
  * fraction of a second.
  *
  * <p>Each package uses only those below it in this list:
@@ -11,13 +11,13 @@
  * <pre>
  *   top, load, trace, explain   one command each, in this order
  *   cluster                     status, faults, members, upgrade, repair
- *   follow                      import --follow
- *   spool                       bytes that wait on disk
- *   transfer                    import, export, backup
- *   keys                        many keys of a server, large values in pieces
+ *   backup                      a copy of the whole store
+ *   keys                        many commands, and the keys with a prefix
  *   remote                      connections to the replicas, the launcher
  *   shell                       commands, typed text, output
  * </pre>
+ *
+ * <p>Import and export are another module: see {@link synod.tools.console.Transfers}.
  *
  * <p>Invariants:
  *

@@ -1,9 +1,4 @@
-/**
- * Reads, compares and writes many keys of a server, Redis or Synod, with bounded memory. Large
- * values travel in pieces.
- *
- * <p>Only {@link synod.tools.console} and the packages below it use this package.
- */
+/** Sends many commands to a server, Redis or Synod, and lists or deletes the keys with a prefix. */
 @NullMarked
 package synod.tools.console.keys;
 

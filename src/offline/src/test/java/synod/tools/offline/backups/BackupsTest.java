@@ -30,9 +30,8 @@ import synod.base.Bytes;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.tools.console.shell.Times;
-import synod.tools.transfer.BackupExport;
 
-/** {@code backups} and {@code export} on a history whose first snapshot has three keys. */
+/** {@code backups} on a history whose first snapshot has three keys. */
 final class BackupsTest {
   @TempDir private Path directory;
   private WrittenHistory history;
@@ -322,42 +321,5 @@ final class BackupsTest {
       })
   void aWrongCommandLineEndsWith2(String options) {
     assertEquals(2, backups(options.split(" ", -1)), output);
-  }
-
-  private String exported(String... options) throws IOException {
-    Path file = directory.resolve("lost.resp");
-    Files.deleteIfExists(file);
-    List<String> arguments = new ArrayList<>(List.of(file.toString(), directory.toString()));
-    arguments.addAll(List.of(options));
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(printed, true, UTF_8);
-    assertEquals(0, BackupExport.run(arguments, out, out), () -> printed.toString(UTF_8));
-    return Files.readString(file).replaceAll("[*$]\\d+\r\n", "").replace("\r\n", " ").strip();
-  }
-
-  @Test
-  void exportsOnlyTheSelectedKeysOfTheMoment() throws IOException {
-    history.slot("function load #!lua~name=f\nredis.register_function('f',function()~end)");
-    history.slot("copy job job db 3", "set j[o]b 4");
-    history.slot("flushall", "set job new");
-
-    assertEquals("SET job new", exported("--prefix", "job"));
-    assertTrue(exported().startsWith("FUNCTION LOAD"));
-    assertEquals(
-        "SET job 1 SET job2 2 SELECT 3 SET job 1",
-        exported("--until-slot", "3", "--prefix", "job"));
-    assertEquals("SELECT 3 SET job 1", exported("--until-slot", "3", "--database", "3"));
-    assertEquals("SET job 1", exported("--until", "2026-01-02T12:00:02Z", "--key", "job"));
-    assertEquals("SET j[o]b 4", exported("--until-slot=3", "--prefix=j[o", "--database=0"));
-  }
-
-  @Test
-  void anExportedKeyKeepsItsEndAlsoIfTheSlotHasNoTimeOfDay() throws IOException {
-    history.slot("pexpire job 5000");
-    history.loseTimeOfDay();
-    history.slot();
-
-    assertEquals(
-        "SET job 1 PEXPIREAT job " + START.plusSeconds(7).toEpochMilli(), exported("--key", "job"));
   }
 }

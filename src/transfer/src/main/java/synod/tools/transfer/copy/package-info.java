@@ -1,10 +1,4 @@
-/**
- * The commands that work on many keys: import, export, backup, and those for all keys with a
- * prefix.
- *
- * <p>Only {@link synod.tools.console} itself and {@link synod.tools.transfer.follow} use this
- * package.
- */
+/** {@code import} and {@code export}: copies the keys of a running server, or of a file, once. */
 @NullMarked
 package synod.tools.transfer.copy;
 

@@ -20,8 +20,6 @@
  *   <li>Keys that did not come from the history that is followed are replaced only with {@link
  *       Consent}.
  * </ol>
- *
- * <p>Only {@link synod.tools.console} itself and its {@code status} use this package.
  */
 @NullMarked
 package synod.tools.transfer.follow;
