@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The time for which the machine sleeps counts. A wall clock that is set forward looks like a
  * sleep. So if time leaps, the client asks the replicas at once. Their answer decides, and without
- * one the lock is lost after a second.
+ * one the lock is lost after a second, or when its time has passed on the monotonic clock.
  *
  * <p>An owner that was paused can only know afterwards that it has lost the lock. So pass {@link
  * #token} to the resource that the lock protects, and let it refuse a token that is lower than one
@@ -37,7 +37,9 @@ public final class HeldLock implements AutoCloseable {
   private boolean isReleased;
   private boolean isLost;
   private Future<?> renewal = CompletableFuture.completedFuture(null);
-  private Future<?> expiry = renewal;
+
+  /** The first of them loses the lock. Only a renewal that is confirmed in time ends them. */
+  private final List<Future<?>> expiries = new ArrayList<>();
 
   /** The answer to a successful request. */
   record Grant(Lock.Settings settings, String owner, long token) {}
@@ -104,7 +106,7 @@ public final class HeldLock implements AutoCloseable {
   synchronized void begin(long sentAt) {
     client.holds(this);
     heldUntil = sentAt + grant.settings().certainNanos();
-    expiry = schedule(this::lose, heldUntil);
+    expiries.add(schedule(this::lose, heldUntil));
     renewal = schedule(this::renew, sentAt + grant.settings().interval().toNanos());
   }
 
@@ -112,8 +114,8 @@ public final class HeldLock implements AutoCloseable {
   private void renewed(long sentAt) {
     heldUntil = Math.max(heldUntil, sentAt + grant.settings().certainNanos());
     if (isHeld()) {
-      expiry.cancel(false);
-      expiry = schedule(this::lose, heldUntil);
+      cancelExpiries();
+      expiries.add(schedule(this::lose, heldUntil));
     }
     renewal.cancel(false);
     renewal = schedule(this::renew, sentAt + grant.settings().interval().toNanos());
@@ -125,14 +127,19 @@ public final class HeldLock implements AutoCloseable {
 
   private void stop() {
     renewal.cancel(false);
-    expiry.cancel(false);
+    cancelExpiries();
+  }
+
+  private void cancelExpiries() {
+    expiries.forEach(expiry -> expiry.cancel(false));
+    expiries.clear();
   }
 
   /** The machine has slept, or its clock was set forward. */
   synchronized void doubt() {
     if (!isReleased && !isLost) {
-      stop();
-      expiry = schedule(this::lose, Math.max(heldUntil, client.elapsedTime() + DOUBT_NANOS));
+      renewal.cancel(false);
+      expiries.add(schedule(this::lose, Math.max(heldUntil, client.elapsedTime() + DOUBT_NANOS)));
       renew();
     }
   }

@@ -91,6 +91,18 @@ final class LocksTest {
   }
 
   @Test
+  void aClockThatIsSetForwardDoesNotPostponeTheReportOfALoss() {
+    acquired();
+    ScriptedStore.REPLICAS.forEach(replica -> store.silence(replica, World.ms(60_000)));
+    pass(5_300);
+
+    machine.setWallClock(World.ms(3_600_000));
+    pass(500);
+
+    assertEquals(List.of("lost"), events);
+  }
+
+  @Test
   void aClockThatIsSetBackKeepsNoLock() {
     HeldLock held = acquired();
     ScriptedStore.REPLICAS.forEach(replica -> store.silence(replica, World.ms(60_000)));
