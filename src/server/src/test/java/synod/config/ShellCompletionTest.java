@@ -67,7 +67,7 @@ final class ShellCompletionTest {
 
   /** Fills the table of commands into a template, as {@code build.sh} does. */
   private static String completion(Path directory, String shell) throws Exception {
-    String table = DIST + "/../tools/src/main/resources/synod/tools/console/shell/help.txt";
+    String table = DIST + "/../console/src/main/resources/synod/tools/console/shell/help.txt";
     String words = run(directory, "awk", "-v", "as=words", "-f", DIST + "/commands.awk", table);
     String commands =
         shell.equals("bash")

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 import static synod.tools.console.FakeReplica.items;
 
 import java.io.IOException;
@@ -132,7 +133,7 @@ final class ClusterStatusTest {
   void looksForNoImportWhileTheStoreDoesNotServe() throws IOException {
     try (FakeReplica one = new FakeReplica(arguments -> status(1, 1))) {
       ClusterStatus.query(List.of(one.address(1), FakeReplica.closed(2), FakeReplica.closed(3)))
-          .printTo(new ConsoleFixture() {}.screen, replica -> false);
+          .printTo(new ConsoleFixture() {}.screen, replica -> fail("it looks at " + replica));
 
       assertEquals(List.of(List.of("SYNOD", "STATUS")), one.requests());
     }

@@ -45,9 +45,8 @@ final class HelpTableTest {
   @Test
   void theTableHasExactlyTheFlagsThatTheCodeReads() throws IOException {
     Set<String> read = new TreeSet<>();
-    for (String code :
-        List.of("tools/src/main", "simulator/src/main", "server/src/main/java/synod/backup")) {
-      try (Stream<Path> files = Files.walk(Path.of("src", code))) {
+    for (String code : List.of("console", "offline", "transfer", "launcher", "simulator")) {
+      try (Stream<Path> files = Files.walk(Path.of("src", code, "src/main"))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
           read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
         }
