@@ -190,9 +190,14 @@ public final class Verdict {
 
   /** The verdict, and below it the reasons and the advice. */
   public List<String> lines() {
+    return lines(Map.of());
+  }
+
+  /** The same with the hosts at which this console has looked. They count if no replica is up. */
+  public List<String> lines(Map<Integer, String> tried) {
     List<String> lines = new ArrayList<>(List.of(headline()));
     if (service() == Service.NO_QUORUM || needsHiddenVotes()) {
-      lines.addAll(outage());
+      lines.addAll(outage(up().isEmpty() ? tried : hosts()));
     } else if (service() != Service.UNKNOWN) {
       voters.with(Standing.WAITS, Standing.EXCLUDED).forEach(id -> lines.add(withoutVote(id)));
     }
@@ -258,7 +263,7 @@ public final class Verdict {
     return "  replica " + id + " does not vote (" + state + "): " + next;
   }
 
-  private List<String> outage() {
+  private List<String> outage(Map<Integer, String> hosts) {
     List<String> lines = new ArrayList<>();
     List<String> remedies = new ArrayList<>();
     if (!cutLinks().isEmpty()) {
@@ -273,7 +278,6 @@ public final class Verdict {
         voters.with(Standing.WAITS, Standing.EXCLUDED),
         id -> id + " (" + voters.status(id).roleState("acceptor") + ")",
         lines);
-    Map<Integer, String> hosts = hosts();
     if (Set.copyOf(hosts.values()).size() > 1) {
       // The console's 'start' would begin an empty replica here, beside the data of a service.
       for (int id : voters.with(Standing.DOWN)) {

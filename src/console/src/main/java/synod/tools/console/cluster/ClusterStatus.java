@@ -168,7 +168,9 @@ public final class ClusterStatus {
       return false;
     }
     screen.print(table());
-    verdict.lines().forEach(screen::print);
+    Map<Integer, String> tried = new TreeMap<>();
+    replicas.forEach(replica -> tried.put(replica.id(), replica.host()));
+    verdict.lines(tried).forEach(screen::print);
     ringLines().forEach(screen::print);
     if (leader().filter(leader -> field(leader, "leases").equals("on")).isPresent()) {
       screen.print("leases: on");

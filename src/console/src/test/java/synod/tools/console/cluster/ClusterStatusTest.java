@@ -128,6 +128,19 @@ final class ClusterStatusTest {
     }
   }
 
+  /** The console's {@code start} would run all of them on this machine. */
+  @Test
+  void advisesNoStartInTheConsoleWhileAllReplicasOfSeveralHostsAreDown() throws IOException {
+    Address first = FakeReplica.closed(1);
+    ConsoleFixture console = new ConsoleFixture() {};
+
+    ClusterStatus.query(List.of(first, new Address(2, "localhost", first.port())))
+        .printTo(console.screen, replica -> false);
+
+    assertTrue(console.output().contains("start replica 2 on localhost"), console.output());
+    assertFalse(console.output().contains("type in the console"), console.output());
+  }
+
   /** A read would wait for the quorum. */
   @Test
   void looksForNoImportWhileTheStoreDoesNotServe() throws IOException {
