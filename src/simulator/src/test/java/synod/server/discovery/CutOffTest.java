@@ -14,6 +14,7 @@ import synod.heap.Account;
 import synod.paxos.ReplicaId;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.store.log.Outcome;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
 
@@ -77,6 +78,25 @@ final class CutOffTest extends SimulatedFixture {
     TestClient again = connect(machine(3), Line.FAST);
     assertEquals("1", again.ask("GET a"));
     assertEquals(":1", again.ask("SYNOD DO " + session + " 1 INCR a"));
+  }
+
+  /** The restart ends the replica's session, before it has saved this outcome. */
+  @Test
+  void aWriteThatWasDoneIsNotCalledNotDoneAfterItsReplicaHasRestarted() {
+    world.network().cut(new ReplicaId(1), replica.self());
+    world.network().cut(new ReplicaId(3), replica.self());
+    Outcome.Unknown unknown = (Outcome.Unknown) write("INCR", "a");
+    String question = "SYNOD OUTCOME " + unknown.session() + " " + unknown.number();
+
+    machine.kill("by the test");
+    world.network().heal();
+    machine.start();
+    pass(5_000);
+    assertEquals("+OK", connect(machine, Line.FAST).ask("SET b 1"));
+
+    TestClient other = connect(machine(3), Line.FAST);
+    assertEquals("1", other.ask("GET a"));
+    assertEquals("[expired]", other.ask(question));
   }
 
   @ParameterizedTest
