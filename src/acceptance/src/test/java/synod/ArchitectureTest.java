@@ -341,8 +341,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheDataDirectoryUsesTheFilesOfTheLog() {
-    onlyIn(List.of("synod.storage", "synod.storage.log"), "synod.storage.log");
+  void onlyTheDataDirectoryAndItsRecoveryUseTheFilesOfTheLog() {
+    onlyIn(
+        List.of("synod.storage", "synod.storage.log", "synod.tools.offline.directories"),
+        "synod.storage.log");
   }
 
   /**
