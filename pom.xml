@@ -409,7 +409,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Mutation testing, in place of the tests: docs/internals/verification.md. -->
+      <!-- Mutation testing, in place of the tests: docs/internals/contributing.md. -->
       <id>pit</id>
       <properties>
         <pit.classes>synod.paxos.*,synod.ring.*,synod.gateway.*,synod.store.*</pit.classes>
