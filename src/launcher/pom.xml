@@ -19,6 +19,12 @@
   </properties>
 
   <dependencies>
+    <!-- Direct, since Maven takes the nearest path to it, and that of synod-testing has no Akka. -->
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>synod</groupId>
       <artifactId>synod-transfer</artifactId>
