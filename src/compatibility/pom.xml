@@ -55,6 +55,13 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
+      <artifactId>synod-tools</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
       <artifactId>synod-acceptance</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
