@@ -1,10 +1,13 @@
 package synod.pages;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +25,7 @@ import synod.process.Processes;
 class HowItWorksIT {
   private static final Path PAGE = OperatorPages.HOME.resolve("docs/how-it-works.md");
   private static final Pattern STEP = Pattern.compile("(?m)^synod> (.*)\n((?:(?!synod>|`).*\n)*)");
+  private static final Pattern EXEC = Pattern.compile("(?m)^ +./run-cluster.sh exec '(.*)'$");
 
   private final Processes processes = new Processes();
   private String output = "";
@@ -47,6 +51,29 @@ class HowItWorksIT {
         assertTrue(prints(command, shown), () -> command + " prints\n" + output);
       }
     }
+  }
+
+  /** The exercise of {@code learn.md}. A slot that no command had reached gets a no-op. */
+  @Test
+  void theSlotThatWasOpenWhenTheLeaderDiedIsExplained(@TempDir Path directory) {
+    String page = OperatorPages.read(OperatorPages.HOME.resolve("docs/internals/learn.md"));
+    List<String[]> lines =
+        EXEC.matcher(page).results().map(line -> ("exec' '" + line.group(1)).split("' '")).toList();
+    processes.startIn(directory);
+    var load = CompletableFuture.supplyAsync(() -> ConsoleRun.script(processes, lines.get(0)));
+    Await.until(
+        "the load runs", () -> (Long) processes.call(1, "DBSIZE") > 100, processes::lastLines);
+
+    processes.process(5).kill();
+
+    processes.awaitLeader(processes.others(5));
+    String leader = ConsoleRun.script(processes, lines.get(1)).output();
+    Matcher elected = Pattern.compile("(?m)^ +elected .* (\\d+)$").matcher(leader);
+    assertTrue(elected.find(), leader);
+    String next = "explain " + (Long.parseLong(elected.group(1)) + 1);
+    String slot = ConsoleRun.script(processes, "exec", next).output();
+    assertTrue(slot.contains("  adopted ") || slot.contains("no-op"), slot);
+    assertEquals(0, load.join().exitCode(), load.join().output());
   }
 
   /** The reader explains the slot that the previous answer has named. */
