@@ -403,6 +403,7 @@ class LauncherIT {
 
     String simulated = launch(0, List.of("simulate", "--seeds", "1"));
     assertTrue(simulated.contains("1 histories"), simulated);
+    assertFalse(simulated.contains("DEBUG"), simulated);
     String compared = launch(0, List.of("compare"));
     assertTrue(compared.contains("answered before the crash"), compared);
     Path history = Files.writeString(copy.resolve("history"), "");

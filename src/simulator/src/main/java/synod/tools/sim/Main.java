@@ -9,6 +9,7 @@ import java.util.List;
 import synod.tools.check.CheckCommand;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options.WrongUse;
+import synod.tools.sim.world.ReplicaLog;
 
 /** Runs the launcher's commands that need the jar of the simulator. */
 public final class Main {
@@ -18,6 +19,7 @@ public final class Main {
 
   /** Takes the name of a command, and then its arguments. */
   public static void main(String[] line) {
+    ReplicaLog.showOnlyWarningsOfOthers();
     PrintStream out = new PrintStream(System.out, false, UTF_8);
     int code = run(line[0], List.of(line).subList(1, line.length), out, System.err);
     out.flush();

@@ -14,7 +14,7 @@ import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /** Takes the log of simulated replicas away from the appenders, and gives it to their runs. */
-final class ReplicaLog extends TurboFilter {
+public final class ReplicaLog extends TurboFilter {
   private static final String KEY = "synod.simulated-log";
 
   private static final ThreadLocal<@Nullable BiConsumer<Supplier<String>, Optional<Throwable>>>
@@ -35,6 +35,11 @@ final class ReplicaLog extends TurboFilter {
       return (ThreadLocal<@Nullable BiConsumer<Supplier<String>, Optional<Throwable>>>)
           context.getObject(KEY);
     }
+  }
+
+  /** For a process without a configuration, in which logback would print each library's details. */
+  public static void showOnlyWarningsOfOthers() {
+    ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
   }
 
   /** {@code sink} gets each line that the step logs, with its exception. */
