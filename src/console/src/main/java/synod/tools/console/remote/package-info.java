@@ -1,7 +1,7 @@
 /**
  * Reaches the replicas by RESP and the launcher as a process, and parses their answers.
  *
- * <p>Only the packages above it in {@link synod.tools.console} use it.
+ * <p>The console, import and export, and the launcher use it.
  */
 @NullMarked
 package synod.tools.console.remote;
