@@ -167,7 +167,7 @@ main() {
       ;;
   esac
   case ${1:-} in
-    '' | start | join | certificates | simulate | compare | check) is_new || build ;;
+    '' | start | join | certificates | simulate | compare | check | migrate) is_new || build ;;
     *) is_there || build ;;
   esac
   if [ "${1:-}" = replica ]; then
