@@ -19,9 +19,10 @@
   </properties>
 
   <dependencies>
+    <!-- The simulator needs only the console, but programs get all tools through synod-sim. -->
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-console</artifactId>
+      <artifactId>synod-tools</artifactId>
       <version>${project.version}</version>
     </dependency>
 

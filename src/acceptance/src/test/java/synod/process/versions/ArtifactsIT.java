@@ -61,7 +61,7 @@ class ArtifactsIT {
             "deploy",
             "-Pquick",
             "-DadditionalJOption=-J" + ONE_COMPILER,
-            "--projects=src/launcher,src/pekko,src/testing,src/simulator",
+            "--projects=src/pekko,src/testing,src/simulator",
             "--also-make",
             "-DaltDeploymentRepository=directory::" + deployed.toUri()));
     // The applications must find Synod in the deployed directory.
