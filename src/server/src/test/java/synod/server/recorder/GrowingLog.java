@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.memory.state.MemoryState;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -17,6 +16,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
+import synod.paxos.learner.Snapshots;
 import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
@@ -53,6 +53,19 @@ final class GrowingLog {
   private boolean acknowledges = true;
   private List<Answer> answers = List.of();
 
+  /** The recorder also runs on the jars of released versions, so it brings its own storage. */
+  private record WithoutSnapshots(Tables tables) implements KvStateMachine.Storage {
+    @Override
+    public Snapshots snapshots() {
+      throw new AssertionError("a recording makes no snapshots");
+    }
+
+    @Override
+    public void install() {
+      throw new AssertionError("a recording installs no snapshots");
+    }
+  }
+
   GrowingLog(int level) {
     this(level, new Tables());
   }
@@ -60,7 +73,7 @@ final class GrowingLog {
   private GrowingLog(int level, Tables tables) {
     this.level = level;
     this.tables = tables;
-    this.machine = KvStateMachine.open(new MemoryState(tables));
+    this.machine = KvStateMachine.open(new WithoutSnapshots(tables));
   }
 
   /** A log with the same state, for a trial. */
