@@ -26,7 +26,10 @@ import redis.clients.jedis.Jedis;
 import synod.fixtures.Tools;
 import synod.process.JobProgram.Library;
 
-/** Job libraries of three languages and clients that wait, while leaders fail. */
+/**
+ * Job libraries of three languages and clients that wait, while leaders fail. On a quiet machine,
+ * {@code -Dqueues.default-timeouts=true} runs it with the timeouts that users have.
+ */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class QueuesIT {
@@ -72,7 +75,9 @@ final class QueuesIT {
     // With the default of 1 s, a busy machine cuts off replicas that the test does not. The
     // timeout grows alike, so that a cut still closes the connections before their waits fail.
     String patience =
-        "liveness { suspect = 3 s, leader-timeout = 6 s }\ngateway.command-timeout = 30 s\n";
+        Boolean.getBoolean("queues.default-timeouts")
+            ? ""
+            : "liveness { suspect = 3 s, leader-timeout = 6 s }\ngateway.command-timeout = 30 s\n";
     processes.startThree(directory, patience + "clients.max-connections = " + WAITERS);
   }
 
