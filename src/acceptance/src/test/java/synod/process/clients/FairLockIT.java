@@ -26,8 +26,8 @@ import synod.process.Processes;
 import synod.process.Program;
 
 /**
- * Fifty Java clients at five replicas wait for one lock. Two of them are killed, two give up, and
- * two leaders are killed.
+ * Fifty Java clients at five replicas wait for one lock. Two of them are killed, two give up, one
+ * leader is cut off, and two are killed.
  */
 @Tag("full")
 final class FairLockIT {
@@ -37,6 +37,7 @@ final class FairLockIT {
   private static final int KILLED_WITH_THE_LOCK = 2;
   private static final int GIVES_UP_EARLY = 10;
   private static final int GIVES_UP_AT_ITS_HAND_OVER = 20;
+  private static final int RELEASE_TO_A_CUT_LEADER = 3;
   private static final List<Integer> RELEASE_TO_A_DYING_LEADER = List.of(5, 30);
 
   /** A waiter has to outlast an election on a busy machine. */
@@ -81,6 +82,7 @@ final class FairLockIT {
       assertTrue(held.isHeld());
       waiting.forEach((i, later) -> assertFalse(later.isDone(), i + " has the lock too"));
       int leader = RELEASE_TO_A_DYING_LEADER.contains(last) ? processes.awaitLeader(running) : 0;
+      int cut = last == RELEASE_TO_A_CUT_LEADER ? cutOffLeader() : 0;
       held.close();
       if (last == KILLED_IN_THE_QUEUE - 1) {
         token = requireGreater(killHolder(programs.get(KILLED_WITH_THE_LOCK)), token);
@@ -93,9 +95,20 @@ final class FairLockIT {
       // A waiter that has given up would hold the next one up for longer.
       held = awaitFirst();
       token = requireGreater(held.token(), token);
+      if (cut > 0) {
+        processes.synod(cut, "HEAL");
+        processes.awaitSettled(Processes.ALL);
+      }
     }
 
     assertEquals(0, queued());
+  }
+
+  /** It still takes the release, and proposes a hand-over that no quorum sees. */
+  private int cutOffLeader() {
+    int leader = processes.awaitLeader(running);
+    processes.others(leader).forEach(id -> processes.synod(leader, "CUT", id.toString()));
+    return leader;
   }
 
   private HeldLock awaitFirst() throws InterruptedException, ExecutionException {
