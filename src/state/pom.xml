@@ -44,5 +44,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- PinnedConstantsTest compiles the sources of base again. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
