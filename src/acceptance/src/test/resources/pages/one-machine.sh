@@ -6,7 +6,7 @@ like_a_checkout .
 typed {{operating.md#operating: `help}}
 says 'usage: synod'
 with='synod.jar=synod.jar version' typed {{installing.md#installing: `java}}
-says 'synod 0.4.0'
+says "synod ${PWD##*/synod-}"
 
 cp conf/synod.conf five.conf
 sed -i '/{ id = [45],/d' conf/synod.conf

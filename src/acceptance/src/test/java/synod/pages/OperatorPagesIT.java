@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.diagnostics.Version;
 import synod.fixtures.Tools;
 
 /**
@@ -27,7 +28,7 @@ import synod.fixtures.Tools;
 @Tag("full")
 class OperatorPagesIT {
   /** The version in the names of the files that the pages install. */
-  private static final String VERSION = "0.4.0";
+  private static final String VERSION = Version.read();
 
   private static final int PATIENCE_MINUTES = 15;
   private static final int CANNOT_MAKE_AN_IMAGE = 3;
