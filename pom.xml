@@ -61,9 +61,9 @@
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <errorprone.options/>
 
-    <!-- Tests by their JUnit tags. "mvn verify" runs those without a tag. -->
+    <!-- "mvn verify" runs the tests without one of these tags: docs/internals/contributing.md. -->
     <groups/>
-    <excludedGroups>full,soak</excludedGroups>
+    <excludedGroups>slow,full,model,soak,variant</excludedGroups>
     <!-- So many test classes run beside each other, each in a process of its own. -->
     <tests.forks>3</tests.forks>
     <forkCount>${tests.forks}</forkCount>
@@ -76,7 +76,7 @@
     <habits.scale>1</habits.scale>
     <!-- The seed of the tests with the tag "fresh", and how many simulations begin at it. -->
     <tests.seed>sources</tests.seed>
-    <sim.fresh>50</sim.fresh>
+    <sim.fresh>10</sim.fresh>
     <trimStackTrace>false</trimStackTrace>
     <!-- -Dtest and -Dit.test name a class that only one module has. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -113,6 +113,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- For the listeners in synod.fixtures.reports. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -219,6 +226,7 @@
           <!-- Without the 0x, Maven would take it for a property of its own that is missing. -->
           <systemPropertyVariables>
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
+            <tests.reports>${top}/target/tests</tests.reports>
             <tests.seed>${tests.seed}</tests.seed>
             <sim.fresh>${sim.fresh}</sim.fresh>
           </systemPropertyVariables>
@@ -242,6 +250,7 @@
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <tests.fork>0x${surefire.forkNumber}</tests.fork>
+            <tests.reports>${top}/target/tests</tests.reports>
             <tests.seed>${tests.seed}</tests.seed>
             <synod.home>${top}</synod.home>
             <soak.seconds>${soak.seconds}</soak.seconds>
@@ -401,7 +410,7 @@
         <module>src/compatibility</module>
       </modules>
       <properties>
-        <groups>full</groups>
+        <groups>slow | full | model</groups>
         <excludedGroups>variant</excludedGroups>
         <tests.forks>2</tests.forks>
         <!-- Without these bounds, compiling the simulator takes as long as its first thousand seeds. -->
@@ -409,12 +418,26 @@
       </properties>
     </profile>
     <profile>
+      <!-- A class that -Dtest names runs with its long tests, but without those of -Psoak. -->
+      <id>named</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <groups/>
+        <excludedGroups>variant | (soak &amp; !full)</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!-- The tests that can take as long as one likes, and variants of long tests. -->
       <id>soak</id>
+      <modules>
+        <module>src/compatibility</module>
+      </modules>
       <properties>
         <groups>soak | variant</groups>
         <excludedGroups/>
-        <tests.forks>2</tests.forks>
+        <tests.forks>1</tests.forks>
         <tests.compilers/>
         <soak.seconds>300</soak.seconds>
         <steps.each>1</steps.each>

@@ -39,6 +39,13 @@
       <version>${jspecify.version}</version>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -24,5 +24,12 @@
       <artifactId>synod-base</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -68,5 +68,12 @@
       <version>${jedis.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>synod</groupId>
+      <artifactId>synod-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
