@@ -1,7 +1,6 @@
 package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +27,6 @@ class HangupIT {
   void aSignalReloadsAndAClosedTerminalStopsTheReplica(@TempDir Path directory) throws IOException {
     Tools.need("bash", "bash");
     Tools.need("script", "bsdutils");
-    assumeFalse(ignoresHangups(), "under nohup, no child of this process gets SIGHUP");
     try (Lone lone = Lone.startOnATerminal(directory)) {
       lone.awaitServing();
       ReplicaProcess terminal = lone.process().orElseThrow();
@@ -57,11 +55,5 @@ class HangupIT {
   /** An orphan stays a zombie if the first process of a container does not collect it. */
   private static boolean hasEnded(ProcessHandle process) {
     return !process.isAlive() || process.info().command().isEmpty();
-  }
-
-  /** SIGHUP is the lowest bit of the mask: proc_pid_status(5). */
-  private static boolean ignoresHangups() throws IOException {
-    return Files.readAllLines(Path.of("/proc/self/status")).stream()
-        .anyMatch(line -> line.matches("SigIgn:.*[13579bdf]"));
   }
 }

@@ -29,10 +29,13 @@ public record Lone(Optional<ReplicaProcess> process, int port) implements AutoCl
         directory, "", (conf, data) -> ReplicaProcess.startBy(limit, conf, 1, data, "-Xmx192m"));
   }
 
-  /** Its process is then script(1), which holds the replica's terminal open. */
+  /**
+   * Its process is then script(1), which holds the replica's terminal open. It gets SIGHUP even if
+   * the tests run under nohup, whose children would ignore the signal.
+   */
   static Lone startOnATerminal(Path directory) {
     String line = "SHELL=$BASH exec script -qc \"exec $(printf '%q ' \"$@\")\" /dev/null";
-    List<String> terminal = List.of("bash", "-c", line, "bash");
+    List<String> terminal = List.of("env", "--default-signal=HUP", "bash", "-c", line, "bash");
     return start(
         directory, "", (conf, data) -> ReplicaProcess.startBy(terminal, conf, 1, data, "-Xmx192m"));
   }
