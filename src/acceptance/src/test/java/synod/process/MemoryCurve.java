@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 /** What processes had of memory over time. State: the samples of each, in MiB. */
 public final class MemoryCurve {
   private static final int KIB = 1024;
+  private static final int MIN_SAMPLES = 30;
   private static final String LEVELS = "▁▂▃▄▅▆▇█";
   private static final Pattern RSS = Pattern.compile("VmRSS:\\s+(\\d+) kB");
   private static final Pattern HEAP = Pattern.compile("generation.* used (\\d+)K");
@@ -103,6 +104,11 @@ public final class MemoryCurve {
     plot.append(' ').append(values.get(values.size() - 1)).append(" MiB\n");
   }
 
+  /** Whether each process has enough samples. One with fewer is never reported as growing. */
+  public boolean showsATrend() {
+    return samples.values().stream().allMatch(all -> all.size() >= MIN_SAMPLES);
+  }
+
   /** Who had, in the last fifth of the time, a tenth more than at any time in the second fifth. */
   public List<String> growing() {
     return growing(Sample::rss, Collections::max, 10);
@@ -123,7 +129,7 @@ public final class MemoryCurve {
         (id, all) -> {
           List<Long> values = all.stream().map(what).toList();
           int fifth = values.size() / 5;
-          if (fifth > 5) {
+          if (values.size() >= MIN_SAMPLES) {
             long early = of.applyAsLong(values.subList(fifth, 2 * fifth));
             long late = of.applyAsLong(values.subList(values.size() - fifth, values.size()));
             if (late > early + early * percent / 100) {

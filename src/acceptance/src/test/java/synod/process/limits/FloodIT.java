@@ -2,7 +2,6 @@ package synod.process.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,14 +27,12 @@ import synod.process.Threads;
  * Floods five replicas of 256 MiB each and samples their memory: {@code mvn -B verify -Psoak
  * -Dit.test=FloodIT -Dflood.seconds=600}. The samples go to {@code target/flood.csv}, a curve of
  * each replica to the output. Each heap is there from the start, so what grows of a process is
- * native memory; and it is sampled after a collection, so that it shows what is in use. No part of
- * the default tests: it measures a machine.
+ * native memory; and it is sampled after a collection, so that it shows what is in use.
  */
-@Tag("full")
 @Tag("soak")
 class FloodIT {
-  private static final int SECONDS = Integer.getInteger("flood.seconds", 0);
-  private static final int SAMPLE_SECONDS = 10;
+  private static final int SECONDS = Integer.getInteger("flood.seconds", 600);
+  private static final int SAMPLE_SECONDS = 5;
   private static final int CLIENTS = 10;
   private static final int PIPELINED = 500;
   private static final int KEYS = 10_000;
@@ -48,7 +45,6 @@ class FloodIT {
 
   @Test
   void memoryStaysFlat(@TempDir Path directory) throws IOException {
-    assumeTrue(SECONDS > 0, "-Dflood.seconds=600 floods for ten minutes");
     try (Processes processes = new Processes("-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch")) {
       processes.startIn(directory);
       List<Thread> clients = new ArrayList<>();
@@ -68,6 +64,7 @@ class FloodIT {
           "flood: " + done.sum() + " puts done, " + busy.sum() + " told BUSY; " + csv);
       Processes.ALL.forEach(
           id -> assertTrue(processes.process(id).isAlive(), processes::lastLines));
+      assertTrue(curve.showsATrend(), "too few samples: raise -Dflood.seconds");
       assertEquals(List.of(), curve.growing());
       assertEquals(List.of(), curve.growingHeaps());
     }
