@@ -26,6 +26,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import synod.transport.PeerPort;
  * handshake, at any port.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class GuardedPortsTest {
   private static final int PATIENCE_MS = (int) Waits.PATIENCE.toMillis();
   private static final byte[] WORDS = "SYNOD STATUS\r\n".getBytes(UTF_8);

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.FreePorts;
 import synod.server.RawClient;
 
 /** Settings change at a real replica, whose limit of memory passes through its log. */
+@Tag("full")
 class ReloadTest {
   private final List<Integer> ports = FreePorts.find(3);
 

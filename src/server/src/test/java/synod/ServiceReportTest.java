@@ -24,11 +24,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.FreePorts;
 
 /** What systemd hears on its socket. */
+@Tag("full")
 class ServiceReportTest {
   private static final int SECONDS = 60;
 

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
 import synod.tools.sim.script.WorldSettings;
 import synod.transport.EventLoop;
 
 /** When a replica tells its service manager that it is ready. */
+@Tag("slow")
 final class ReadinessTest extends SimulatedFixture {
   private final List<String> heard = new ArrayList<>();
 

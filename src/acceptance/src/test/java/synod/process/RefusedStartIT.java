@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.FreePorts;
 import synod.storage.DataDirectory;
 
 /** A replica that cannot start says why in a line, and its exit code says whose fault it is. */
+@Tag("full")
 class RefusedStartIT {
   private static final int BAD_SETTINGS = 2;
   private static final int CANNOT_START = 3;

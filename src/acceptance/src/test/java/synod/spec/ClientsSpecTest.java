@@ -12,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What clients are promised: reads in {@code Reads.tla}, exactly once in {@code Sessions.tla}. */
-@Tag("full")
-@Tag("search")
+@Tag("model")
 class ClientsSpecTest {
   private static final long MOST_SECONDS = 3_600;
 

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Blocking pops: what {@code Jobs.tla} guarantees. */
-@Tag("full")
-@Tag("search")
+@Tag("model")
 class JobsSpecTest {
   private static final long MOST_SECONDS = 3_600;
 

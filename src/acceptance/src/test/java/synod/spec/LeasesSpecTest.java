@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Read leases: what {@code Leases.tla} guarantees, and what {@code Reads.tla} needs of it. */
-@Tag("full")
-@Tag("search")
+@Tag("model")
 class LeasesSpecTest {
   private static final long MOST_SECONDS = 3_600;
 

@@ -15,9 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How members and quorums change, in {@code Members.tla}. Each build checks the smallest change and
- * finds all bugs; {@code -Psoak} checks the others, which take minutes.
+ * How members and quorums change, in {@code Members.tla}. {@code -Pfull} checks the smallest change
+ * and finds all bugs; {@code -Psoak} checks the others, which take minutes.
  */
+@Tag("model")
 class MembersSpecTest {
   private static final long MOST_SECONDS = 1_800;
 
@@ -56,7 +57,7 @@ class MembersSpecTest {
     violates(violated, changing(change, ballots, slots, lost).withBug(bug));
   }
 
-  @Tag("soak")
+  @Tag("variant")
   @ParameterizedTest
   @CsvSource({
     "Swap21, '{1, 2, 11}', 708000",
@@ -69,7 +70,7 @@ class MembersSpecTest {
     holds(changing(change, ballots, 2, 1), atLeast);
   }
 
-  @Tag("soak")
+  @Tag("variant")
   @Test
   void allHoldsWhenTwoDisksAreLost() throws IOException, InterruptedException {
     SpecModel model = changing("Replace", "{1, 11}", 2, 2);
@@ -77,13 +78,13 @@ class MembersSpecTest {
     holds(model.also("CONSTRAINT ChangesFirst").also("SYMMETRY Symmetry"), 570_000);
   }
 
-  @Tag("soak")
+  @Tag("variant")
   @Test
   void allHoldsOfTwoChanges() throws IOException, InterruptedException {
     holds(changing("Two", "{1, 11, 21}", 3, 0).also("CONSTRAINT ChangesFirst"), 1_440_000);
   }
 
-  @Tag("soak")
+  @Tag("variant")
   @Test
   void nothingBreaksInRandomWalks() throws IOException, InterruptedException {
     SpecModel model = changing("Walk", "{1, 2, 3, 11, 12, 13, 21, 22, 23, 31}", 5, 2);

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The consensus in {@code Synod.tla}: what holds of it, and what does not hold of its bugs. */
-@Tag("full")
-@Tag("search")
+@Tag("model")
 class SynodSpecTest {
   private static final long MOST_SECONDS = 3_600;
 

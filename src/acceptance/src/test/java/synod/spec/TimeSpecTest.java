@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The time of the log: what {@code Time.tla} guarantees. */
-@Tag("full")
-@Tag("search")
+@Tag("model")
 class TimeSpecTest {
   private static final long MOST_SECONDS = 3_600;
 

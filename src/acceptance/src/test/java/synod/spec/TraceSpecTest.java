@@ -22,8 +22,7 @@ import synod.tools.sim.spec.SpecTrace;
 import synod.tools.sim.spec.SpecTrace.Step;
 
 /** What the simulator's replicas do are steps of {@code Synod.tla}; what they do not do is none. */
-@Tag("full")
-@Tag("search")
+@Tag("slow")
 class TraceSpecTest {
   private static final long TRACES = Long.getLong("spec.traces", 120);
   private static final int EVENTS = Integer.getInteger("spec.events", 400);

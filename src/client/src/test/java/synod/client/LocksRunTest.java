@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LocksRunTest {
   private static final long SEEDS = Long.getLong("locks.seeds", 20);
 
   @Test
+  @Tag("slow")
   void aLockHasOneHolderWhateverHappens() {
     Map<Long, List<String>> failed = new TreeMap<>();
     for (long seed = 1; seed <= SEEDS; seed++) {

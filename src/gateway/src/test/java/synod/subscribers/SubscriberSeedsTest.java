@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -117,6 +118,7 @@ final class SubscriberSeedsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void confirmedSubscribersAreCountedAndInTheEndOnlyThese(int seed) {
     Random random = new Random(seed);
     for (int step = 0; step < 600; step++) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.paxos.Envelope;
@@ -92,6 +93,7 @@ class ChangingMembersTest extends NetworkFixture {
 
   /** The connection between the other two carries all messages, and remains the same one. */
   @Test
+  @Tag("full")
   void aMemberIsAddedAndRemovedWhileMessagesFlow() throws InterruptedException {
     Replica one = member(1, 1, 2);
     Replica two = member(2, 1, 2);
@@ -239,6 +241,7 @@ class ChangingMembersTest extends NetworkFixture {
   // ---------------------------------------------------------------- with TLS
 
   @Test
+  @Tag("full")
   void theCertificateOfAGuestNamesTheHostOfItsGreeting(@TempDir Path directory) throws Exception {
     Authority authority = Authority.in(directory);
     authority.issue("replica-1", List.of("127.0.0.1"));

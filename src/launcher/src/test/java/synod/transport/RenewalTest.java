@@ -17,6 +17,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import synod.tools.certificates.Authority;
 
 /** A running replica finds new files in the place of its certificate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class RenewalTest {
   private static final String HOST = "127.0.0.1";
   private static final String PASSWORD = "synod-authority";

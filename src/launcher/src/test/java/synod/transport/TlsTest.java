@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.certificates.Authority;
 
+@Tag("full")
 class TlsTest {
   private static void assertNames(boolean expected, X509Certificate certificate, String... hosts) {
     for (String host : hosts) {

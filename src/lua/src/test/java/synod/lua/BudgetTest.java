@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ final class BudgetTest {
         "local t = {} for i = 1, 1e4 do t[i] = i end while true do table.insert(t, 1, 1) end",
         "local t = {} for i = 1, 1e4 do t[i] = i end while true do cjson.encode(t) end"
       })
+  @Tag("slow")
   void anEndlessScriptRunsOutOfSteps(String script) {
     assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script));
   }
@@ -61,6 +63,7 @@ final class BudgetTest {
         "local s = ('x'):rep(1e6) while true do local u = s:upper() end",
         "pcall(string.rep, 'x', 1e9) return 1"
       })
+  @Tag("slow")
   void aLargeScriptRunsOutOfMemory(String script) {
     assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script));
   }
@@ -100,6 +103,7 @@ final class BudgetTest {
         "local function f(n) depth = n return 1 + coroutine.wrap(f)(n + 1) end",
         "local function f(n) depth = n table.foreach({1}, function() f(n + 1) end) end"
       })
+  @Tag("slow")
   void deepRecursionIsAnErrorOfTheScript(String function) throws InterruptedException {
     String script =
         "local depth = 0 " + function + " local ok, e = pcall(f, 1) return depth .. ' ' .. e";

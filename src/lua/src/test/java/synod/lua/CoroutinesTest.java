@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -62,6 +63,7 @@ final class CoroutinesTest {
   }
 
   @Test
+  @Tag("slow")
   void randomProgramsMayYieldAtEachLiteral() {
     int compared = 0;
     for (int seed = 0; seed < 13_000; seed++) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.lua.LuaRun.Limits;
 
@@ -72,6 +73,7 @@ final class DeterminismTest {
   }
 
   @Test
+  @Tag("slow")
   void randomScriptsThrowNothingButTheirOwnErrors() {
     Limits limits = new Limits(200_000, 4 << 20, 500);
     for (int seed = 0; seed < 20_000; seed++) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 
@@ -26,6 +27,7 @@ class NumeralsTest {
   }
 
   @Test
+  @Tag("slow")
   void aNumberIsRoundedToTheNearestText() {
     for (int i = 0; i < MANY; i++) {
       double number = number(i);

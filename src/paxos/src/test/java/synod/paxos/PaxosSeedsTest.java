@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.paxos.ClusterNode.RoleKind;
@@ -16,6 +17,7 @@ import synod.paxos.proposer.ProposerSettings.Sizes;
  * without the replicas that stay dead. {@code -Dpaxos.seed=N} runs one seed, {@code
  * -Dpaxos.seeds=N} as many.
  */
+@Tag("slow")
 class PaxosSeedsTest {
   private static final int SEEDS = Integer.getInteger("paxos.seeds", 3_000);
   private static final int STEPS = 500;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
@@ -135,6 +136,7 @@ class BackupHistoryTest {
   }
 
   @Test
+  @Tag("full")
   void aFileThatIsCutAnywhereIsAValidPrefix() throws IOException {
     snapshot(1);
     Path log = log(2, 5, "k");

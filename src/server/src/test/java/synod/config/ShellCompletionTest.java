@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Tools;
@@ -39,6 +40,7 @@ final class ShellCompletionTest {
   }
 
   @Test
+  @Tag("full")
   void zshOffersTheIds(@TempDir Path directory) throws Exception {
     Tools.need("zsh", "zsh");
     String script = "compadd() { echo ${(P)2}; }; words=(synod stop ''); CURRENT=3; . \"$0\"";
@@ -56,6 +58,7 @@ final class ShellCompletionTest {
   }
 
   @Test
+  @Tag("full")
   void zshOffersTheOptionsOfRestore(@TempDir Path directory) throws Exception {
     Tools.need("zsh", "zsh");
     String script = "compadd() { echo ${(P)2}; }; words=(synod restore -); CURRENT=3; . \"$0\"";

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.RoleName;
 import synod.paxos.Ballot;
@@ -59,6 +60,7 @@ class AcceptorThreadsTest {
   }
 
   @Test
+  @Tag("full")
   void onlyConfirmsAndPassesOnAtTheEventLoop() {
     try (TestCluster cluster = TestCluster.of(3, replica -> hooks())) {
       int leader = cluster.awaitSettled();

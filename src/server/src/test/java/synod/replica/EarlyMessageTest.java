@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
@@ -16,6 +17,7 @@ import synod.paxos.ReplicaId;
 import synod.replica.remote.AkkaCluster;
 
 /** Messages may arrive before the roles of a replica exist. */
+@Tag("full")
 class EarlyMessageTest {
   private static final Config CONFIG =
       ConfigFactory.parseString(

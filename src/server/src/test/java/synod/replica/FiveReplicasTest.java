@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import synod.base.Bytes;
@@ -28,6 +29,7 @@ import synod.store.log.Command;
 import synod.store.log.Outcome;
 
 /** Five ActorSystems of one JVM, with links that the test cuts. */
+@Tag("full")
 class FiveReplicasTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Epoch;
@@ -17,6 +18,7 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 
 /** Replicas of one JVM whose members change while clients write. */
+@Tag("full")
 class MembersTest {
   private static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
   private static final List<Integer> THREE = List.of(1, 2, 3);

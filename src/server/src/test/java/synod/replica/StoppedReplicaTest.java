@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.config.Settings;
@@ -29,6 +30,7 @@ import synod.transport.Clock;
 import synod.transport.EventLoopThread;
 
 /** The order in which a replica under load is closed. */
+@Tag("full")
 class StoppedReplicaTest {
   private static final ReplicaId ONE = new ReplicaId(1);
 

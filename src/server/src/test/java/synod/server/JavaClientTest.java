@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.client.Access;
 import synod.client.ClientSettings;
@@ -220,6 +221,7 @@ final class JavaClientTest extends ServerFixture {
 
   /** Not only after the timeout of 30 s. */
   @Test
+  @Tag("full")
   void tellsSoonThatNoReplicaCanBeReached() {
     server.close();
     try (SynodClient lost = SynodClient.connect("127.0.0.1:" + server.port())) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -147,6 +148,7 @@ final class RealClientsTest extends ServerFixture {
   }
 
   @Test
+  @Tag("full")
   void redisCliWorksUnchanged() throws Exception {
     assertEquals("OK", run("redis-cli", "set", "k", "v").strip());
     assertEquals("v", run("redis-cli", "get", "k").strip());
@@ -157,6 +159,7 @@ final class RealClientsTest extends ServerFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"1", "16"})
+  @Tag("full")
   void redisBenchmarkReportsNoErrors(String pipeline) throws Exception {
     String said =
         run(
@@ -255,6 +258,7 @@ final class RealClientsTest extends ServerFixture {
 
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
+  @Tag("full")
   void jedisLogsIn(RedisProtocol protocol) throws IOException {
     try (RawClient client = new RawClient(server)) {
       client.send("ACL SETUSER app on >secret ~app:* +@all -@dangerous\r\n").reply();
@@ -274,6 +278,7 @@ final class RealClientsTest extends ServerFixture {
   }
 
   @Test
+  @Tag("full")
   void lettuceLogsIn() throws IOException {
     try (RawClient client = new RawClient(server)) {
       client.send("ACL SETUSER app on >secret ~app:* +@all -@dangerous\r\n").reply();
@@ -293,6 +298,7 @@ final class RealClientsTest extends ServerFixture {
   }
 
   @Test
+  @Tag("full")
   void anHttpClientChangesNothing() throws InterruptedException {
     URI here = URI.create("http://127.0.0.1:" + server.port() + "/");
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import synod.fixtures.RedisServer;
 
 /** The server and a real Redis 7 give the same replies to the same requests. */
+@Tag("full")
 final class SameAsRedisTest extends ServerFixture {
   private static final long SEQUENCES = 200;
   private static final int LENGTH = 100;

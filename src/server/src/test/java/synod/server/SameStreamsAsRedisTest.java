@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import synod.fixtures.RedisServer;
  * Random requests for streams get the replies of a real Redis 7. {@code StreamsTest} has what
  * cannot be compared: times, the lag of a group, and the limits.
  */
+@Tag("full")
 final class SameStreamsAsRedisTest extends ServerFixture {
   private static final int SEQUENCES = Integer.getInteger("redis.sequences", 15);
   private static final int LENGTH = 200;

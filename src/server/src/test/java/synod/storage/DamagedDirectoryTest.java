@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.QuickSyncs;
@@ -25,6 +26,7 @@ import synod.fixtures.QuickSyncs;
  * Flips bits in each file of a data directory, truncates it and deletes it. The process must either
  * refuse to start or start correctly. It must never serve wrong data.
  */
+@Tag("full")
 class DamagedDirectoryTest {
   /** The number of bytes that are damaged in each file, besides the first and the last. */
   private static final int PLACES = Integer.getInteger("synod.damage.places", 2);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
@@ -28,6 +29,7 @@ import synod.paxos.Batch;
 import synod.paxos.Journal;
 
 /** Fills a small file system, which only root can mount. */
+@Tag("full")
 class FullDiskTest {
   private static final Ballot BALLOT = new Ballot(1, Directories.OWNER.replica());
   private static final int PATIENCE_SECONDS = 60;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import synod.paxos.Journal;
 import synod.store.KvStateMachine;
 
 /** Kills a {@link BusyRun} again and again. Whatever it has reported must still hold. */
+@Tag("full")
 class KilledWhileBusyTest {
   private static final int KILLS = 4;
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.paxos.Snapshot;
@@ -19,6 +20,7 @@ import synod.store.tables.StateSummary;
 /**
  * Makes a snapshot of 100,000 keys while commands are applied. It must be the state at one slot.
  */
+@Tag("full")
 class LargeSnapshotTest {
   private static final int KEYS = Integer.getInteger("synod.test.keys", 100_000);
   private static final int AT_ONCE = 100;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
@@ -111,6 +112,7 @@ class LostJournalTest {
 
   /** Damage in the last group looks like a crash during its write. */
   @Test
+  @Tag("full")
   void aFlippedByteNeverGoesUnnoticed() throws IOException {
     Path log = log();
     byte[] whole = Files.readAllBytes(log);

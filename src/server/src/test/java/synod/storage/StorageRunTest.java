@@ -3,9 +3,11 @@ package synod.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs many seeds of {@link StorageRun}. {@code -Dstorage.seed=N} runs one. */
+@Tag("slow")
 class StorageRunTest {
   private static final long SEEDS = 150;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +86,7 @@ final class CommandsTest extends SimulatedFixture {
         "SYNOD BACKUP there | -ERR SYNOD BACKUP takes an absolute path on the machine of replica 2",
         "SYNOD LOG x | -ERR SYNOD LOG [from] [count] takes a slot and a number",
       })
+  @Tag("slow")
   void answersAsRedisDoes(String line, String reply) {
     TestClient client = connect();
     String said = client.call(line.split(" ", -1)).reply();
@@ -121,6 +123,7 @@ final class CommandsTest extends SimulatedFixture {
   /** An {@code ERR} would promise that nothing was done. */
   @ParameterizedTest
   @ValueSource(strings = {"SYNOD MEMBER REMOVE 3", "SYNOD QUORUMS 3 1"})
+  @Tag("slow")
   void aChangeThatMayStillComeIsUnknown(String line) {
     TestClient client = connect().call(line.split(" ", -1));
     world.network().cut(replica.self(), new ReplicaId(1));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ final class CrowdsTest extends SimulatedFixture {
 
   @ParameterizedTest
   @CsvSource({"1000, 65536", "300, 655360"})
+  @Tag("slow")
   void eachSubscriberGetsALargeMessageBetweenItsOthers(int clients, int bytes) {
     connect(clients);
     for (int i = 0; i < clients; i++) {
@@ -151,6 +153,7 @@ final class CrowdsTest extends SimulatedFixture {
 
   /** Together they send twice the memory, and a refusal would come at once. */
   @Test
+  @Tag("slow")
   void largeWritesWaitUntilTheyCanBeRead() {
     connect(64);
     tap.hold();
@@ -164,6 +167,7 @@ final class CrowdsTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void anArgumentThatIsOnlyAnnouncedTakesNoMemory() {
     connect(40);
     for (TestClient client : crowd) {
@@ -184,6 +188,7 @@ final class CrowdsTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void threeThousandClientsLogInAtOnceAlthoughANeighbourHasFailed() {
     restartWithUser();
     connect(3000);
@@ -198,6 +203,7 @@ final class CrowdsTest extends SimulatedFixture {
 
   /** A check for each of them would take longer than the client waits. */
   @Test
+  @Tag("slow")
   void aCrowdWithAnOldPasswordHoldsUpNobody() {
     restartWithUser();
     connect(1000);

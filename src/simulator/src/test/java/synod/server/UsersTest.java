@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ final class UsersTest extends SimulatedFixture {
   // ---------------------------------------------------------------- log-ins
 
   @Test
+  @Tag("slow")
   void theConfiguredPasswordHoldsUntilThereIsAnother() {
     restart(new Access(true, Optional.of("first"), Optional.empty(), Optional.empty()));
     TestClient client = connect();
@@ -70,6 +72,7 @@ final class UsersTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void theRescueUserCanSetALostPassword() {
     try (TestClient client = connect()) {
       assertEquals("+OK", client.ask("ACL SETUSER default off"));
@@ -224,6 +227,7 @@ final class UsersTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void showsOnlyTheKeysThatAUserMayRead() {
     TestClient admin = connect();
     TestClient bob = connect();
@@ -262,6 +266,7 @@ final class UsersTest extends SimulatedFixture {
   // ---------------------------------------------------------------- records
 
   @Test
+  @Tag("slow")
   void noRecordHoldsAPassword() {
     restart(new Access(true, Optional.of("secret0"), Optional.of("secret1"), Optional.empty()));
     TestClient client = connect();
@@ -290,6 +295,7 @@ final class UsersTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void countsAndListsRefusals() {
     TestClient admin = connect();
     TestClient bob = connect();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class GlobTest {
   private static final Bytes TEXT = Bytes.utf8("session:user-12345678");
 
   @Test
+  @Tag("slow")
   void longTextsThatNearlyMatchEndTheSearch() {
     Glob pattern = new Glob(Bytes.utf8("*" + "a".repeat(500_000) + "b"));
 
@@ -64,6 +66,7 @@ class GlobTest {
   }
 
   @Test
+  @Tag("slow")
   void theLongestValueIsSearchedOnceAndNotDozensOfTimes() {
     Bytes text = Bytes.utf8("a".repeat(16 << 20) + "b");
     Glob usual = new Glob(Bytes.utf8("*ab"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,6 +65,7 @@ class OverfullStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aConsumerGetsMoreOnlyWhenItHasAcknowledgedSome() {
     call(Room.OVERFULL, "xreadgroup group g ann streams s >");
     assertEquals(1000, pending());

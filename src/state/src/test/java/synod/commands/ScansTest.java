@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,7 @@ final class ScansTest {
 
   @ParameterizedTest
   @MethodSource("allCases")
+  @Tag("slow")
   void endsAndReturnsAllThatStayed(Change change, Caller caller, Type scanned) {
     type = scanned;
     add(600);

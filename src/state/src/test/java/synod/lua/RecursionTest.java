@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.arguments;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ final class RecursionTest {
         "return pcall(function() error('inside') end)",
         "return (('ab'):gsub('.', function(c) return c .. c end))"
       })
+  @Tag("slow")
   void theInnermostCallDoesTheSameAtEachDepth(String innermost) {
     String script =
         "local function all(...) return ... end local function f(n) if n == 0 then\n"

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,7 @@ class AgreedLimitTest {
         "sinterstore k# set set",
         "script load return~'#BIG'"
       })
+  @Tag("slow")
   void oneSlotCannotTakeTheStateFarBeyondTheLimit(String request) {
     announce(1, LIMIT, 1024 * MIB);
     run("eval for~i=1,100~do~redis.call('sadd','set',string.rep('m',1000)..i)~end 0");
@@ -320,6 +322,7 @@ class AgreedLimitTest {
 
   @ParameterizedTest
   @CsvSource({"sadd k BIG a, srem k BIG", "zadd k 1 BIG 2 a, zremrangebyrank k 0 0"})
+  @Tag("slow")
   void aMemberWhoseCopiesWouldFillTheHeapLeavesWithItsKey(String add, String remove) {
     String big = "x".repeat(16 << 20);
     announce(1, 100 * MIB, 256 * MIB);
@@ -354,6 +357,7 @@ class AgreedLimitTest {
     "rpush k BIG, lpop k",
     "hset k f BIG, hgetdel k fields 1 f"
   })
+  @Tag("slow")
   void theLargestValueCanLeaveAFullStore(String add, String remove) {
     long heap = 256 * MIB;
     Capacity capacity =

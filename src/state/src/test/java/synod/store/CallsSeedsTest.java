@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
@@ -48,6 +49,7 @@ class CallsSeedsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Tag("slow")
   void aReplicaThatStartsAnewGoesOnAsTheOthers(long seed) {
     RandomCalls calls = new RandomCalls(seed);
     StateMachineFixture restarted = new StateMachineFixture();
@@ -136,6 +138,7 @@ class CallsSeedsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {21, 22})
+  @Tag("slow")
   void aScriptBeyondItsLimitsChangesNothingWhateverItDidBefore(long seed) {
     RandomCalls calls = new RandomCalls(seed);
     for (int round = 0; round < 12; round++) {

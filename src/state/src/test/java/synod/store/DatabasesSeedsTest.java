@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
@@ -22,6 +23,7 @@ import synod.store.tables.SpaceDirectory.Size;
 import synod.store.tables.Table;
 
 /** Random commands in several databases leave what a list of plain maps has. */
+@Tag("slow")
 class DatabasesSeedsTest {
   /** The last ones have prefixes of two bytes, which begin alike. */
   private static final List<Integer> DATABASES = List.of(0, 1, 2, 128, 256);

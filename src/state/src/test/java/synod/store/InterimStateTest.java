@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class InterimStateTest {
 
   @ParameterizedTest
   @CsvSource({"1, 8", "2, 8", "3, 9", "4, 7"})
+  @Tag("slow")
   void aReadSeesTheEarlierCommandsAndChangesNothingOfTheSlot(long seed, int level) {
     RandomCalls calls = new RandomCalls(seed);
     StateMachineFixture undisturbed = new StateMachineFixture();

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ final class LongScriptsTest {
         // More old values than a command may keep for its undo log.
         "for i = 0, 4999 do redis.call('lset', 'all', i, ('y'):rep(200)) end return 5000"
       })
+  @Tag("slow")
   void aScriptClearsABacklog(String script) {
     addJobs();
 
@@ -168,6 +170,7 @@ final class LongScriptsTest {
         "local items = {} for i = 1, 1000 do items[i] = i end "
             + "for i = 1, 130 do redis.call('rpush', 'list', unpack(items)) end return 1"
       })
+  @Tag("slow")
   void aCallLeavesOnlyWhatTheScriptNeeds(String script) {
     announce(SMALL_HEAP, CommandLimits.DEFAULTS);
 
@@ -201,6 +204,7 @@ final class LongScriptsTest {
           local t = {} while true do t = {t, redis.call('lrange', 'all', 0, -1)} end | SMALL_HEAP
           while true do redis.call('flushall') end                                | SMALL_HEAP
           """)
+  @Tag("slow")
   void aScriptWithoutEndChangesNothing(String script, RefusalCode code) {
     addJobs();
     announce(SMALL_HEAP, TINY);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Listing;
@@ -49,6 +50,7 @@ final class SlowReadsTest {
   }
 
   @Test
+  @Tag("slow")
   void eachReadOfAWholeKeyShowsTheStateAtItsBeginning() {
     write("mset", "k# v#");
     write("hset h", "f# v#");

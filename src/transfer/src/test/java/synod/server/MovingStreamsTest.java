@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -19,6 +20,7 @@ import synod.fixtures.RedisServer;
 import synod.server.call.ServerSettings;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
+@Tag("full")
 final class MovingStreamsTest extends MovingFixture {
   private static final long HOUR = 3_600_000;
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import synod.server.call.ServerSettings;
@@ -85,6 +86,7 @@ final class MovingTokensTest extends ServerFixture {
   }
 
   @Test
+  @Tag("full")
   void aKeyThatIsTheSameAlreadyGetsAGreaterVersion() {
     store.set("counter", source.get("counter"));
 

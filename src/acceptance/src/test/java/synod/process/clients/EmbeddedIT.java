@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -28,6 +29,7 @@ import synod.process.ClientPorts;
 import synod.process.Processes;
 
 /** Replicas inside an application, which here is this test. */
+@Tag("full")
 final class EmbeddedIT {
   private static final int PATIENCE_MS = 60_000;
 

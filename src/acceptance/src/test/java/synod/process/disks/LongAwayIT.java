@@ -21,10 +21,10 @@ import synod.process.Processes;
 import synod.process.Stores;
 
 /**
- * A replica that was away for as many slots as one likes: {@code mvn -B verify -Dit.test=LongAwayIT
- * -Daway.slots=10000000}. The others have long truncated them. Tells how long it takes to be back,
- * the longest that a client of the leader waited meanwhile, and the memory of the one that takes
- * the state and of the one that gives it, as a curve and in {@code target/away.csv}.
+ * A replica that was away for as many slots as one likes: {@code -Daway.slots=10000000}. The others
+ * have long truncated them. Tells how long it takes to be back, the longest that a client of the
+ * leader waited meanwhile, and the memory of the one that takes the state and of the one that gives
+ * it, as a curve and in {@code target/away.csv}.
  */
 @Tag("full")
 class LongAwayIT {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import synod.server.RawClient;
 import synod.testing.TestStore;
 
 /** Caches at one of three replicas, while a client writes through another one. */
+@Tag("full")
 final class ClientCachesTest {
   private static final String HOST = "127.0.0.1";
   private static final int PATIENCE_MS = 60_000;

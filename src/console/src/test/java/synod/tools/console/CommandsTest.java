@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,6 +134,7 @@ final class CommandsTest extends ConsoleFixture {
 
   /** The system accepts connections for a paused process too. */
   @Test
+  @Tag("full")
   void leadTimesOutAtAPausedReplica() throws IOException {
     try (ServerSocket paused = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       String host = paused.getInetAddress().getHostAddress();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -287,6 +288,7 @@ class DiagramTest {
   }
 
   @Test
+  @Tag("slow")
   void fiveThousandRandomMessagesStayInBounds() throws Exception {
     for (int i = 0; i < 5_000; i++) {
       send(1 + i % 5, 1 + (i * 7 + i / 11) % 5, accept(1 + i * 31L % 4_001));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -49,6 +50,7 @@ class ShiVizTest {
   }
 
   @Test
+  @Tag("slow")
   void clocksAreOrderedExactlyAsHappenedBefore() {
     for (long seed = 1; seed <= 8; seed++) {
       List<ShiViz.Stamped> stamped = ShiViz.stamped(new RandomRun(seed, HOUR).of(120));

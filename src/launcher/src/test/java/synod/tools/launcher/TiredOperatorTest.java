@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.config.BadSettings;
@@ -17,6 +18,7 @@ import synod.tools.offline.OperatorDirectory;
  * A {@link TiredOperator} loses no acknowledged write unless a command has said so first. {@link
  * WriteLedger} has the rules. {@code -Doperator.seeds=N} tries more days.
  */
+@Tag("full")
 class TiredOperatorTest {
   private static final int SEEDS = Integer.getInteger("operator.seeds", 20);
   private static final int TASKS = 10;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
@@ -79,6 +80,7 @@ class InterruptedCommandTest extends OperatorFixture {
   }
 
   @Test
+  @Tag("full")
   void recoverIsFinishedAfterAKillAtEachStep() throws IOException {
     site.lose(2);
 

@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -446,6 +447,7 @@ class BackupWriterTest {
   /** To open a named pipe waits for its other end, as a call waits for a dead file server. */
   @Test
   @Timeout(120)
+  @Tag("full")
   void aHangingDirectoryIsReportedAndDoesNotPreventAStop() throws Exception {
     Tools.need("mkfifo", "coreutils");
     BackedUpReplica machine = start(1, shared);

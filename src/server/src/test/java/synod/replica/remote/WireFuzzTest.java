@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.fixtures.Samples;
@@ -39,6 +40,7 @@ class WireFuzzTest {
 
   @ParameterizedTest
   @MethodSource("messages")
+  @Tag("slow")
   void aTruncatedMessageIsRejected(Class<?> type) {
     byte[] sent = CODEC.encode(Samples.of(type));
 

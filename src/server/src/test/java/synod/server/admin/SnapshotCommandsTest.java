@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.Synod;
@@ -15,6 +16,7 @@ import synod.fixtures.FreePorts;
 import synod.server.RawClient;
 
 /** The commands that copy the state, at a replica with a data directory. */
+@Tag("full")
 final class SnapshotCommandsTest {
   @TempDir Path directory;
 

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import synod.server.RawClient;
 import synod.server.ServerFixture;
 
 /** A user with the same rules may do the same things here and in Redis 7. */
+@Tag("full")
 final class SameUsersAsRedisTest extends ServerFixture {
   private static final List<String> OF_DATA =
       List.of("keyspace", "string", "hash", "set", "sortedset", "read");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Tools;
@@ -129,6 +130,7 @@ class AlarmsTest {
   }
 
   @Test
+  @Tag("full")
   void eachFiresWhenItShould(@TempDir Path directory) throws Exception {
     Tools.need("promtool", "prometheus");
     expect("healthy", Map.of());

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Tools;
@@ -47,6 +48,7 @@ final class DashboardTest {
   }
 
   @Test
+  @Tag("full")
   void prometheusParsesEach(@TempDir Path directory) throws Exception {
     Tools.need("promtool", "prometheus");
     List<Map<String, String>> rules =

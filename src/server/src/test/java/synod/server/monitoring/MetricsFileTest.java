@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Tools;
@@ -26,6 +27,7 @@ import synod.server.call.ServerSettings;
 final class MetricsFileTest extends ServerFixture {
   /** {@code promtool} knows the rules for names, units and types. */
   @Test
+  @Tag("full")
   void prometheusFindsNothingWrong(@TempDir Path directory) throws Exception {
     Tools.need("promtool", "prometheus");
     Path file = directory.resolve("metrics");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import synod.server.ServerFixture;
@@ -13,6 +14,7 @@ import synod.server.call.ServerSettings;
 
 /** redis-py sends all requests of a pipeline before it reads the first reply. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 final class WholePipelinesOfPythonTest extends ServerFixture {
   @Override
   public ServerSettings.Limits limits() {

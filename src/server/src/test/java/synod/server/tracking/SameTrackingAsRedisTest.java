@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.RedisServer;
@@ -16,6 +17,7 @@ import synod.server.RawClient;
 import synod.server.ServerFixture;
 
 /** The dialogues of {@code redis/tracking.txt} have the same replies and messages in Redis 7. */
+@Tag("full")
 final class SameTrackingAsRedisTest extends ServerFixture {
   @Test
   void answersTheSame(@TempDir Path directory) throws Exception {

@@ -13,6 +13,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
@@ -49,6 +50,7 @@ class DurableFilesTest {
   }
 
   @Test
+  @Tag("full")
   void namesBothUsersIfADirectoryIsAnothersOwn(@TempDir Path mount) throws IOException {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
     Path process =

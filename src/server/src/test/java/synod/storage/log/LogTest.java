@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
@@ -258,6 +259,7 @@ class LogTest extends JournalContractTest {
 
   /** A whole group after the damage proves that the damaged bytes had been synced. */
   @Test
+  @Tag("full")
   void refusesAFlippedBitInAnyGroupButTheLast() throws IOException {
     byte[] file = fileOf(3);
     int group = file.length / 3;

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class SnapshotScheduleTest {
   /** All replicas begin with a snapshot of the same moment. The rate is in MiB of log a second. */
   @ParameterizedTest
   @CsvSource({"3, 1300, 7", "5, 1300, 7", "5, 1300, 1", "3, 200, 10", "5, 6000, 10"})
+  @Tag("full")
   void replicasWithEqualStatesTakeTurns(int members, long mebibytes, long rate) {
     SnapshotSchedule schedule = new SnapshotSchedule(64 << 20, 1L << 40);
     long state = mebibytes << 20;
@@ -123,6 +125,7 @@ class SnapshotScheduleTest {
   }
 
   @Test
+  @Tag("full")
   void aDirectoryWaitsLongerOnlyWhileTheCommandsAreLarge(@TempDir Path path) {
     var options =
         new DataDirectory.Options(false, 0, 64 << 20, why -> {}, why -> {}, Duration.ZERO);

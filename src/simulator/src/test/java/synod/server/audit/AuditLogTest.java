@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -119,6 +120,7 @@ class AuditLogTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void noLineHasAPassword() {
     List<String> lines =
         linesOf(

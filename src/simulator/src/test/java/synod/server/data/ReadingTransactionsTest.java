@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ final class ReadingTransactionsTest extends SimulatedFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3000})
+  @Tag("slow")
   void itAnswersAsTheLogDoesAndTakesNoSlot(int times) {
     ask("HSET", "h", "f", "1");
     ask("SADD", "s", "a", "b");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -25,6 +26,7 @@ final class LargeRepliesTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void aValueOfTheGreatestSizeIsStoredReadAndRestored() {
     String value = "0123456789abcdef".repeat(MIB);
     TestClient client = connect();
@@ -59,6 +61,7 @@ final class LargeRepliesTest extends SimulatedFixture {
   }
 
   @Test
+  @Tag("slow")
   void anInvalidationFollowsTheWholeReply() {
     String padding = "x".repeat(400);
     Stream<String> members =

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.RawClient.frame;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -35,6 +36,7 @@ final class WholePipelinesTest extends SimulatedFixture {
 
   /** Their replies would take 50 MB, and the parsed requests 30 MB. */
   @Test
+  @Tag("slow")
   void readsWaitAsTheBytesThatWereSent() {
     startWithClientMemory(12 * MIB);
     String key = "k".repeat(20);

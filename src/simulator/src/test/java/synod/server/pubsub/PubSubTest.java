@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.UncheckedIOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -94,6 +95,7 @@ final class PubSubTest extends SimulatedFixture {
 
   /** As messages they take more memory than the server has for all clients. */
   @Test
+  @Tag("slow")
   void aWatchCatchesUpOverALongHistory() {
     int changes = 100_000;
     TestClient client = connect();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.ExampleSettings;
 import synod.server.call.ServerSettings;
@@ -43,6 +44,7 @@ final class TrackingLimitsTest extends TrackingFixture {
   }
 
   @Test
+  @Tag("slow")
   void aSlowReaderGetsOneMessageForAllKeys() {
     ask(cache, "CLIENT TRACKING ON BCAST");
     for (int i = 0; i < 2000; i++) {

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CheckerTest {
@@ -191,6 +192,7 @@ class CheckerTest {
   }
 
   @Test
+  @Tag("slow")
   void checksIndependentKeysSeparately() {
     List<Operation> good = Histories.linearizable(100_000, 50, 1_000, 200, new SplittableRandom(1));
 
@@ -258,6 +260,7 @@ class CheckerTest {
 
   /** Every history of three operations on one key, with every overlap. */
   @Test
+  @Tag("slow")
   void agreesWithBruteForceOnAllSmallHistories() {
     List<String[]> kinds =
         List.of(

@@ -15,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class LearnPagesTest {
   }
 
   @Test
+  @Tag("slow")
   void showWhatTheirCommandsPrint(@TempDir Path drawn) throws IOException {
     String pages = pages();
     String printed =

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("slow")
   void showsTheRunOfASeed() {
     assertEquals(0, simulate("--seed", "3", "--ladder"), this::errorOutput);
 
@@ -118,6 +120,7 @@ class MainTest {
   // ---------------------------------------------------------------- two-phase commit and Paxos
 
   @Test
+  @Tag("slow")
   void compareWritesATableAndThreePictures(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("a.svg");
 
@@ -174,6 +177,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("slow")
   void exitsWithOneIfAPictureCannotBeWritten(@TempDir Path directory) throws IOException {
     Files.createDirectory(directory.resolve("a-2pc.svg"));
 

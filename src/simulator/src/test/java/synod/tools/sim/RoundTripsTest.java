@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Level;
@@ -30,6 +31,7 @@ import synod.tools.sim.world.World;
  * of a server. Each message between them takes the same time, which is far longer than a sync, so
  * the time of an answer tells the number of delays. The slowest answer counts.
  */
+@Tag("slow")
 class RoundTripsTest {
   /** In microseconds. */
   private static final long ROUND_TRIP = 24_000;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** I17: the same seed gives the same run. */
-@Tag("full")
+@Tag("slow")
 class SameSeedTest {
   /** Its world has habits. */
   private static final String SEED = "283";

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,6 +79,7 @@ class ScriptTest {
 
   @ParameterizedTest
   @MethodSource("failedOnce")
+  @Tag("slow")
   void doesNotFailAgain(String name) {
     ScriptFile.load(name).run(lines -> transcript(Script.parse(lines)));
   }

@@ -27,8 +27,7 @@ class TwoPhaseTest {
   private final Comparison withoutReturn = Comparison.of(SCENARIO.withoutReturn());
 
   @Test
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   void aTransactionHasOneOutcomeOnAllParticipantsInAThousandSeeds() {
     long committed = 0;
     for (long seed = 1; seed <= 1_000; seed++) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -246,16 +247,19 @@ final class RdbReaderTest {
   }
 
   @Test
+  @Tag("full")
   void noticesAllDamageToAFileOfRedis(@TempDir Path directory) throws Exception {
     fuzz(savedBy("redis-server", directory));
   }
 
   @Test
+  @Tag("full")
   void noticesAllDamageToAFileOfValkey(@TempDir Path directory) throws Exception {
     fuzz(savedBy("valkey-server", directory));
   }
 
   @Test
+  @Tag("full")
   void noticesAllDamageToAFileOfRedis8(@TempDir Path directory) throws Exception {
     fuzz(savedBy(RedisServer.REDIS_8, directory));
   }

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -201,6 +202,7 @@ class StreamPayloadsTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedPayloadIsRefusedOrGivesASoundStream() throws IOException {
     SplittableRandom random = new SplittableRandom(1);
     call("xadd n maxlen 0 * f v");

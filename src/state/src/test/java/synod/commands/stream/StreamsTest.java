@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -59,6 +60,7 @@ class StreamsTest {
   }
 
   @Test
+  @Tag("slow")
   void queuesThatAreUsedForLongGiveTheirMemoryBack() {
     call("xgroup create s g 0 mkstream");
     call("rpush q last");
@@ -164,6 +166,7 @@ class StreamsTest {
   }
 
   @Test
+  @Tag("slow")
   void aConsumerOfLongStreamsGetsAPartOfEach() {
     List<String> keys = List.of("a", "b", "c", "d");
     for (String key : keys) {
@@ -178,6 +181,7 @@ class StreamsTest {
   }
 
   @Test
+  @Tag("slow")
   void aClaimThatWouldTakeLongIsRefusedOrDoneInParts() {
     fill(1, "v" + " f v".repeat(50_000));
     call("xgroup create s g 0");
@@ -222,6 +226,7 @@ class StreamsTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyAnApproximateTrimHasALimit() {
     fill(60_010, "v");
 

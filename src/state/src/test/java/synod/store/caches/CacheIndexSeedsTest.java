@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
@@ -26,6 +27,7 @@ import synod.store.log.EvictionPolicy;
 import synod.store.tables.Table;
 
 /** Random commands and changes of the caches keep the index equal to the keys. */
+@Tag("slow")
 class CacheIndexSeedsTest {
   private static final int DATABASES = 3;
   private static final List<String> PREFIXES = List.of("", "a", "ab");

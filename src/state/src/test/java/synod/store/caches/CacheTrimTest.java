@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class CacheTrimTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3})
+  @Tag("slow")
   void theResultEqualsAStateFromWhichTheKeysWereDeleted(int database) {
     state.addCache(database, "page:", EvictionPolicy.ALLKEYS_LRU);
     writeEachType(database, "job:");
@@ -135,6 +137,7 @@ class CacheTrimTest {
   }
 
   @Test
+  @Tag("slow")
   void theKeysOfAFlushedCacheAreLeftOut() {
     state.write(0, "set job 1");
     state.addCache(1, "", 0);

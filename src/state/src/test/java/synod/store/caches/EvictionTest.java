@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @CsvSource({"1, '', page:", "0, page:, page:"})
+  @Tag("slow")
   void aCacheTakesTenTimesTheMemoryAndNothingElseGoes(int database, String prefix, String name) {
     state.writeAll(0, "set page# 1 ex 1000", 100);
     state.writeAll(2, "set page:# 1", 100);
@@ -135,6 +137,7 @@ class EvictionTest {
         "setrange large:# 2000000 x | 20",
         "eval return~redis.call('set',KEYS[1],string.rep('x',28000000):len()) 1 large:# | 1"
       })
+  @Tag("slow")
   void theCacheAlsoLeavesTheHeapThatLargeWritesNeedWhileTheyRun(String request, int count) {
     state.limitTo(90 * LIMIT, 256 * LIMIT);
     state.addCache(1, "", 0);
@@ -165,6 +168,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @CsvSource({"1, hset large:# field, 24", "1, rpush large:#, 24", "0, set large:#, 7"})
+  @Tag("slow")
   void atLevel9TheCacheGivesWayToTheRegionsOfAnyLargeValue(
       int database, String request, int count) {
     state = new CacheFixture(LIMIT, Level.CACHES);
@@ -210,6 +214,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void aBurstWaitsForEvictionAndEachSlotStaysShort() {
     long limit = 4 * LIMIT;
     state.limitTo(limit);
@@ -226,6 +231,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void commandsGoOnWhileTheCacheShrinksToALowerLimit() {
     state.limitTo(4 * LIMIT);
     state.addCache(1, "", 0);
@@ -270,6 +276,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"del large", "set large 1", "rename small large", "ltrim large 0 0"})
+  @Tag("slow")
   void theElementsThatACachedKeyHasLostRefuseNoWrite(String request) {
     state.addCache(1, "", 0);
     state.writeAll(1, "rpush large 1", 20_000);
@@ -302,6 +309,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"move large 0", "rename large other"})
+  @Tag("slow")
   void theElementsOfAKeyThatHasLeftTheCacheAreNotFree(String request) {
     state.addCache(1, "large", 0);
     state.writeAll(1, "rpush large 1", 20_000);

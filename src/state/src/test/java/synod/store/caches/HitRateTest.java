@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.store.log.Command;
 import synod.store.log.EvictionPolicy;
 
 /** The default policy is nearly as good as the better one of the two that suit opposite loads. */
+@Tag("slow")
 class HitRateTest {
   private static final int READS = 24_000;
   private static final int PIPELINE = 50;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class TagsTest {
 
   @ParameterizedTest
   @CsvSource({"sadd of:# #, 0", "zadd of:# 1 #, 0", "sadd of:# #, 30000"})
+  @Tag("slow")
   void aTagStaysAsLongAsItsItem(String addToTag, long size) {
     state.addCache(1, "", size);
 

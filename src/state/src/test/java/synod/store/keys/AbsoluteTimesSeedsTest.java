@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
@@ -28,6 +29,7 @@ import synod.store.tables.Tables;
  * Random commands on expiry, compared with a model, while the time of day jumps against the time of
  * the log. Each log begins at level 8.
  */
+@Tag("slow")
 class AbsoluteTimesSeedsTest {
   private static final long DAY = 1_800_000_000_000L;
   private static final long UNKNOWN = 0;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ class CommandLimitsTest {
         "eval while~true~do~redis.call('setrange','k',90000,'y')~end 0",
         "eval while~true~do~redis.call('publish','c','m')~end 0"
       })
+  @Tag("slow")
   void aScriptEndsAtItsLimits(String script) {
     state.apply(StateMachineFixture.put("k", "v"));
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -117,6 +118,7 @@ final class DataCommandsTest {
     "bitop or d, ' text', 30000",
     "pfmerge p, ' p', 30000"
   })
+  @Tag("slow")
   void aSmallRequestCannotDoEndlessWork(String start, String repeated, int times) {
     slot.call("setrange text 99999 x");
     slot.call("pfadd p x");

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +110,7 @@ final class DraftsTest {
         "bitfield s incrby u8 #0 1 incrby u8 99999000 1",
         "pfadd h #"
       })
+  @Tag("slow")
   void thousandsOfSmallChangesFitIntoOneTransaction(String requests) {
     announceSmallHeap();
     state.apply(call("setbit s 99999999 1"), call("pfadd h a"), call("pfdebug todense h"));

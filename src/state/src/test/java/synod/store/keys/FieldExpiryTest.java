@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,7 @@ class FieldExpiryTest {
           hscan h 0 count 100000           | [0 [a 1 z 2]]
           hrandfield h 5                   | [a z]
           """)
+  @Tag("slow")
   void noCommandSeesAFieldThatASlotHasStillToRemove(String request, String reply) {
     call("hset h a 1 z 2");
     setMany("h", 10);
@@ -140,6 +142,7 @@ class FieldExpiryTest {
   }
 
   @Test
+  @Tag("slow")
   void aWriterRemovesMoreThanItAdds() {
     call("hset h a 1");
     setMany("h", 10);
@@ -156,6 +159,7 @@ class FieldExpiryTest {
   }
 
   @Test
+  @Tag("slow")
   void theKeyGoesAtOnceWithItsLastLivingField() {
     setMany("all", 10);
     setMany("most", 10);
@@ -252,6 +256,7 @@ class FieldExpiryTest {
   }
 
   @Test
+  @Tag("slow")
   void agreesWithAMapOfTimes() {
     SplittableRandom random = new SplittableRandom(1);
     call("hset busy a 1");

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A script pays for what it makes a replica do, not only for its own steps. */
+@Tag("slow")
 class HostileLoopsTest {
   @Test
   void eachRoundCostsWhatItMakesAReplicaDo() throws IOException {

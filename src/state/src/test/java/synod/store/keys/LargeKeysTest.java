@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ class LargeKeysTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10})
+  @Tag("slow")
   void aSetThatIsReplacedAgainAndAgainDoesNotFillTheStore(int inASlot) {
     fill(5_000, "'sadd','online',string.rep('x',100)..i");
     long one = slot.tables.memory();

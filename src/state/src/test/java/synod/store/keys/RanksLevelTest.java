@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +110,7 @@ class RanksLevelTest {
 
   /** Commit d0738522 has computed the checksum with this test. */
   @Test
+  @Tag("slow")
   void level7HasItsOldAnswersChargesAndDigests() {
     List<String> all = Stream.concat(SAME_AT_ALL_LEVELS.stream(), OTHERS.stream()).toList();
     SlotFixture slot = new SlotFixture(7);
@@ -136,6 +138,7 @@ class RanksLevelTest {
   }
 
   @Test
+  @Tag("slow")
   void anOldLevelRefusesALargeTrim() {
     SlotFixture slot = new SlotFixture(7);
     slot.call("rpush list" + " x".repeat(100_002));
@@ -149,6 +152,7 @@ class RanksLevelTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
+  @Tag("slow")
   void searchesAnswerTheSameAsScans(long seed) {
     random = new SplittableRandom(seed);
     SlotFixture scans = new SlotFixture(7);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class StoredListTest {
   }
 
   @Test
+  @Tag("slow")
   void itemsAreInsertedAtOnePlaceAsOftenAsOneLikes() {
     state.call("rpush list first last");
     for (int i = 0; i < 2_000; i++) {

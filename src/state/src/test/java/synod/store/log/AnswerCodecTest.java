@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.commands.Reply;
@@ -109,6 +110,7 @@ class AnswerCodecTest {
 
   /** Every answer that random bytes decode to survives another encoding and decoding. */
   @Test
+  @Tag("slow")
   void randomBytesAreAnAnswerOrMalformed() {
     Random random = new Random(8);
     int answers = 0;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -25,6 +26,7 @@ import synod.store.log.SessionId;
  * together, gateways give up commands, and old requests come again. {@code -Dsessions.seed=N} runs
  * one seed.
  */
+@Tag("slow")
 class SessionRestartsTest {
   private static final int SEEDS = 100;
   private static final int SLOTS = 250;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
@@ -26,6 +27,7 @@ import synod.store.log.SessionId;
  * increments a key of its own, so a second effect is visible (I9). {@code -Dsessions.seed=N} runs
  * one seed.
  */
+@Tag("slow")
 class SessionSeedsTest {
   private static final int SEEDS = 300;
   private static final int STEPS = 400;

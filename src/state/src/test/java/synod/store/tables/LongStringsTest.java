@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -105,6 +106,7 @@ class LongStringsTest {
 
   @ParameterizedTest
   @MethodSource("smallChanges")
+  @Tag("slow")
   void aSnapshotKeepsUpWithChangesOfEachLongString(String change) {
     List<String> keys = List.of("a", "b", "s");
     keys.forEach(this::setLong);
@@ -162,6 +164,7 @@ class LongStringsTest {
   @ParameterizedTest
   @MethodSource("smallChanges")
   @ValueSource(strings = {"rename s t", "copy s t", "del s", "scan 0", "ttl s"})
+  @Tag("slow")
   void aSlotAllocatesNoCopyOfTheValue(String request) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long allocated = 0;

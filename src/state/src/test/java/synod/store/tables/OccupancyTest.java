@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class OccupancyTest {
   /** Each phase sweeps over the names of one type in one order, with values of one size. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void anyHistoryOfCommandsKeepsTheBound(int seed) {
     Random random = new Random(seed);
     List<Integer> types = List.of(random.nextInt(6), random.nextInt(6));
@@ -148,6 +150,7 @@ class OccupancyTest {
   /** The lengths lie around those at which a record gets its own leaf, and its value pages. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void longValuesKeepTheirBytesThroughEachKindOfChange(int seed) {
     Random random = new Random(seed);
     TreeMap<Bytes, Bytes> expected = new TreeMap<>();

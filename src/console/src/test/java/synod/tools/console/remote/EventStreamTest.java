@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import synod.diagnostics.EventLine;
@@ -79,6 +80,7 @@ final class EventStreamTest {
 
   /** The system accepts connections for a paused process too. */
   @Test
+  @Tag("full")
   void skipsAPausedReplica() throws IOException {
     try (ServerSocket paused = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       Address address =

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleFixture;
@@ -48,6 +49,7 @@ final class JsonTest {
   }
 
   @Test
+  @Tag("full")
   void printsOneJsonObjectForEachCommand() throws IOException {
     try (FakeReplica replica = new FakeReplica(JsonTest::answer)) {
       Commands commands = commands(replica.address(1));

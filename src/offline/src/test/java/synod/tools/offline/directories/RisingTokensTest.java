@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ import synod.tools.offline.replay.RestoreTarget;
  * clock. Fencing tokens and session ids only rise. The operator follows the manual: {@code --above}
  * with a wrong clock or after an import from a store that is ahead, and at each later restore.
  */
+@Tag("full")
 class RisingTokensTest {
   private static final DataDirectory.Owner SELF = Directories.owner("synod", 1);
   private static final long DAY = 24L * 3600 * 1000;

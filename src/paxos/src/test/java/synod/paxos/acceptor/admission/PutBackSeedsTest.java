@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.memory.MemoryJournal;
 import synod.paxos.Ballot;
@@ -33,6 +34,7 @@ import synod.paxos.ReplicaId;
  * promise, as long as no such incarnation has voted. One may vote in the end, if the replicas that
  * know better are out of reach for long enough.
  */
+@Tag("slow")
 class PutBackSeedsTest {
   private static final ReplicaId SELF = new ReplicaId(1);
   private static final AdmittedAcceptor.Settings FIVE =

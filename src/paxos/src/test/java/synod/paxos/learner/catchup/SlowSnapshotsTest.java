@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -208,6 +209,7 @@ class SlowSnapshotsTest {
 
   /** No disk has room for all that is written while a snapshot is never finished. */
   @Test
+  @Tag("slow")
   void theLogThatStaysForAReplicaHasABound() {
     stepsToMake = Integer.MAX_VALUE;
     long longest = 0;
