@@ -404,6 +404,13 @@
       </build>
     </profile>
     <profile>
+      <!-- Compiles only changed files. Otherwise Maven compiles their module and all after it. -->
+      <id>edit</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+      </properties>
+    </profile>
+    <profile>
       <!-- The tests that take longer, or need more than a JDK. -->
       <id>full</id>
       <modules>
