@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,6 +25,7 @@ import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Numbered;
 import synod.store.log.Command.OfCaches;
+import synod.store.log.Command.OfPops;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
 import synod.store.log.EvictionPolicy;
@@ -37,8 +39,10 @@ final class LogScript {
   private final RandomRequests templates;
   private final SplittableRandom random;
   private final Map<String, Long> settings = new TreeMap<>();
+  private final Map<String, Bytes> users = new TreeMap<>();
   private CallLimits limits = new CallLimits(1 << 20, 64 << 20, true);
   private Bytes last = Bytes.EMPTY;
+  private int replica = 1;
 
   LogScript(GrowingLog log, RandomRequests templates, long seed) {
     this.log = log;
@@ -62,6 +66,13 @@ final class LogScript {
       case "day" -> log.knowTimeOfDay(rest.equals("known"));
       case "database" -> limits = limits.in(Integer.parseInt(rest));
       case "cache" -> send(calls(rest).stream().map(this::ofCaches).toList());
+      case "pops" -> send(calls(rest).stream().map(this::ofPops).toList());
+      case "replica" -> replica = Integer.parseInt(rest);
+      case "restart" -> log.restart(replica);
+      case "setting" ->
+          send(List.of(new Command.ChangeSetting(Bytes.utf8(words[0]), Bytes.utf8(words[1]))));
+      case "user" -> changeUser(words[0], words.length > 1 ? after(1, rest) : "");
+      case "as" -> limits = withUser(Bytes.utf8(rest));
       case "idle" -> log.send(List.of());
       case "acknowledge" -> log.acknowledge(rest.equals("on"));
       case "room" -> limits = withRoom(Command.Room.valueOf(rest));
@@ -114,7 +125,7 @@ final class LogScript {
   }
 
   private List<Numbered> numbered(List<Command> commands) {
-    return commands.stream().map(command -> log.number(1, command)).toList();
+    return commands.stream().map(command -> log.number(replica, command)).toList();
   }
 
   private void send(List<Command> commands) {
@@ -126,7 +137,7 @@ final class LogScript {
     int database = limits.database();
     Bytes first = words.get(1);
     return switch (words.get(0).utf8()) {
-      case "add" -> new OfCaches.Add(database, first, Long.parseLong(words.get(2).utf8()));
+      case "add" -> addCache(first, Long.parseLong(words.get(2).utf8()), words);
       case "remove" -> new OfCaches.Remove(database, first);
       case "policy" -> new OfCaches.SetPolicy(EvictionPolicy.find(first.utf8()).orElseThrow());
       case "reads" -> reads(Integer.parseInt(first.utf8()), words.subList(2, words.size()));
@@ -134,11 +145,40 @@ final class LogScript {
     };
   }
 
+  /** The jars of version 0.3.0 lack the constructor with a policy. */
+  private Command addCache(Bytes prefix, long bytes, List<Bytes> words) {
+    return words.size() == 3
+        ? new OfCaches.Add(limits.database(), prefix, bytes)
+        : new OfCaches.Add(
+            limits.database(), prefix, bytes, EvictionPolicy.find(words.get(3).utf8()));
+  }
+
   private Command reads(int steps, List<Bytes> keys) {
     return new OfCaches.Reads(
         keys.stream()
             .map(key -> new OfCaches.Read(log.placeOf(limits.database(), key).orElseThrow(), steps))
             .toList());
+  }
+
+  private Command ofPops(List<Bytes> words) {
+    List<Bytes> rest = words.subList(1, words.size());
+    return switch (words.get(0).utf8()) {
+      case "take" -> Requests.take(rest, limits);
+      case "delivered" -> new OfPops.Report(Requests.numbers(rest), List.of());
+      case "undelivered" -> new OfPops.Report(List.of(), Requests.numbers(rest));
+      default -> throw new IllegalArgumentException("no command for pops: " + words);
+    };
+  }
+
+  private void changeUser(String name, String rules) {
+    Optional<Bytes> before = Optional.ofNullable(users.remove(name));
+    Optional<Bytes> after = Optional.of(Bytes.utf8(rules)).filter(text -> text.size() > 0);
+    after.ifPresent(text -> users.put(name, text));
+    send(List.of(new Command.ChangeUser(Bytes.utf8(name), before, after)));
+  }
+
+  private CallLimits withUser(Bytes user) {
+    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), limits.room(), user);
   }
 
   private CallLimits withRoom(Command.Room room) {
@@ -255,6 +295,8 @@ final class LogScript {
   private String errorsAt(long number, String lines) {
     LogScript trial = new LogScript(log.copy(), templates, 0);
     trial.settings.putAll(settings);
+    trial.users.putAll(users);
+    trial.replica = replica;
     trial.limits = limits;
     trial.last = last;
     trial.runAll(lines.replace("<n>", "" + number));

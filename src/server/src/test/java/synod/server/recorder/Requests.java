@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.CommandLimits;
+import synod.commands.HeldPops;
 import synod.commands.Reply;
 import synod.paxos.ReplicaId;
 import synod.store.legacy.OldEncoding;
@@ -23,6 +25,10 @@ final class Requests {
   /** A result shows its work only above 10,000 steps. This request lifts a transaction there. */
   private static final List<Bytes> PADDING =
       Stream.of("eval", "for i=1,10000 do end", "0").map(Bytes::utf8).toList();
+
+  /** Wraps a blocking command whose deadline no log reaches. */
+  private static final List<Bytes> TAKE =
+      Stream.of("synod", "take", "99999999999999", "1").map(Bytes::utf8).toList();
 
   private static final Pattern REPEATED_TEXT = Pattern.compile("<([^<>]*)\\*(\\d+)>");
   private static final Pattern REPEATED_WORDS = Pattern.compile("(\\d+)\\*(.+)");
@@ -84,6 +90,20 @@ final class Requests {
     List<List<Bytes>> all = new ArrayList<>(calls);
     all.add(PADDING);
     return new Command.Transaction(List.of(), all, limits);
+  }
+
+  /** Takes the number of the pop, {@code return} or {@code drop}, and a blocking command. */
+  static Command take(List<Bytes> words, CallLimits limits) {
+    List<Bytes> call = new ArrayList<>(TAKE);
+    call.addAll(words.subList(2, words.size()));
+    return new Command.OfPops.Take(
+        Long.parseLong(words.get(0).utf8()),
+        HeldPops.Orphans.valueOf(words.get(1).utf8().toUpperCase(Locale.ROOT)),
+        new Command.Call(call, limits));
+  }
+
+  static List<Long> numbers(List<Bytes> words) {
+    return words.stream().map(word -> Long.valueOf(word.utf8())).toList();
   }
 
   /** Announces these settings, and the defaults of the others. */

@@ -16,6 +16,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
+import synod.fixtures.Release;
 import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.store.KvStateMachine;
@@ -29,11 +30,11 @@ import synod.store.recorded.RecordedLog.Slot;
 /**
  * A released level does what it did when it was released. Version 0.1.0 has computed the results of
  * levels 5 and 7, version 0.2.0 those of level 8 and of the logs of rare arguments up to that
- * level, and version 0.3.0 those of level 9. If this test fails, the code is wrong: keep the old
- * behaviour below the newest level.
+ * level. The results of each later level are those of the version that released it. If this test
+ * fails, the code is wrong: keep the old behaviour below the newest level.
  */
 class RecordedLogsTest {
-  static final int NEWEST_RELEASED = 9;
+  static final int NEWEST_RELEASED = Release.last().level();
 
   static List<Integer> levels() {
     return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RELEASED)
