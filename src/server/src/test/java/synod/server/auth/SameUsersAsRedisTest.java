@@ -2,7 +2,6 @@ package synod.server.auth;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,9 +64,18 @@ final class SameUsersAsRedisTest extends ServerFixture {
 
   @ParameterizedTest
   @MethodSource("dialogues")
-  void answersTheSame(String dialogue) throws IOException {
-    assumeFalse(isOld && dialogue.startsWith(SINCE_7_2), "this Redis is older");
-    try (RawClient real = new RawClient(port);
+  void answersTheSame(String dialogue, @TempDir Path directory) throws Exception {
+    if (isOld && dialogue.startsWith(SINCE_7_2)) {
+      try (RedisServer newer = RedisServer.start(RedisServer.REDIS_8, directory, List.of())) {
+        compare(dialogue, newer.port());
+      }
+    } else {
+      compare(dialogue, port);
+    }
+  }
+
+  private void compare(String dialogue, int realPort) throws IOException {
+    try (RawClient real = new RawClient(realPort);
         RawClient ours = new RawClient(server)) {
       real.call("ACL", "DELUSER", "bob").reply();
       List<String> expected = new ArrayList<>();
