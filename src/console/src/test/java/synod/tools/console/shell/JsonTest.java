@@ -12,7 +12,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleFixture;
@@ -20,6 +19,10 @@ import synod.tools.console.FakeReplica;
 import synod.tools.console.remote.Address;
 
 final class JsonTest {
+  /** Without a leader, {@code status} would wait for an election. */
+  private static final String LEADER =
+      "id,1,leader,1,quorums,1 1,role.proposer,leading restarts=0,role.acceptor,voting restarts=0";
+
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final Screen screen =
       new Screen(new PrintStream(output, true, StandardCharsets.UTF_8), 80, Screen.Style.COLOUR);
@@ -44,12 +47,11 @@ final class JsonTest {
       default ->
           arguments.get(1).equals("LOG")
               ? "*1\r\n$10\r\n7 8 1 7.10\r\n"
-              : "*2\r\n+id\r\n$1\r\n1\r\n";
+              : FakeReplica.items(LEADER.split(",", -1));
     };
   }
 
   @Test
-  @Tag("full")
   void printsOneJsonObjectForEachCommand() throws IOException {
     try (FakeReplica replica = new FakeReplica(JsonTest::answer)) {
       Commands commands = commands(replica.address(1));
