@@ -18,8 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** The manual names classes, files and tests. They have to exist. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationTest {
   private static final Pattern CODE = Pattern.compile("`([^`\n]+)`");
 
