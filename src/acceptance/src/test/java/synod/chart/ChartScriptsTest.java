@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.Shell;
 
 /** What the scripts of the chart decide. Shell functions stand in for the programs they call. */
 class ChartScriptsTest {
