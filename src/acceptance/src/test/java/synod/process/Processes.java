@@ -41,7 +41,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
 
   private final Map<Integer, ReplicaProcess> running = new ConcurrentSkipListMap<>();
   private final Map<Integer, Path> elsewhere = new ConcurrentSkipListMap<>();
-  private final Map<Integer, Path> versions = new ConcurrentSkipListMap<>();
+  private final Map<Integer, String> versions = new ConcurrentSkipListMap<>();
   private final Thread lastResort = new Thread(this::killAll, "kill-replicas");
   private final String[] options;
   private List<String> launcher = List.of();
@@ -241,19 +241,23 @@ public final class Processes implements ClientPorts, AutoCloseable {
       program.addAll(ENVIRONMENT_ABROAD);
       all.addAll(OPTIONS_ABROAD);
     }
-    Optional.ofNullable(versions.get(id))
-        .ifPresent(classes -> all.add(ReplicaProcess.CLASSES + classes));
+    Optional.ofNullable(versions.get(id)).ifPresent(all::add);
     String[] given = all.toArray(String[]::new);
     running.put(id, ReplicaProcess.startBy(program, configuration, id, data(id), given));
   }
 
   /** From its next start on, the replica has these classes before those of this version. */
-  public void upgrade(int id, Path classes) {
-    versions.put(id, classes);
+  public void usePatch(int id, Path classes) {
+    versions.put(id, ReplicaProcess.CLASSES + classes);
+  }
+
+  /** From its next start on, the replica runs the jars of another checkout. */
+  public void useCheckout(int id, Path checkout) {
+    versions.put(id, ReplicaProcess.CHECKOUT + checkout);
   }
 
   /** From its next start on, the replica is of this version again. */
-  public void downgrade(int id) {
+  public void useThisVersion(int id) {
     versions.remove(id);
   }
 

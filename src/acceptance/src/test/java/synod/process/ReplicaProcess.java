@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import synod.tools.launcher.Forked;
@@ -66,6 +67,9 @@ public final class ReplicaProcess implements AutoCloseable {
   /** An option with a directory whose classes go before those of this version. */
   static final String CLASSES = "-Dsynod.classes=";
 
+  /** An option with a built checkout that runs instead of this one. */
+  static final String CHECKOUT = "-Dsynod.checkout=";
+
   private static ReplicaProcess start(Path conf, int id, Path data, List<String> command) {
     Path output = conf.resolveSibling(id + ".out");
     ProcessBuilder builder =
@@ -87,7 +91,8 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   private static List<String> command(Path conf, int id, List<String> options, List<String> main) {
-    Path target = HOME.resolve("target");
+    Path home = valueOf(CHECKOUT, options).map(Path::of).orElse(HOME);
+    Path target = home.resolve("target");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
@@ -104,7 +109,7 @@ public final class ReplicaProcess implements AutoCloseable {
       command.addAll(ClassArchive.options());
     }
     command.addAll(options);
-    command.add("-Dlogback.configurationFile=" + HOME.resolve("conf/logback.xml").toAbsolutePath());
+    command.add("-Dlogback.configurationFile=" + home.resolve("conf/logback.xml").toAbsolutePath());
     // By these two, one after the other, run-cluster.sh knows a process for its own.
     command.add("-Dsynod.run=" + run(conf));
     command.add("-Dsynod.id=" + id);
@@ -113,14 +118,16 @@ public final class ReplicaProcess implements AutoCloseable {
     String classes =
         target.resolve("synod.jar") + File.pathSeparator + target.resolve("lib") + "/*";
     command.add(
-        options.stream()
-                .filter(option -> option.startsWith(CLASSES))
-                .map(option -> option.substring(CLASSES.length()) + File.pathSeparator)
-                .findFirst()
-                .orElse("")
-            + classes);
+        valueOf(CLASSES, options).map(first -> first + File.pathSeparator).orElse("") + classes);
     command.addAll(main);
     return command;
+  }
+
+  private static Optional<String> valueOf(String prefix, List<String> options) {
+    return options.stream()
+        .filter(option -> option.startsWith(prefix))
+        .map(option -> option.substring(prefix.length()))
+        .findFirst();
   }
 
   void type(char key) throws IOException {

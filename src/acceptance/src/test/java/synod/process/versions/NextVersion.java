@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import synod.base.Level;
@@ -49,20 +51,16 @@ final class NextVersion {
   }
 
   private static Path patched(Path level, Path directory) throws IOException {
-    String next =
-        replaced(
-            Files.readString(level),
-            "NEWEST = " + Level.NEWEST + ";",
-            "NEWEST = " + (Level.NEWEST + 1) + ";");
+    String next = withValue(Files.readString(level), "NEWEST", Level.NEWEST + 1);
     return Files.writeString(
-        directory.resolve(LEVEL),
-        replaced(next, "OLDEST_SPOKEN = MEMBERS;", "OLDEST_SPOKEN = " + Level.NEWEST + ";"));
+        directory.resolve(LEVEL), withValue(next, "OLDEST_SPOKEN", Level.NEWEST));
   }
 
-  private static String replaced(String text, String before, String after) {
-    if (!text.contains(before)) {
-      throw new AssertionError("no such text: " + before);
+  private static String withValue(String text, String constant, int value) {
+    Matcher declaration = Pattern.compile("int " + constant + " = \\w+;").matcher(text);
+    if (!declaration.find()) {
+      throw new AssertionError("no such constant: " + constant);
     }
-    return text.replace(before, after);
+    return declaration.replaceFirst("int " + constant + " = " + value + ";");
   }
 }

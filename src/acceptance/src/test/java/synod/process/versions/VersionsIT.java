@@ -1,90 +1,133 @@
 package synod.process.versions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisDataException;
 import synod.base.Level;
+import synod.fixtures.Release;
 import synod.process.Away;
 import synod.process.Processes;
 import synod.process.Writers;
 
-/** Two versions whose levels of the log differ by one, under load. */
+/**
+ * Upgrades a cluster of the last release under load, goes back, and upgrades it for good. The Java
+ * clients of both versions stay connected, and use all their features with each mix of replicas.
+ */
 @Tag("full")
 class VersionsIT {
-  private static final int ENOUGH = 20;
-  private static final int NEXT = Level.NEWEST + 1;
+  private static final int WRITES_PER_STEP = 20;
+  private static final Release RELEASE = Release.last();
+  private static final int NEXT_LEVEL = RELEASE.level() + 1;
 
-  /** The leader last. */
-  private static List<Integer> inTurn(Processes processes) {
-    int leader = processes.awaitLeader(processes.ids());
-    List<Integer> order = new ArrayList<>(processes.others(leader));
-    order.add(leader);
-    return order;
-  }
+  private final Processes processes = new Processes();
 
-  private static void restart(Processes processes, int id) {
-    processes.process(id).terminate();
-    processes.start(id);
-    processes.awaitSettled(processes.ids());
-  }
+  /** Each of these must succeed before the first restart, and after each one. */
+  private final List<Runnable> load = new ArrayList<>();
 
-  private static String levels(Processes processes, int id) {
-    return processes.fields(id, "UPGRADE").toString();
-  }
+  /** Chooses the code with which a replica starts next, and names the level that it knows. */
+  private record Version(IntConsumer choice, int level) {}
 
   @Test
-  void anUpgradeGoesForwardAndBackUntilItIsFinished(@TempDir Path directory) {
-    Path next = NextVersion.compile(directory);
-    try (Processes processes = new Processes()) {
+  void anUpgradeGoesForwardAndBackUntilItIsFinished(@TempDir Path directory) throws Exception {
+    Path checkout = ReleaseBuild.of(RELEASE);
+    Version released = new Version(id -> processes.useCheckout(id, checkout), RELEASE.level());
+    Version current = new Version(processes::useThisVersion, Level.NEWEST);
+    Version next = current.level == NEXT_LEVEL ? current : withAnotherLevel(directory);
+
+    try (processes) {
+      Processes.THREE.forEach(released.choice::accept);
       processes.startThree(directory);
-      Away away = new Away(processes);
-      try (Writers writers = new Writers(processes, "versions")) {
-        writers.awaitMoreThan(ENOUGH);
+      try (Writers writers = new Writers(processes, "versions");
+          var oldClient = new ReleasedClient(checkout, processes.addresses(), "old/");
+          var newClient = new ClientTour(processes.addresses(), "new/")) {
+        load.add(() -> writers.awaitMoreThan(WRITES_PER_STEP));
+        load.add(oldClient);
+        load.add(newClient);
+        load.forEach(Runnable::run);
 
-        for (int id : inTurn(processes)) {
-          processes.upgrade(id, next);
-          restart(processes, id);
-          writers.awaitMoreThan(ENOUGH);
-        }
-        assertEquals("{log=" + Level.NEWEST + ", version=" + NEXT + "}", levels(processes, 1));
+        rollTo(current);
+        rollTo(released);
+        rollTo(next);
+        refusesToFinishBesideAnOldReplica(released, next);
+        finish();
 
-        List<Integer> order = inTurn(processes);
-        List<Integer> back = order.subList(1, 3);
-        for (int id : back) {
-          processes.downgrade(id);
-          restart(processes, id);
-          writers.awaitMoreThan(ENOUGH);
-        }
-        String old =
-            assertThrows(
-                    JedisDataException.class,
-                    () -> processes.synod(order.get(0), "UPGRADE", "FINISH"))
-                .getMessage();
-        assertTrue(String.valueOf(old).contains("runs an older version"), old);
-        for (int id : back) {
-          processes.upgrade(id, next);
-          restart(processes, id);
-        }
-        processes.synod(1, "UPGRADE", "FINISH");
-        assertEquals("{log=" + NEXT + ", version=" + NEXT + "}", levels(processes, 1));
-        writers.awaitMoreThan(ENOUGH);
-        away.endEqual(writers);
+        new Away(processes).endEqual(writers);
       }
-      processes.downgrade(3);
-      processes.process(3).terminate();
-      processes.start(3);
-      assertEquals(3, processes.process(3).exitCode());
-      assertTrue(
-          !processes.told(3, "needs level " + NEXT + " of the log").isEmpty(),
-          processes.lastLines());
+      theReleaseRefusesTheData(released);
     }
+  }
+
+  /** Until this version has a level of its own, another one takes its place in raising it. */
+  private Version withAnotherLevel(Path directory) {
+    assertEquals(RELEASE.level(), Level.NEWEST, "a release adds at most one level");
+    Path classes = NextVersion.compile(directory);
+    return new Version(id -> processes.usePatch(id, classes), NEXT_LEVEL);
+  }
+
+  /** Restarts all replicas, the leader last. */
+  private void rollTo(Version version) {
+    int leader = processes.awaitLeader(processes.ids());
+    processes.others(leader).forEach(id -> restart(id, version));
+    restart(leader, version);
+  }
+
+  /** The next process reads a snapshot of this one, and the log after it. */
+  private void restart(int id, Version version) {
+    processes.synod(id, "SNAPSHOT");
+    processes.set(id, "after the snapshot", "1");
+    processes.process(id).terminate();
+    version.choice.accept(id);
+    processes.start(id);
+    processes.awaitSettled(processes.ids());
+    assertLevels(id, RELEASE.level(), version.level);
+    load.forEach(Runnable::run);
+  }
+
+  private void refusesToFinishBesideAnOldReplica(Version released, Version next) {
+    int old = processes.awaitLeader(processes.ids());
+    restart(old, released);
+
+    int asked = processes.others(old).get(0);
+    String refusal =
+        assertThrows(JedisDataException.class, () -> processes.synod(asked, "UPGRADE", "FINISH"))
+            .getMessage();
+
+    assertTrue(String.valueOf(refusal).contains("runs an older version"), refusal);
+    restart(old, next);
+  }
+
+  private void finish() {
+    processes.synod(1, "UPGRADE", "FINISH");
+    assertLevels(1, NEXT_LEVEL, NEXT_LEVEL);
+    load.forEach(Runnable::run);
+  }
+
+  /** A level may also bring a new format of the directory, which is read before the log. */
+  private void theReleaseRefusesTheData(Version released) {
+    processes.process(3).terminate();
+    released.choice.accept(3);
+    processes.start(3);
+
+    assertEquals(3, processes.process(3).exitCode());
+    assertFalse(
+        processes.told(3, "needs level " + NEXT_LEVEL + " of the log").isEmpty()
+            && processes.told(3, "start the version that wrote it").isEmpty(),
+        processes.lastLines());
+  }
+
+  private void assertLevels(int id, int ofLog, int ofVersion) {
+    assertEquals(
+        "{log=" + ofLog + ", version=" + ofVersion + "}",
+        processes.fields(id, "UPGRADE").toString());
   }
 }
