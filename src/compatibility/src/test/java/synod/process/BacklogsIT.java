@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.redisson.api.RedissonClient;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
-import synod.fixtures.Tools;
 
 /**
  * Libraries clear a backlog in one script, with the default settings and without an election. A
@@ -33,10 +30,6 @@ final class BacklogsIT {
   private static final int PATIENCE_MS = 180_000;
   private static final int FIRST = 1_000_000;
   private static final int PART = 50_000;
-  private static final Path PROGRAMS =
-      Path.of(System.getProperty("synod.home", "."), "src", "compatibility", "queues");
-
-  private static final Path LARAVEL = Path.of("/usr/share/php/Illuminate/Redis");
 
   private final Processes processes = new Processes("-Xms2g", "-Xmx2g", "-XX:TieredStopAtLevel=4");
   private Path directory;
@@ -98,21 +91,6 @@ final class BacklogsIT {
     ballots();
   }
 
-  private String run(String... command) throws Exception {
-    Path output = directory.resolve("output");
-    Process process =
-        new ProcessBuilder(command)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    boolean hasEnded = process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS);
-    process.destroyForcibly();
-    String said = Files.readString(output);
-    assertTrue(hasEnded && process.exitValue() == 0, said);
-    return said;
-  }
-
   // ---------------------------------------------------------------- libraries
 
   private static int entries(int usual) {
@@ -121,38 +99,33 @@ final class BacklogsIT {
 
   @Test
   void bullMqRemovesItsFinishedJobs() throws Exception {
-    Tools.need("npm", "npm");
-    for (String file : List.of("backlog.mjs", "package.json", "package-lock.json")) {
-      Files.copy(PROGRAMS.resolve(file), directory.resolve(file));
-    }
-    run("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund");
+    Path program = Programs.withNodePackages("queues").resolve("backlog.mjs");
     repeat(
         entries(45_000),
         "redis.call('hset', 'bull:jobs:old' .. i, 'name', 'job') "
             + "redis.call('zadd', 'bull:jobs:completed', i, 'old' .. i)",
         "");
 
-    run("node", "backlog.mjs", "" + port);
+    Programs.run(directory, "node", program.toString(), "" + port);
 
     assertEquals(1000, jedis.zcard("bull:jobs:completed"));
     assertEquals(999, jedis.keys("bull:jobs:old*").size());
   }
 
   @Test
-  void laravelQueuesAllJobsThatAreDue() throws Exception {
+  void laravelQueuesAllJobsThatAreDue() {
     int jobs = entries(100_000);
     boolean haveAllFields = jobs <= 100_000; // a million of these need a larger heap
-    Tools.need("php", "php-cli");
-    assumeTrue(Files.exists(LARAVEL), "Laravel is not installed (Debian: php-illuminate-redis)");
-    String program = PROGRAMS.resolve("backlog.php").toAbsolutePath().toString();
-    run("php", program, "" + port, "later");
+    Programs.needPhp("Illuminate/Redis", "php-illuminate-redis");
+    String program = Programs.SOURCES.resolve("queues/backlog.php").toString();
+    Programs.run(directory, "php", program, "" + port, "later");
     String job = jedis.zrange("queues:default:delayed", 0, 0).get(0);
     repeat(
         jobs,
         "redis.call('zadd', 'queues:default:delayed', i, '{\"n\":' .. i .. ',' .. ARGV[3])",
         haveAllFields ? job.substring(1) : "\"job\":\"Mail\",\"attempts\":0}");
 
-    assertEquals("Mail", run("php", program, "" + port, "pop"));
+    assertEquals("Mail", Programs.run(directory, "php", program, "" + port, "pop"));
 
     assertEquals(jobs, jedis.llen("queues:default"));
     assertEquals(0, jedis.zcard("queues:default:delayed"));

@@ -2,7 +2,6 @@ package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,10 +23,7 @@ import redis.clients.jedis.Jedis;
  */
 @Tag("full")
 final class DjangoAndCeleryIT {
-  private static final Path SHOP =
-      Path.of(System.getProperty("synod.home", "."), "src/compatibility/python/shop.py");
-
-  private static final Path MODULES = Path.of("/usr/lib/python3/dist-packages");
+  private static final Path SHOP = Programs.SOURCES.resolve("python/shop.py");
   private static final List<Integer> REPLICAS = List.of(1, 2, 3);
   private static final String PASSWORD = "only-for-the-shop";
   private static final int SENTINEL_OFFSET = 1;
@@ -51,8 +47,8 @@ final class DjangoAndCeleryIT {
 
   @Test
   void nothingButTheCacheIsLostWhileItOverflowsAndTheLeaderIsKilled() throws IOException {
-    need("celery", "python3-celery");
-    need("django_redis", "python3-django-redis");
+    Programs.needPython("celery", "python3-celery");
+    Programs.needPython("django_redis", "python3-django-redis");
     Files.copy(SHOP, directory.resolve("shop.py"));
     processes.requirePassword(PASSWORD);
     processes.startOnly(
@@ -94,15 +90,9 @@ final class DjangoAndCeleryIT {
     assertEqualStates(survivors);
   }
 
-  private static void need(String module, String debianPackage) {
-    assumeTrue(
-        Files.isDirectory(MODULES.resolve(module)),
-        module + " is not installed (Debian: package " + debianPackage + ")");
-  }
-
   private Process python(String name, String... arguments) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder("/usr/bin/python3")
+        new ProcessBuilder(Programs.PYTHON)
             .directory(directory.toFile())
             .redirectOutput(directory.resolve(name + ".out").toFile())
             .redirectError(directory.resolve(name + ".log").toFile());

@@ -35,7 +35,7 @@ final class JobProgram implements AutoCloseable {
   /** A {@code batch} is the number of jobs that the program adds at once. */
   record Library(String name, String file, int workers, int batch) {
     String interpreter() {
-      return file.endsWith(".py") ? "/usr/bin/python3" : file.endsWith(".rb") ? "ruby" : "node";
+      return file.endsWith(".py") ? Programs.PYTHON : file.endsWith(".rb") ? "ruby" : "node";
     }
   }
 
@@ -46,10 +46,11 @@ final class JobProgram implements AutoCloseable {
 
   /** The library decides whether the ports are sentinels or one server. */
   JobProgram(Library library, Path directory, List<Integer> ports) throws IOException {
+    Path file = Programs.withNodePackages("queues").resolve(library.file());
     this.library = library;
     this.output = directory.resolve(library.name() + ".log");
     List<String> command =
-        new ArrayList<>(List.of(library.interpreter(), library.file(), library.name()));
+        new ArrayList<>(List.of(library.interpreter(), file.toString(), library.name()));
     command.add(Integer.toString(library.workers()));
     ports.forEach(port -> command.add(port.toString()));
     this.process =

@@ -2,7 +2,6 @@ package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +24,6 @@ import synod.fixtures.Tools;
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ScalingPageIT {
-  private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
-  private static final Path REDIS_PY = Path.of("/usr/lib/python3/dist-packages/redis");
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");
   private static final Pattern PORT = Pattern.compile("710([12])");
 
@@ -53,13 +50,14 @@ final class ScalingPageIT {
     Tools.need("sidekiq", "ruby-sidekiq");
     Files.writeString(directory.resolve("jobs.rb"), example("Sidekiq::Client.via"));
 
-    run("ruby", "-r./jobs.rb", "-e", "bill(0); bill(1); Invoice.perform_async(3)");
+    Programs.run(
+        directory, "ruby", "-r./jobs.rb", "-e", "bill(0); bill(1); Invoice.perform_async(3)");
 
     assertEquals(List.of(2L, 1L), inEach(jedis -> jedis.llen("queue:default")));
     List<String> workers = example("REDIS_URL").replace(" &", "").lines().toList();
     for (int i = 0; i < clusters.size(); i++) {
       String line = "invoice " + i;
-      try (Program worker = launch("sh", "-c", "exec env " + workers.get(i))) {
+      try (Program worker = Programs.launch(directory, "sh", "-c", "exec env " + workers.get(i))) {
         Await.until(line, () -> worker.lines().toString().contains(line), worker::lastLines);
       }
     }
@@ -67,11 +65,7 @@ final class ScalingPageIT {
 
   @Test
   void bullMqHasAQueueOfTheSameNameInEachCluster() throws IOException {
-    Tools.need("npm", "npm");
-    for (String file : List.of("package.json", "package-lock.json")) {
-      Files.copy(HOME.resolve("src/compatibility/queues").resolve(file), directory.resolve(file));
-    }
-    run("npm", "ci", "--no-audit", "--no-fund");
+    Path packages = Programs.withNodePackages("queues");
     String use =
         """
         async function sendInvoice() {}
@@ -80,7 +74,8 @@ final class ScalingPageIT {
         [0, 1, 2].forEach(bill);
         """;
 
-    run("node", "--input-type=module", "-e", example("'bullmq'") + use);
+    var node = new ProcessBuilder("node", "--input-type=module", "-e", example("'bullmq'") + use);
+    Programs.finish(Programs.launch(directory, node.directory(packages.toFile())));
 
     assertEquals(List.of(2L, 1L), inEach(jedis -> jedis.zcard("bull:invoices:completed")));
   }
@@ -90,17 +85,17 @@ final class ScalingPageIT {
     Tools.need("sidekiq", "ruby-sidekiq");
     String use = "20.times { |n| store.set(\"{customer:7}:#{n}\", n) }";
 
-    run("ruby", "-e", example("Redis::Distributed") + use);
+    Programs.run(directory, "ruby", "-e", example("Redis::Distributed") + use);
 
     assertEquals(Set.of(0, 21), Set.copyOf(inEach(jedis -> jedis.keys("{customer:7}*").size())));
   }
 
   @Test
   void pythonChoosesTheClusterByTheOwner() throws IOException {
-    assumeTrue(Files.exists(REDIS_PY), "redis-py is not installed (Debian: package python3-redis)");
+    Programs.needPython("redis", "python3-redis");
     String use = "cluster_of('customer:1').set('customer:1:cart', 'pen')";
 
-    run("/usr/bin/python3", "-c", example("crc32") + use);
+    Programs.run(directory, Programs.PYTHON, "-c", example("crc32") + use);
 
     assertEquals(List.of(1, 1), inEach(jedis -> jedis.keys("customer:*").size()));
   }
@@ -109,7 +104,7 @@ final class ScalingPageIT {
   private String example(String text) throws IOException {
     String block =
         BLOCK
-            .matcher(Files.readString(HOME.resolve("docs/use/scaling.md")))
+            .matcher(Files.readString(Programs.HOME.resolve("docs/use/scaling.md")))
             .results()
             .map(found -> found.group(1))
             .filter(code -> code.contains(text))
@@ -128,19 +123,5 @@ final class ScalingPageIT {
       }
     }
     return answers;
-  }
-
-  private Program launch(String... command) throws IOException {
-    Path output = Files.createTempFile(directory, "output", "");
-    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-    builder.redirectErrorStream(true).redirectOutput(output.toFile());
-    return new Program(builder.start(), output);
-  }
-
-  private void run(String... command) throws IOException {
-    try (Program program = launch(command)) {
-      Await.until(command[0] + " ends", () -> !program.process().isAlive(), program::lastLines);
-      assertEquals(0, program.process().exitValue(), program::lastLines);
-    }
   }
 }

@@ -22,7 +22,7 @@ import synod.fixtures.Tools;
  */
 @Tag("full")
 final class SidekiqIT {
-  private static final Path PAGES = Path.of(System.getProperty("synod.home", "."), "docs", "use");
+  private static final Path PAGES = Programs.HOME.resolve("docs/use");
   private static final Pattern SETTINGS = Pattern.compile("(?s)```ruby\n(.*?)```");
   private static final Pattern ADDRESS = Pattern.compile("\"10\\.0\\.0\\.(\\d)\", port: 7001");
   private static final int WORKERS = 5;
@@ -153,19 +153,14 @@ final class SidekiqIT {
         sidekiq::lastLines);
   }
 
-  private void runRuby(String code) throws IOException {
-    try (Program ruby = launch("ruby", "-r./jobs.rb", "-e", code)) {
-      Await.until("ruby ends", () -> !ruby.process().isAlive(), ruby::lastLines);
-      assertEquals(0, ruby.process().exitValue(), ruby::lastLines);
-    }
+  private void runRuby(String code) {
+    Programs.finish(launch("ruby", "-r./jobs.rb", "-e", code));
   }
 
-  private Program launch(String... command) throws IOException {
-    Path output = Files.createTempFile(directory, command[0], ".log");
+  private Program launch(String... command) {
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.environment().put("FINDER_PASSWORD", password("finder"));
     builder.environment().put("SIDEKIQ_PASSWORD", password("sidekiq"));
-    builder.redirectErrorStream(true).redirectOutput(output.toFile());
-    return new Program(builder.start(), output);
+    return Programs.launch(directory, builder);
   }
 }
