@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
@@ -354,6 +356,31 @@ public final class Processes implements ClientPorts, AutoCloseable {
   public String lead(int id) {
     awaitSettled(ids);
     return new String((byte[]) synod(id, "LEAD"), UTF_8);
+  }
+
+  /** Has the replica take over, and repeats that until all follow it. */
+  public void makeLeader(int id) {
+    Await.until("all follow replica " + id, () -> takesOver(id), this::lastLines);
+  }
+
+  private boolean takesOver(int id) {
+    try {
+      lead(id);
+      return awaitLeader(ids) == id;
+    } catch (JedisException refused) {
+      return false;
+    }
+  }
+
+  /** Drops all messages between the replica and the others, until it gets {@code SYNOD HEAL}. */
+  public void cutOff(int id) {
+    try (Jedis jedis = connect(id);
+        Pipeline atOnce = jedis.pipelined()) {
+      List<Response<Object>> answers =
+          others(id).stream().map(peer -> atOnce.sendCommand(SYNOD, "CUT", "" + peer)).toList();
+      atOnce.sync();
+      answers.forEach(Response::get);
+    }
   }
 
   /** The one that all of these take for the leader, and that is among them. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import synod.examples.FencedStorage.Write;
 import synod.examples.ScheduledJob;
@@ -15,15 +16,14 @@ import synod.process.clients.WatchedStorage;
 
 /** Three instances of a Spring Boot application have the same job. One of them does it. */
 @Tag("full")
+@ExtendWith(SharedCluster.class)
 final class ScheduledJobIT {
   private static final int RUNS = 20;
 
   @Test
-  void oneInstanceDoesTheJob(@TempDir Path directory) throws Exception {
+  void oneInstanceDoesTheJob(Processes replicas, @TempDir Path directory) throws Exception {
     Map<String, Program> instances = new TreeMap<>();
-    try (Processes replicas = new Processes();
-        WatchedStorage storage = new WatchedStorage()) {
-      replicas.startThree(directory);
+    try (WatchedStorage storage = new WatchedStorage()) {
       for (String name : List.of("one", "two", "three")) {
         instances.put(
             name,

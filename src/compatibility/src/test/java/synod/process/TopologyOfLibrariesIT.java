@@ -11,7 +11,6 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,42 +18,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisSentinelClient;
-import synod.fixtures.Tools;
 
 /** Libraries whose picture of the replicas matters beyond the leader. Replica 1 leads three. */
 @Tag("full")
+@ExtendWith(SharedCluster.class)
 final class TopologyOfLibrariesIT {
-  private static final Path SCRIPTS =
-      Path.of(System.getProperty("synod.home", "."), "src/compatibility/node");
-
-  private final Processes processes = new Processes();
-
-  @TempDir Path directory;
+  private Processes processes;
 
   @BeforeEach
-  void start() throws Exception {
-    processes.startThree(Files.createDirectory(directory.resolve("replicas")));
-    letTheFirstLead();
+  void prepare(Processes shared) {
+    processes = shared;
+    processes.makeLeader(1);
     processes.set(1, "greeting", "hello");
-  }
-
-  private void letTheFirstLead() {
-    do {
-      processes.lead(1);
-    } while (processes.awaitLeader(Processes.THREE) != 1);
-  }
-
-  @AfterEach
-  void stop() {
-    processes.close();
   }
 
   private void awaitGreeting(Supplier<String> read) {
@@ -102,7 +85,7 @@ final class TopologyOfLibrariesIT {
     Await.until(
         "a program is led to the follower",
         () -> {
-          letTheFirstLead();
+          processes.makeLeader(1);
           processes.synod(2, "CUT", "1");
           Await.closely("2 knows no leader", () -> !processes.serves(2), processes::lastLines);
           startAtStandIn(follower).ifPresent(program::add);
@@ -141,17 +124,12 @@ final class TopologyOfLibrariesIT {
   }
 
   @Test
-  void socketIoCountsItsServersInClusterMode() throws Exception {
-    Tools.need("npm", "npm");
-    for (String file : List.of("package.json", "package-lock.json", "sockets.mjs")) {
-      Files.copy(SCRIPTS.resolve(file), directory.resolve(file));
-    }
-    assertEquals(
-        "", NodeClientsIT.run(directory, "npm", "ci", "--silent", "--no-audit", "--no-fund"));
-    List<String> command = new ArrayList<>(List.of("node", "sockets.mjs"));
+  void socketIoCountsItsServersInClusterMode(@TempDir Path directory) throws Exception {
+    Path program = Programs.withNodePackages("node").resolve("sockets.mjs");
+    List<String> command = new ArrayList<>(List.of("node", program.toString()));
     Processes.THREE.forEach(id -> command.add(String.valueOf(processes.clientPort(id))));
 
-    String said = NodeClientsIT.run(directory, command.toArray(String[]::new));
+    String said = Programs.run(directory, command.toArray(String[]::new));
 
     assertEquals("2 servers, 0 sockets\n", said);
   }
