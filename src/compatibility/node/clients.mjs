@@ -88,6 +88,10 @@ async function sessions() {
   await client.close()
 }
 
+// The test kills the leader now, and then ends the input.
+console.log('loaded')
+await once(process.stdin.resume(), 'end')
+
 await nodeRedis()
 await withIoredis(nodeRedisCache)
 await withIoredis(ioredis)

@@ -1,29 +1,39 @@
 package synod.process;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.redis.lettuce.Bucket4jLettuce;
 import io.lettuce.core.RedisClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 import org.redisson.api.RCountDownLatch;
 import org.redisson.api.RMapCache;
 import org.redisson.api.RRateLimiter;
@@ -45,44 +55,111 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.resps.ScanResult;
 
 /**
- * What applications do with Redis through their libraries. The leader is killed before each test,
- * so every test begins during an election.
+ * What applications do with Redis through their libraries. The leader is killed, and all uses begin
+ * at once, during the election.
  */
 @Tag("full")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 final class ApplicationsIT {
-  /** The clients use this replica. It never leads when a test begins. */
+  /** The clients use this replica. */
   private static final int REPLICA = 1;
 
-  private final Processes processes = new Processes();
-  private int killed;
+  private static final int LEADER = 2;
+  private static final int PATIENCE_SECONDS = 180;
 
-  @BeforeAll
-  void start(@TempDir Path directory) {
-    processes.startThree(directory);
-  }
+  private Processes processes;
+  private final List<Program> programs = new ArrayList<>();
 
-  @AfterAll
+  @AfterEach
   void stop() {
-    processes.close();
+    programs.forEach(Program::close);
   }
 
-  @BeforeEach
-  void killTheLeader() {
-    if (killed != 0) {
-      processes.start(killed);
+  /** Each use is a test of its own, and has keys of its own. */
+  @TestFactory
+  Stream<DynamicTest> librariesWorkWhileTheLeaderIsKilled(Processes shared, @TempDir Path directory)
+      throws IOException, InterruptedException {
+    processes = shared;
+    Map<String, Executable> uses = usesInJava();
+    // A library that still has to load its code would miss the election.
+    uses.forEach((name, use) -> assertDoesNotThrow(use, name + " before the fault"));
+    uses.put("clientsForNodeWorkUnchanged", loadClientsForNode(directory));
+    SharedCluster.empty(processes);
+    processes.makeLeader(LEADER);
+
+    processes.process(LEADER).kill();
+
+    Map<String, Executable> outcomes = runAtOnce(uses);
+    return outcomes.keySet().stream().map(name -> dynamicTest(name, outcomes.get(name)));
+  }
+
+  private Map<String, Executable> usesInJava() {
+    Map<String, Executable> uses = new LinkedHashMap<>();
+    uses.put("scanFindsEveryKeyAtDifferentReplicas", this::scanFindsEveryKeyAtDifferentReplicas);
+    uses.put("redissonCoordinatesThreads", this::redissonCoordinatesThreads);
+    uses.put("redissonLimitsRatesAndCaches", this::redissonLimitsRatesAndCaches);
+    uses.put("redissonPassesMessages", this::redissonPassesMessages);
+    uses.put("springCacheForgetsWhatIsEvicted", this::springCacheForgetsWhatIsEvicted);
+    uses.put("springSessionFindsTheSessionsOfAUser", this::springSessionFindsTheSessionsOfAUser);
+    uses.put("bucket4jLimitsARate", this::bucket4jLimitsARate);
+    return uses;
+  }
+
+  /** Waits until all uses have ended. Each outcome throws what its use has thrown. */
+  private static Map<String, Executable> runAtOnce(Map<String, Executable> uses)
+      throws InterruptedException {
+    Map<String, Executable> outcomes = new ConcurrentSkipListMap<>();
+    ExecutorService threads = Executors.newCachedThreadPool();
+    uses.forEach((name, use) -> threads.execute(() -> outcomes.put(name, outcomeOf(use))));
+    threads.shutdown();
+    try {
+      assertTrue(
+          threads.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS),
+          () -> "only these have ended: " + outcomes.keySet());
+    } finally {
+      threads.shutdownNow();
     }
-    killed = processes.awaitSettled(processes.ids());
-    if (killed == REPLICA) {
-      processes.lead(REPLICA + 1);
-      killed = processes.awaitLeader(List.of(REPLICA + 1));
+    return outcomes;
+  }
+
+  private static Executable outcomeOf(Executable use) {
+    try {
+      use.execute();
+      return () -> {};
+    } catch (Throwable failure) {
+      return throwing(failure);
     }
-    processes.process(killed).kill();
+  }
+
+  private static Executable throwing(Throwable failure) {
+    return () -> {
+      throw failure;
+    };
+  }
+
+  /**
+   * The program uses node-redis, ioredis, redlock, rate-limiter-flexible and connect-redis when its
+   * input ends. If npm is not installed, only this use is skipped.
+   */
+  private Executable loadClientsForNode(Path directory) throws IOException {
+    Path file;
+    try {
+      file = Programs.withNodePackages("node").resolve("clients.mjs");
+    } catch (TestAbortedException missing) {
+      return throwing(missing);
+    }
+    Program node =
+        Programs.launch(directory, "node", file.toString(), "" + processes.clientPort(REPLICA));
+    programs.add(node);
+    Await.until(
+        "node has loaded its libraries",
+        () -> !node.lines().isEmpty() || !node.process().isAlive(),
+        node::lastLines);
+    return () -> assertEquals("loaded\nall clients work\n", Programs.finish(node));
   }
 
   /** Each call goes to another replica, and the leader is away. */
-  @Test
-  void scanFindsEveryKeyAtDifferentReplicas() {
+  private void scanFindsEveryKeyAtDifferentReplicas() {
     Set<String> expected = new TreeSet<>();
     try (Jedis jedis = processes.connect(REPLICA)) {
       for (int i = 0; i < 500; i++) {
@@ -90,7 +167,7 @@ final class ApplicationsIT {
         jedis.set("scan:" + i, "x");
       }
     }
-    List<Integer> replicas = processes.ids().stream().filter(id -> id != killed).toList();
+    List<Integer> replicas = processes.others(LEADER);
     Set<String> found = new TreeSet<>();
     String cursor = "0";
     int calls = 0;
@@ -124,8 +201,7 @@ final class ApplicationsIT {
     }
   }
 
-  @Test
-  void redissonCoordinatesThreads() throws Exception {
+  private void redissonCoordinatesThreads() throws Exception {
     redisson(
         client -> {
           RReadWriteLock lock = client.getReadWriteLock("rw");
@@ -154,8 +230,7 @@ final class ApplicationsIT {
         });
   }
 
-  @Test
-  void redissonLimitsRatesAndCaches() throws Exception {
+  private void redissonLimitsRatesAndCaches() throws Exception {
     redisson(
         client -> {
           RRateLimiter limiter = client.getRateLimiter("limiter");
@@ -172,8 +247,7 @@ final class ApplicationsIT {
         });
   }
 
-  @Test
-  void redissonPassesMessages() throws Exception {
+  private void redissonPassesMessages() throws Exception {
     redisson(
         client -> {
           var received = new java.util.concurrent.LinkedBlockingQueue<String>();
@@ -195,8 +269,7 @@ final class ApplicationsIT {
     }
   }
 
-  @Test
-  void springCacheForgetsWhatIsEvicted() throws Exception {
+  private void springCacheForgetsWhatIsEvicted() throws Exception {
     spring(
         factory -> {
           RedisCacheManager manager =
@@ -218,8 +291,7 @@ final class ApplicationsIT {
         });
   }
 
-  @Test
-  void springSessionFindsTheSessionsOfAUser() throws Exception {
+  private void springSessionFindsTheSessionsOfAUser() throws Exception {
     spring(
         factory -> {
           RedisTemplate<String, Object> template = new RedisTemplate<>();
@@ -248,8 +320,7 @@ final class ApplicationsIT {
 
   // ---------------------------------------------------------------- Bucket4j
 
-  @Test
-  void bucket4jLimitsARate() {
+  private void bucket4jLimitsARate() {
     try (RedisClient client =
         RedisClient.create("redis://127.0.0.1:" + processes.clientPort(REPLICA))) {
       var buckets =
