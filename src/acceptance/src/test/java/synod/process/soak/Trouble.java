@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
-import synod.process.LeaderTrouble;
 import synod.process.Processes;
 
 /**
@@ -67,7 +66,7 @@ final class Trouble {
       } else if (second % KILL_EACH == FIRST_PAUSE) {
         depose(id -> processes.process(id).pause(), id -> processes.process(id).resume());
       } else if (second % KILL_EACH == FIRST_CUT) {
-        depose(id -> LeaderTrouble.cutOff(processes, id), id -> processes.synod(id, "HEAL"));
+        depose(processes::cutOff, id -> processes.synod(id, "HEAL"));
       }
       crash(second);
     }

@@ -1,4 +1,4 @@
-package synod.process.clients;
+package synod.process;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,27 +8,27 @@ import java.util.TreeMap;
 /**
  * When each client had which lock, by its own clock. Two clients never have the same one at once.
  */
-public final class HeldLocks {
+final class HeldLocks {
   private final List<Held> all = new ArrayList<>();
 
   /**
    * @param from when the client was told that it has the lock
    * @param until when it began to release the lock, or when its time was over by the client's clock
    */
-  public record Held(String lock, String client, long from, long until) {}
+  record Held(String lock, String client, long from, long until) {}
 
-  public synchronized void add(Held held) {
+  synchronized void add(Held held) {
     if (held.from() < held.until()) {
       all.add(held);
     }
   }
 
-  public synchronized long count(String lock) {
+  synchronized long count(String lock) {
     return all.stream().filter(held -> held.lock().equals(lock)).count();
   }
 
   /** The locks that two clients had at the same time, with how long. */
-  public synchronized List<String> overlaps() {
+  synchronized List<String> overlaps() {
     TreeMap<String, Held> last = new TreeMap<>();
     List<String> found = new ArrayList<>();
     all.stream()

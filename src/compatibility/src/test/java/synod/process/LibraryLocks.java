@@ -1,9 +1,7 @@
 package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,19 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
@@ -32,24 +26,26 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.integration.redis.util.RedisLockRegistry;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
-import synod.process.clients.HeldLocks;
 
-/**
- * The locks of several libraries, each in use by clients at three of five replicas. One of these
- * leads when it is killed, paused for longer than a lock lasts, and cut off. No lock is ever held
- * twice.
- */
-@Tag("full")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class LocksOfLibrariesIT {
+/** The locks of several libraries, each in use by one client at each replica. */
+final class LibraryLocks implements LeaderTrouble.Clients {
   private static final Duration LEASE = Duration.ofSeconds(1);
 
   /** Longer than the election after a kill, so that a lock that it lost would be held twice. */
   private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  private static final int CLIENTS = 3;
+  /** So many times each lock is held after the victim has come back. */
+  private static final int HOLDS = 2;
 
-  private final Processes processes = new Processes();
+  private final Processes processes;
+  private final int victim;
+  private final List<Runnable> closers = new ArrayList<>();
+  private final List<Thread> threads = new ArrayList<>();
+
+  /** For each lock, when its client at the victim last sent a request that was answered. */
+  private final Map<String, Long> answeredAtTheVictim = new ConcurrentHashMap<>();
+
+  private final Set<String> names = new TreeSet<>();
   private final HeldLocks held = new HeldLocks();
   private final AtomicBoolean ending = new AtomicBoolean();
   private final Map<String, Long> highestTokens = new ConcurrentHashMap<>();
@@ -66,79 +62,107 @@ final class LocksOfLibrariesIT {
     Optional<Runnable> tryLock(long asked) throws Exception;
   }
 
-  @BeforeAll
-  void start(@TempDir Path directory) {
-    processes.startIn(directory);
+  LibraryLocks(Processes processes, int victim) {
+    this.processes = processes;
+    this.victim = victim;
   }
 
-  @AfterAll
-  void stop() {
-    processes.close();
-  }
-
-  @Test
-  void noLockIsHeldTwice() throws Exception {
-    List<AutoCloseable> open = new ArrayList<>();
-    List<Thread> threads = new ArrayList<>();
-    for (int client = 1; client <= CLIENTS; client++) {
-      String name = "client-" + client;
-      locks(client, name, open)
-          .forEach((lock, use) -> threads.add(new Thread(() -> use(lock, name, use))));
+  void start() {
+    for (int replica : processes.ids()) {
+      Map<String, LockClient> locks = locks(replica);
+      names.addAll(locks.keySet());
+      locks.forEach((lock, client) -> threads.add(new Thread(() -> use(lock, replica, client))));
     }
     threads.forEach(Thread::start);
-    LeaderTrouble.make(processes, 1);
+  }
+
+  /** A library reconnects in its own time, and until then a fault would miss it. */
+  @Override
+  public void prepare() {
+    long began = System.nanoTime();
+    Await.until(
+        "the victim answers each library",
+        () ->
+            names.stream().allMatch(lock -> answeredAtTheVictim.getOrDefault(lock, began) > began),
+        () -> "since " + began + ": " + answeredAtTheVictim);
+  }
+
+  @Override
+  public void awaitAftermath() {
+    Map<String, Long> before = holds();
+    prepare();
+    Await.until(
+        "each lock is held again",
+        () -> names.stream().allMatch(lock -> held.count(lock) >= before.get(lock) + HOLDS),
+        () -> before + " and then " + holds());
+  }
+
+  private Map<String, Long> holds() {
+    return names.stream().collect(Collectors.toMap(lock -> lock, held::count));
+  }
+
+  /** Does not wait for the clients, because the victim may still be paused. */
+  void stop() {
+    ending.set(true);
+    closers.forEach(Runnable::run);
+  }
+
+  void assertNoLockWasHeldTwice() {
+    Await.until(
+        "each lock is often held",
+        () -> names.stream().allMatch(lock -> held.count(lock) > 10),
+        () -> holds().toString());
     ending.set(true);
     Threads.join(threads);
-    for (AutoCloseable each : open) {
-      each.close();
-    }
 
     assertEquals(List.of(), held.overlaps());
     assertEquals(List.of(), faults);
-    for (String lock : locks(1, "nobody", open).keySet()) {
-      assertTrue(held.count(lock) > 10, lock + " was held " + held.count(lock) + " times");
-    }
-    for (AutoCloseable each : open) {
-      each.close();
-    }
+  }
+
+  private static String owner(int replica) {
+    return "client-" + replica;
   }
 
   private static void pause(long ms) {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
   }
 
-  private void use(String lock, String name, LockClient client) {
+  private void use(String lock, int replica, LockClient client) {
     while (!ending.get()) {
       long asked = System.nanoTime();
       try {
         Optional<Runnable> release = client.tryLock(asked);
+        if (replica == victim) {
+          answeredAtTheVictim.put(lock, asked);
+        }
         if (release.isPresent()) {
           long from = System.nanoTime();
           LockSupport.parkNanos(WORK_NANOS);
           long until = Math.min(System.nanoTime(), asked + LEASE.toNanos());
-          held.add(new HeldLocks.Held(lock, name, from, until));
+          held.add(new HeldLocks.Held(lock, owner(replica), from, until));
           release.get().run();
         }
       } catch (Exception unavailable) {
         // The replica of this client is away, or the lock was lost meanwhile.
         pause(50);
       }
-      pause(5);
+      pause(25);
     }
   }
 
   // ---------------------------------------------------------------- the libraries
 
-  private Map<String, LockClient> locks(int replica, String name, List<AutoCloseable> open) {
+  private Map<String, LockClient> locks(int replica) {
+    String name = owner(replica);
     Map<String, LockClient> locks = new LinkedHashMap<>();
     RedissonClient redisson = LibraryClients.redisson(processes.clientPort(replica));
-    open.add(redisson::shutdown);
+    closers.add(redisson::shutdown);
     locks.put("redisson", asked -> redissonLock(redisson.getLock("redisson")));
     locks.put(
         "redisson-fenced", asked -> fencedLock(redisson.getFencedLock("redisson-fenced"), asked));
 
     LettuceConnectionFactory spring = LibraryClients.spring(processes.clientPort(replica));
-    open.add(spring::destroy);
+    closers.add(spring::destroy);
     RedisLockRegistry registry = new RedisLockRegistry(spring, "spring", LEASE.toMillis());
     locks.put("spring", asked -> springLock(registry.obtain("lock")));
 
