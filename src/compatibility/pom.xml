@@ -122,29 +122,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default</id>
-            <configuration>
-              <excludes><exclude>**/FollowTheLeaderIT.java</exclude></excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- It checks how long programs stall, so no other test may run beside it. -->
-            <id>alone</id>
-            <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration>
-              <includes><include>**/FollowTheLeaderIT.java</include></includes>
-              <summaryFile>${project.build.directory}/failsafe-reports/alone.xml</summaryFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

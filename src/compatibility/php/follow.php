@@ -1,5 +1,5 @@
 <?php
-// A program that finds the leader with Predis, for FollowTheLeaderIT:
+// A program that finds the leader with Predis, for PredisIT:
 // php follow.php writer|worker SENTINEL_PORT...
 // The writer adds numbers to a set until the key "stop" exists, and prints how many of them were
 // acknowledged. The worker moves jobs from a queue to a set.

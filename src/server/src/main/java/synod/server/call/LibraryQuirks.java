@@ -19,8 +19,8 @@ import java.util.Set;
  * </ul>
  *
  * <p>FindTheLeaderTest, CutOffTest and SentinelPortTest send the requests of these versions, and
- * FollowTheLeaderIT runs Redisson and Predis themselves. Add an exception only if the protocol has
- * no answer that suits all libraries.
+ * FollowTheLeaderIT and PredisIT run Redisson and Predis themselves. Add an exception only if the
+ * protocol has no answer that suits all libraries.
  */
 public final class LibraryQuirks {
   /** What other .NET packages put after this name begins with a hyphen. */
