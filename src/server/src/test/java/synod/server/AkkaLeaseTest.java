@@ -66,7 +66,7 @@ final class AkkaLeaseTest extends ServerFixture {
   @Test
   void aLostLeaseIsTold() throws Exception {
     ActorTestKit system =
-        system("synod.lease { heartbeat-timeout = 300ms, heartbeat-interval = 100ms }");
+        system("synod.lease { heartbeat-timeout = 60s, heartbeat-interval = 100ms }");
     try (SynodClient client = SynodClient.connect("127.0.0.1:" + server.port())) {
       BlockingQueue<Optional<Throwable>> lost = new LinkedBlockingQueue<>();
       Lease lease = lease(system, "a:1");
