@@ -31,7 +31,7 @@ final class BacklogsIT {
   private static final int FIRST = 1_000_000;
   private static final int PART = 50_000;
 
-  private final Processes processes = new Processes("-Xms2g", "-Xmx2g", "-XX:TieredStopAtLevel=4");
+  private final Processes processes = new Processes("-Xms2g", "-Xmx2g");
   private Path directory;
   private List<String> ballots;
 
