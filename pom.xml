@@ -65,7 +65,7 @@
     <groups/>
     <excludedGroups>slow,full,model,soak,variant</excludedGroups>
     <!-- So many test classes run beside each other, each in a process of its own. -->
-    <tests.forks>3</tests.forks>
+    <tests.forks>2</tests.forks>
     <forkCount>${tests.forks}</forkCount>
     <!-- Most tests end before the JVM's optimizing compiler pays for itself. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
@@ -417,9 +417,9 @@
         <module>src/compatibility</module>
       </modules>
       <properties>
-        <groups>slow | full | model</groups>
+        <groups>slow | full | model | fresh</groups>
         <excludedGroups>variant</excludedGroups>
-        <tests.forks>2</tests.forks>
+        <sim.fresh>50</sim.fresh>
         <!-- Without these bounds, compiling the simulator takes as long as its first thousand seeds. -->
         <tests.compilers>-XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=120 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=50000</tests.compilers>
       </properties>
@@ -457,7 +457,6 @@
       <properties>
         <groups>fresh</groups>
         <excludedGroups/>
-        <tests.forks>2</tests.forks>
         <tests.compilers/>
         <tests.seed>new</tests.seed>
         <sim.fresh>2000</sim.fresh>

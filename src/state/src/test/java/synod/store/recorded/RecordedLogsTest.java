@@ -47,7 +47,7 @@ class RecordedLogsTest {
   @MethodSource("levels")
   void aReleasedLevelHasItsAnswersChargesAndChecksums(int level) {
     List<String> differences =
-        RecordedLog.read(RecordedLog.fileOf(level)).stream()
+        RecordedLog.read(RecordedLog.fileOf(level)).parallelStream()
             .flatMap(log -> Replay.firstDifference(log).stream())
             .toList();
 
