@@ -1,14 +1,14 @@
 package synod.store.recorded;
 
+import java.util.List;
+
 /**
  * Stands between the code that {@link MutableStore} compiles and its constants. It counts how often
- * each is read, and changes one. Only one thread may use it.
+ * each is read, and changes some. Only one thread may use it.
  */
 public final class Mutation {
-  static final int NONE = -1;
-
   private static long[] reads = new long[0];
-  private static int mutated = NONE;
+  private static boolean[] mutated = new boolean[0];
   private static Change change = Change.ONE_MORE;
   private static long readsLeft;
 
@@ -33,24 +33,25 @@ public final class Mutation {
 
   /** Returns the counts of the reads from now on, by the number of the constant. */
   static long[] count(int constants) {
-    mutated = NONE;
+    mutated = new boolean[constants];
     reads = new long[constants];
     return reads;
   }
 
-  static void change(int constant, Change how, long mostReads) {
+  static void change(List<Integer> constants, Change how, long mostReads) {
     reads = new long[reads.length];
-    mutated = constant;
+    mutated = new boolean[reads.length];
+    constants.forEach(constant -> mutated[constant] = true);
     change = how;
     readsLeft = mostReads;
   }
 
   private static boolean isMutated(int constant) {
     reads[constant]++;
-    if (constant == mutated && --readsLeft < 0) {
+    if (mutated[constant] && --readsLeft < 0) {
       throw new Endless();
     }
-    return constant == mutated;
+    return mutated[constant];
   }
 
   public static long of(int constant, long value) {
