@@ -39,6 +39,25 @@ class ArtifactsIT {
   /** These JVMs end before the optimizing compiler pays off. */
   private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
 
+  /** Below each module. No other build writes there. */
+  private static final String BUILD_DIRECTORY = "target/artifacts";
+
+  /** The deployment compiles {@code testing} and {@code pekko} itself, which tests its profile. */
+  private static final List<String> COMPILED_MODULES =
+      List.of(
+          "base",
+          "paxos",
+          "lua",
+          "state",
+          "gateway",
+          "client",
+          "server",
+          "console",
+          "offline",
+          "transfer",
+          "launcher",
+          "simulator");
+
   @TempDir private static Path directory = Path.of("");
   private static Path repository = Path.of("");
   private static Path deployed = Path.of("");
@@ -54,18 +73,37 @@ class ArtifactsIT {
         Files.createSymbolicLink(repository.resolve(group.getFileName()), group);
       }
     }
+    for (String module : COMPILED_MODULES) {
+      reuseClasses(HOME.resolve("src").resolve(module));
+    }
     // Without the module dist, which would replace the jars that other tests are running.
     maven(
         HOME,
         List.of(
             "deploy",
             "-Pquick",
+            "-Dquick.directory=" + BUILD_DIRECTORY,
+            // Maven then compiles only the sources that are newer than their classes.
+            "-Dmaven.compiler.useIncrementalCompilation=false",
             "-DadditionalJOption=-J" + ONE_COMPILER,
             "--projects=src/pekko,src/testing,src/simulator",
             "--also-make",
             "-DaltDeploymentRepository=directory::" + deployed.toUri()));
     // The applications must find Synod in the deployed directory.
     Files.move(repository.resolve("synod"), directory.resolve("installed"));
+  }
+
+  /** Copies the classes that the running build has compiled. Its profile names their directory. */
+  private static void reuseClasses(Path module) throws IOException, URISyntaxException {
+    Path ofTests = HOME.resolve("src/acceptance").relativize(locationOf(ArtifactsIT.class));
+    Path build = module.resolve(BUILD_DIRECTORY);
+    Trees.delete(build);
+    Files.createDirectories(build);
+    Trees.copy(module.resolve(ofTests).resolveSibling("classes"), build.resolve("classes"));
+  }
+
+  private static Path locationOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
   /** Before JUnit deletes the directory, and warns of each link. */
@@ -79,8 +117,7 @@ class ArtifactsIT {
   }
 
   private static Path localRepository() throws URISyntaxException {
-    Path jar = Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    return Stream.iterate(jar, Path::getParent)
+    return Stream.iterate(locationOf(Test.class), Path::getParent)
         .filter(each -> each.endsWith("org"))
         .findFirst()
         .orElseThrow()
@@ -197,7 +234,7 @@ class ArtifactsIT {
   /** Runs the one test of a project, and copies its libraries. */
   private static Path build(String project, String test, String... options) throws Exception {
     Path copy = directory.resolve(project);
-    copy(PROJECTS.resolve(project), copy);
+    Trees.copy(PROJECTS.resolve(project), copy);
     List<String> arguments =
         new ArrayList<>(
             List.of(
@@ -213,13 +250,5 @@ class ArtifactsIT {
     String report = read(copy.resolve("target/surefire-reports/" + test + ".txt"));
     assertTrue(report.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), report);
     return copy;
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)));
-      }
-    }
   }
 }
