@@ -100,6 +100,12 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Otherwise the older one that JUnit asks for would go into target/lib. -->
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>${jspecify.version}</version>
+      </dependency>
       <!-- logback 1.5 needs slf4j 2. Akka asks for 1.7, with which logging is silently off. -->
       <dependency>
         <groupId>org.slf4j</groupId>
