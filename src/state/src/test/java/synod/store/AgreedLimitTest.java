@@ -100,6 +100,19 @@ class AgreedLimitTest {
     assertTrue(used() > LIMIT && used() < LIMIT + LIMIT / 5, "used " + used());
   }
 
+  /** The memory of the trees depends on their history, and so differs between replicas. */
+  @Test
+  void theFootprintDecidesAndNotTheMemoryOfTheTrees() {
+    slot(2_000, i -> call("set key" + i + " value"));
+    announce(1, LIMIT, 1024 * MIB);
+    long memory = state.store.tables().memory();
+    assertTrue(Math.abs(memory - used()) > 2_000, memory + " is too near to " + used());
+    long limit = (memory + used()) / 2;
+    announce(1, limit, 1024 * MIB);
+
+    assertEquals(used() > limit, run("set one more").startsWith("OOM "));
+  }
+
   @Test
   void aTransactionThatAddsTooMuchChangesNothing() {
     announce(1, LIMIT, 1024 * MIB);

@@ -1,5 +1,9 @@
 package synod.store;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import synod.memory.state.MemoryState;
 import synod.paxos.learner.Snapshots;
 
@@ -19,4 +23,17 @@ class MemorySnapshotsTest extends SnapshotsContractTest {
 
   @Override
   protected void await(Snapshots snapshots) {}
+
+  @Test
+  void makesNoSnapshotOfAStateThatHasGivenUpItsKeys() {
+    Transfers.filled(maker, 500);
+    KvStateMachine loading = Transfers.filled(taker, 70);
+    taker.snapshots().receive(made(maker));
+    sendAll(maker.snapshots(), taker.snapshots());
+    loading.load();
+
+    taker.snapshots().make();
+
+    assertEquals(Optional.empty(), taker.snapshots().newest());
+  }
 }

@@ -350,7 +350,9 @@ class ClientSessionsTest {
     long session = log.open();
     Command.Numbered add = new Command.Numbered(new CommandId(session, 1, 0), increment("a"));
     Command copy = new SessionRequest.Execute(add);
-    Command refusal = SessionRequest.Refuse.inPlaceOf(copy, NO_MEMORY).orElseThrow();
+    Command refusal =
+        SessionRequest.Refuse.inPlaceOf(copy, NO_MEMORY)
+            .orElseThrow(() -> new AssertionError("the refusal does not go to the log"));
     Answer first = refusedFirst ? new Answer.Refused(NO_MEMORY.error()) : ONE;
 
     assertEquals(first, log.apply(refusedFirst ? refusal : copy));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.paxos.CommandResult;
@@ -116,8 +117,7 @@ class SessionSeedsTest {
     }
 
     void compare() {
-      model.effects.forEach((key, count) -> assertEquals(1, count, key));
-      model.effects.forEach((key, count) -> assertEquals(1, log.count(key), key));
+      model.effects.forEach(key -> assertEquals(1, log.count(key), key));
       assertEquals(model.effects.size(), log.machine().summary().keys());
       assertEquals(log.machine().audit().counted(), log.machine().summary());
     }
@@ -129,7 +129,7 @@ class SessionSeedsTest {
     private final TreeMap<String, Answer> outcomes = new TreeMap<>();
     private final TreeMap<Long, Long> below = new TreeMap<>();
     private final TreeMap<Long, Long> above = new TreeMap<>();
-    private final TreeMap<String, Integer> effects = new TreeMap<>();
+    private final TreeSet<String> effects = new TreeSet<>();
     private final TreeMap<Long, List<Answer>> carried = new TreeMap<>();
     private long opened;
     private long time = 1;
@@ -219,7 +219,7 @@ class SessionSeedsTest {
       if (outcomes.containsKey(name)) {
         repeats++;
       } else {
-        effects.merge(name, 1, Integer::sum);
+        effects.add(name);
         outcomes.put(
             name,
             known(new SessionRequest.GetOutcome(id.session(), id.number()), Answers.integer(1)));
