@@ -18,6 +18,7 @@ import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.store.tables.Tables;
 import synod.tools.sim.checks.HistoryCheck;
+import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.world.FaultInjector;
 import synod.tools.sim.world.Observer;
@@ -26,11 +27,10 @@ import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
 /**
- * A run with an operator who errs ({@link synod.tools.sim.script.Knob#MISTAKES}). The operator
- * changes the members, and starts replicas on empty disks with any file that the cluster has ever
- * had. Some of these begin a second cluster, so {@link HistoryCheck} takes the place of the usual
- * invariants. The operator also restores an old backup for one replica, with the id of the living
- * cluster.
+ * A run with an operator who errs ({@link Knob#MISTAKES}). The operator changes the members, and
+ * starts replicas on empty disks with any file that the cluster has ever had. Some of these begin a
+ * second cluster, so {@link HistoryCheck} takes the place of the usual invariants. The operator
+ * also restores an old backup for one replica, with the id of the living cluster.
  *
  * <p>In the end the operator follows the manual: strangers and replicas with a wrong state join
  * anew. All voters then have every write that the first cluster has acknowledged (I12, I14).
@@ -42,7 +42,12 @@ final class MistakesRun {
   /** Three pings: one may come from ahead, and is compared at the next one. */
   private static final long STOPPED_WITHIN = 3_000_000;
 
+  // Values of Knob.MISTAKES.
+  private static final int TRIAL = 2;
+  private static final int RESTORES = 3;
+
   private final Script script;
+  private final int mistakes;
   private final World world;
   private final HistoryCheck history;
   private final SplittableRandom random;
@@ -54,6 +59,7 @@ final class MistakesRun {
 
   MistakesRun(Script script, List<Observer> observers) {
     this.script = script;
+    this.mistakes = script.settings().number(Knob.MISTAKES);
     this.world = new World(script.settings(), observers);
     this.history = new HistoryCheck(world);
     this.random = new SplittableRandom(script.settings().seed() + 1);
@@ -80,7 +86,7 @@ final class MistakesRun {
   private void run() {
     world.start();
     awaitFirstSlot();
-    if (world.voters().size() > 1 && random.nextInt(4) == 0) {
+    if (world.voters().size() > 1 && (mistakes == TRIAL || random.nextInt(4) == 0)) {
       keepOneDiskOfATrial();
     }
     while (world.timeline().now() < script.ms() * 1_000) {
@@ -131,6 +137,10 @@ final class MistakesRun {
 
   private void act() {
     SimulatedReplica one = any(world.replicas());
+    if (mistakes == RESTORES) {
+      restoreOne(one);
+      return;
+    }
     switch (random.nextInt(10)) {
       case 0, 1, 2 -> changeMembers();
       case 3, 4, 5 -> loseDisk(one);

@@ -40,6 +40,12 @@ public enum Habit {
     this.steps = steps;
   }
 
+  /** Its bit in {@link synod.tools.sim.script.Knob#CHOSEN_HABITS}. */
+  @SuppressWarnings("EnumOrdinal") // no stored script has this knob
+  public long bit() {
+    return 1L << ordinal();
+  }
+
   void run(Program program) {
     steps.accept(program);
   }

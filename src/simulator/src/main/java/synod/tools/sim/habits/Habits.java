@@ -56,6 +56,8 @@ public final class Habits {
     for (int left = world.settings().number(Knob.HABITS); left > 0; left--) {
       check(draw());
     }
+    long chosen = world.settings().get(Knob.CHOSEN_HABITS);
+    ALL.stream().filter(habit -> (chosen & habit.bit()) != 0).forEach(this::check);
   }
 
   private void check(Habit habit) {

@@ -51,10 +51,18 @@ final class Queues {
     operator.ok("CLIENT", "PAUSE", "10000", "WRITE");
     workers.forEach(worker -> worker.send("BLPOP", queue, "0.2"));
     program.pass(SETTLED);
-    operator.ok("CLIENT", "UNPAUSE");
+    // If the rival is first in the log, the pops that wait for their attempt find their jobs gone.
+    boolean isRivalFirst = program.between(0, 3) > 0;
+    if (!isRivalFirst) {
+      operator.ok("CLIENT", "UNPAUSE");
+    }
+    rival.send("LPOP", queue, "" + count / 2);
+    if (isRivalFirst) {
+      rival.flush();
+      operator.ok("CLIENT", "UNPAUSE");
+    }
     List<String> taken = new ArrayList<>();
-    Reply.itemsOf(rival.call("LPOP", queue, "" + count / 2))
-        .forEach(job -> taken.add(Replies.text(job)));
+    Reply.itemsOf(rival.reply()).forEach(job -> taken.add(Replies.text(job)));
     workers.forEach(worker -> taken.add(Replies.text(worker.reply(), 1)));
     taken.removeIf(String::isEmpty);
     Collections.sort(taken);

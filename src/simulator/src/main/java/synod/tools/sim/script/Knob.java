@@ -53,6 +53,8 @@ public enum Knob {
   LISTENERS(0),
   /** So many {@link synod.tools.sim.habits.Habit}s must work when the faults have ended. */
   HABITS(0),
+  /** These habits must work as well: see {@link synod.tools.sim.habits.Habit#bit}. */
+  CHOSEN_HABITS(0),
   /** Bytes that are added to each value. */
   PADDING(0),
   /** How many keys the clients share. */
@@ -125,7 +127,10 @@ public enum Knob {
   /** 1: an operator turns leases on at the start: see {@link synod.tools.sim.swarm.LeaseFaults}. */
   LEASES(0),
 
-  /** 1: an operator errs, in place of the actions of the script: see {@code MistakesRun}. */
+  /**
+   * An operator errs, in place of the actions of the script: see {@code MistakesRun}. 1: in any
+   * way. 2: a disk of a trial stays. 3: an old backup is restored for one replica.
+   */
   MISTAKES(0),
 
   /** 1: at the end the store is lost, and a backup from the middle of the run is restored. */

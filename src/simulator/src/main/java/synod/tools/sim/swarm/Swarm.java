@@ -1,5 +1,6 @@
 package synod.tools.sim.swarm;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
@@ -14,6 +15,9 @@ public final class Swarm {
   /** The first seeds have the simplest worlds, which suffice for most planted bugs. */
   private static final long LAST_PLAIN = 250;
 
+  /** Each fifth later seed runs a {@link Scenario}. A new scenario changes no seed up to here. */
+  private static final long LAST_WITHOUT_SCENARIOS = 1_000;
+
   private final SplittableRandom random;
   private int replicas;
 
@@ -27,6 +31,11 @@ public final class Swarm {
   public static Script draw(long seed) {
     if (seed <= LAST_PLAIN) {
       return drawPlain(seed);
+    }
+    SplittableRandom own = new SplittableRandom(seed + 76).split();
+    if (seed > LAST_WITHOUT_SCENARIOS && own.nextInt(5) == 0) {
+      List<Scenario> all = List.of(Scenario.values());
+      return all.get(own.nextInt(all.size())).draw(seed);
     }
     Script drawn =
         switch (new SplittableRandom(seed + 99).nextInt(10)) {
