@@ -55,6 +55,13 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
+      <artifactId>synod-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
       <artifactId>synod-client</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -65,6 +72,13 @@
       <artifactId>synod</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- BugsTest runs single tests of this module and of the ones above, with a bug planted. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

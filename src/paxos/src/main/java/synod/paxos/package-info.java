@@ -61,7 +61,7 @@
  *   <li>Rule 13. A time to live runs by elapsed time, whichever replica leads, and never ends
  *       early. A lock that is handed over keeps the expiry of its waiter. Tests: {@code
  *       LogTimeTest}, {@code StamperTest}, {@code WallClocksTest}, {@code FailoverTest}, {@code
- *       LockQueuesTest}, {@code LockSeedsTest}, {@code LocksRunTest}.
+ *       LockQueuesTest}, {@code SeedsTest}, {@code LocksRunTest}.
  *   <li>Rule 14. Heartbeats use the leader's own disk; a leader without progress steps down. Tests:
  *       {@code ProposerTest}, {@code HungDiskTest}, {@code paxos/no-quorum.txt}.
  *   <li>Rule 15. A token collects what the replicas know, and names a winner. The ring nominates
@@ -86,9 +86,9 @@
  *   <li>Rule 21. The thread that serves sockets never waits for a disk. Tests: {@code
  *       HungDiskTest}.
  *   <li>Rule 29. Nothing on one disk takes a chosen slot from a cluster that has its quorum. Tests:
- *       {@code StartingStateTest}, {@code MistakesTest}.
+ *       {@code StartingStateTest}, {@code SeedsTest}.
  *   <li>Rule 30. A green {@code status} means that all is well, and its advice is safe. Tests:
- *       {@code VerdictTest}, {@code VerdictSeedsTest}.
+ *       {@code VerdictTest}, {@code SeedsTest}.
  *   <li>Rule 34. An element of a blocking pop is in its key, is held, or was reported as delivered.
  *       Tests: {@code TakesTest}, {@code WaitersTest}, {@code JobsSpecTest}, {@code QueuesIT}.
  *   <li>Rule 35. The memory that the log counts bounds the memory that the state takes, after any

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
@@ -26,6 +27,8 @@ class ElectionSeedsTest {
       List.of("Token", "TokenAck", "Coordinator", "Lead", "Prepare", "Heard", "Leading");
 
   @Test
+  @Tag("full")
+  @Tag("search")
   void aMajorityThatIsLeftInPeaceElectsOneLeaderInTime() {
     for (long seed = 0; seed < SEEDS; seed++) {
       List<String> history = new ArrayList<>();
@@ -38,6 +41,8 @@ class ElectionSeedsTest {
   }
 
   @Test
+  @Tag("full")
+  @Tag("search")
   void aLeaderThatWorksIsNotDeposed() {
     for (long seed = 0; seed < SEEDS; seed += 5) {
       List<String> history = new ArrayList<>();
@@ -52,6 +57,8 @@ class ElectionSeedsTest {
   }
 
   @Test
+  @Tag("full")
+  @Tag("search")
   void noBallotIsWonTwice() {
     for (long seed = 0; seed < SEEDS; seed += 5) {
       SimulatedRing world = disturbed(seed, line -> {});

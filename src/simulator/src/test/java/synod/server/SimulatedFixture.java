@@ -61,9 +61,6 @@ public abstract class SimulatedFixture {
   private ClientNetwork network;
   private long commands;
 
-  /** Decides the order of events that are close together. */
-  public long seed = 1;
-
   public World world;
 
   /** That of the replica to which clients connect: replica 2, unless there is only one. */
@@ -105,7 +102,7 @@ public abstract class SimulatedFixture {
 
   /** Replaces the world. Its clients are gone. */
   public void startAnew(WorldSettings settings) {
-    world = new World(settings.withSeed(seed), List.of(new Recorder()));
+    world = new World(settings.withSeed(1), List.of(new Recorder()));
     network = new ClientNetwork(world);
     machine = machine(Math.min(2, world.replicas().size()));
     world.calm();

@@ -7,7 +7,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import synod.tools.sim.net.Wire;
@@ -57,7 +56,7 @@ public final class TestClient implements AutoCloseable {
     try {
       return new ReplyText(input).next();
     } catch (IOException closed) {
-      throw new UncheckedIOException(closed);
+      throw new AssertionError("no reply: " + closed.getMessage());
     }
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import synod.tools.top.ReplicaStatus.Presence;
 import synod.tools.top.Verdict.Service;
 
-/** Three voters, of which the first leads. {@code VerdictSeedsTest} tries simulated clusters. */
+/** Three voters, of which the first leads. {@code SeedsTest} tries simulated clusters. */
 class VerdictTest {
   private final Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
 

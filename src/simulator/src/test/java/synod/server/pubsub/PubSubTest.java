@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.server.SimulatedFixture;
@@ -186,13 +185,15 @@ final class PubSubTest extends SimulatedFixture {
     }
 
     assertEquals(":0", other.call("PUBLISH", "a", "x").reply());
-    assertThrows(
-        UncheckedIOException.class,
-        () -> {
-          for (int i = 0; i < 41; i++) {
-            slow.reply();
-          }
-        });
+    AssertionError cut =
+        assertThrows(
+            AssertionError.class,
+            () -> {
+              for (int i = 0; i < 41; i++) {
+                slow.reply();
+              }
+            });
+    assertTrue(cut.getMessage().startsWith("no reply: closed"), cut::getMessage);
   }
 
   @Test

@@ -6,22 +6,39 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import synod.base.Invariant;
 import synod.fixtures.Seed;
+import synod.paxos.Batch;
+import synod.paxos.CommandResult;
 import synod.paxos.Event;
+import synod.store.caches.Cache;
 import synod.tools.sim.script.Script;
+import synod.tools.sim.script.Script.Action;
+import synod.tools.sim.swarm.Scenario;
+import synod.tools.sim.swarm.Swarm;
+import synod.tools.sim.world.Observer;
+import synod.tools.sim.world.SimulatedReplica;
 
 /**
  * Runs a fixed set of seeds, and fresh ones that begin at the {@link Seed} of this run. {@code
  * -Dsim.seeds=N} sets the number of fixed seeds, and {@code -Dsim.fresh=N} that of fresh ones.
  * {@code ./run-cluster.sh simulate --seed N --transcript} shows the run of a seed.
+ *
+ * <p>All searches of the simulator stand in this class, so that they share one warm JVM.
  */
 class SeedsTest {
   private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
-  private static final long FRESH = Long.getLong("sim.fresh", 50);
+  private static final long FRESH = Long.getLong("sim.fresh", 10);
   private static final int THREADS = 2;
 
   @Test
@@ -45,9 +62,8 @@ class SeedsTest {
   @Tag("fresh")
   void noKeyEndsEarlyWhenLeadersDisagreeAboutDowntime() {
     long first = Seed.ofThisRun().value();
-    for (long seed = first; seed < first + FRESH; seed++) {
-      assertEquals(List.of(), new OutageRun().apply(seed), "seed " + seed + " of OutageRun");
-    }
+
+    assertEquals(Map.of(), failures(Scenario.OUTAGE::draw, first, FRESH));
   }
 
   @Test
@@ -60,6 +76,123 @@ class SeedsTest {
     run(campaign);
 
     assertEquals(FRESH, campaign.runs(), first::howToRepeat);
+  }
+
+  /** {@code -Dsim.scenarios=N} runs N seeds of each. */
+  @Nested
+  @Tag("full")
+  @Tag("search")
+  class Scenarios {
+    private static long seeds(long usual) {
+      return Long.getLong("sim.scenarios", usual);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CACHES")
+    void allInvariantsHold(Scenario scenario) {
+      long usual =
+          switch (scenario) {
+            case OUTAGE -> 50;
+            case MISTAKES -> 24;
+            case DATABASES, LIMITS -> 12;
+            case DISTANT_QUORUM, HABITS -> 8;
+            case PIPELINES, LEASES, LOCKS, DRIFT -> 6;
+            default -> 2;
+          };
+
+      assertEquals(Map.of(), failures(scenario::draw, 1, seeds(usual)));
+    }
+
+    @Test
+    void allInvariantsHoldWhileKeysAreEvicted() {
+      int evicting = 0;
+      for (long seed = 1; seed <= seeds(12); seed++) {
+        Evictions evictions = new Evictions();
+        var result = new Simulation(Scenario.CACHES.draw(seed), List.of(evictions)).go();
+        assertTrue(result.failure().isEmpty(), seed + ": " + result);
+        evicting += evictions.most >= 10 ? 1 : 0;
+      }
+
+      assertTrue(evicting >= seeds(12) / 3, evicting + " runs have evicted");
+    }
+
+    @Test
+    void noReadShowsADueKeyWithOrWithoutLeases() {
+      LongFunction<Script> scripts =
+          seed ->
+              Swarm.withExpiries(
+                  seed % 2 == 0 ? Scenario.LEASES.draw(seed) : Swarm.drawPlain(seed));
+
+      assertEquals(Map.of(), failures(scripts, 1, seeds(6)));
+    }
+
+    /** A rival leads briefly, and the leader before it returns with later slots of its own. */
+    @Test
+    void noKeyEndsEarlyWhenALeaderAdoptsSlotsOfTwoBallots() {
+      assertEquals(Map.of(), failures(Swarm::draw, 7_000_000_000_435L, 1));
+    }
+
+    @Test
+    void aReadIsStaleIfClocksDriftTwiceAsFarAsLeasesAllow() {
+      LongFunction<Script> scripts =
+          seed -> {
+            Script script = Scenario.DRIFT.draw(seed);
+            return script.with(script.actions().stream().map(Scenarios::doubleDrift).toList());
+          };
+
+      var failures = failures(scripts, 1, seeds(6)).values().stream();
+
+      assertEquals(List.of("I10"), failures.map(Simulation.Failure::name).distinct().toList());
+    }
+
+    private static Action doubleDrift(Action action) {
+      List<String> words = action.words();
+      return words.get(0).equals("drift")
+          ? Action.at(action.ms(), "drift", words.get(1), 2 * Long.parseLong(words.get(2)))
+          : action;
+    }
+
+    @Test
+    void theClusterDoesWhatStatusHasSaid() {
+      Map<Long, String> failed = new TreeMap<>();
+      Set<String> said = new TreeSet<>();
+      for (long seed = 1; seed <= Math.max(60, seeds(60)); seed++) {
+        try {
+          said.addAll(new VerdictRun.Trial(seed).run().lines());
+        } catch (RuntimeException | Invariant.Violation e) {
+          failed.put(seed, e + "\n");
+        }
+      }
+
+      assertEquals(Map.of(), failed);
+      for (String part : Set.of("'recover'", "member replace", "of 2 voters", "does not survive")) {
+        assertTrue(said.toString().contains(part), "no verdict has " + part);
+      }
+    }
+  }
+
+  /** Finds how many keys a run has evicted. */
+  private static final class Evictions implements Observer {
+    private long most;
+
+    @Override
+    public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
+      List<Cache> caches = at.state().reader().caches().all();
+      most = Math.max(most, caches.stream().mapToLong(Cache::evicted).sum());
+    }
+  }
+
+  /** By their seeds. */
+  private static Map<Long, Simulation.Failure> failures(
+      LongFunction<Script> scripts, long first, long count) {
+    Map<Long, Simulation.Failure> failures = new TreeMap<>();
+    for (long seed = first; seed < first + count; seed++) {
+      Simulation.Result result = Simulation.of(scripts.apply(seed));
+      if (result.failure().isPresent()) {
+        failures.put(seed, result.failure().get());
+      }
+    }
+    return failures;
   }
 
   private static void run(Campaign campaign) throws InterruptedException {

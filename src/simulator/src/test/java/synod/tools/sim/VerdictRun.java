@@ -32,13 +32,13 @@ import synod.tools.top.Verdict;
  * begin and last. When the cluster has settled, the replicas report to a console, which some of
  * them refuse or do not reach.
  */
-public final class VerdictRun implements LongFunction<List<String>> {
+public class VerdictRun implements LongFunction<List<String>> {
   private static final long SETTLED = 12_000_000;
 
   @Override
   public List<String> apply(long seed) {
     try {
-      new Trial(seed).run();
+      run(new Trial(seed), seed);
       return List.of();
     } catch (RuntimeException | Error e) {
       Simulation.Failure failure = Simulation.Failure.of(e);
@@ -46,7 +46,22 @@ public final class VerdictRun implements LongFunction<List<String>> {
     }
   }
 
+  void run(Trial trial, long seed) {
+    trial.run();
+  }
+
+  /** One replica loses its disk, or a majority refuses the console. Nothing else fails. */
+  public static final class OneFault extends VerdictRun {
+    @Override
+    void run(Trial trial, long seed) {
+      trial.runWith(seed % 2 == 0 ? Trial.FULL : Trial.LOST_DISK);
+    }
+  }
+
   static final class Trial implements Observer {
+    private static final int LOST_DISK = 1;
+    private static final int FULL = 3;
+
     private final SplittableRandom random;
     private final World world;
     private final Map<ReplicaId, StatusBoard> boards = new TreeMap<>();
@@ -82,25 +97,37 @@ public final class VerdictRun implements LongFunction<List<String>> {
       world.start();
       pass(2_000_000);
       for (int faults = random.nextInt(4); faults > 0; faults--) {
-        begin(any(world.replicas()));
+        begin(any(world.replicas()), random.nextInt(6));
         pass(random.nextLong(3_000_000));
       }
+      return settleAndJudge();
+    }
+
+    void runWith(int fault) {
+      world.start();
+      pass(2_000_000);
+      int affected = fault == FULL ? world.replicas().size() / 2 + 1 : 1;
+      world.replicas().stream().limit(affected).forEach(one -> begin(one, fault));
+      settleAndJudge();
+    }
+
+    private Verdict settleAndJudge() {
       pass(SETTLED);
       Verdict verdict = verdict();
       judge(verdict);
       return verdict;
     }
 
-    private void begin(SimulatedReplica one) {
-      switch (random.nextInt(6)) {
+    private void begin(SimulatedReplica one, int fault) {
+      switch (fault) {
         case 0 -> one.kill("it ends");
-        case 1 -> {
+        case LOST_DISK -> {
           one.kill("its disk is lost");
           one.wipe();
           one.start();
         }
         case 2 -> one.erase(world.epoch());
-        case 3 -> hidden.put(one.self(), Presence.FULL);
+        case FULL -> hidden.put(one.self(), Presence.FULL);
         case 4 -> hidden.put(one.self(), Presence.SILENT);
         default -> {
           isolated.add(one.self());

@@ -7,21 +7,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import synod.fixtures.Sources;
 
 /**
- * A bug that the simulator must catch, as a patch of the sources. A file below {@code
+ * A bug that the tests must catch, as a patch of the sources. A file below {@code
  * src/simulator/src/test/resources/bugs} describes it:
  *
  * <pre>
  * An acceptor answers before it has synced.
  *
- * caught-by: I4
- * seed: 37
- * run: synod.client.LocksRun
+ * caught-by: I4 or I5
+ * scenario: duels
  *
  * patch: paxos/Outbox.java
  * &lt;&lt;&lt;&lt;
@@ -31,21 +32,10 @@ import java.util.stream.Stream;
  * &gt;&gt;&gt;&gt;
  * </pre>
  *
- * @param caughtBy invariants, one of which has to fail
- * @param alsoBreaks invariants that may fail before, in other seeds
- * @param seed a seed that catches the bug
- * @param run the class that runs a seed: a public {@code LongFunction<List<String>>} like {@link
- *     PatchedLoader.SeedRun}, which runs the replicas and is the default; or the file of a {@link
- *     ScriptedRun}; or the method of a {@link TestRun}
+ * @param caughtBy invariants, one of which has to fail; {@code assertion} is one of a test
+ * @param check the line after them: see {@link Check.Kind}
  */
-record Bug(
-    String name,
-    String title,
-    Set<String> caughtBy,
-    Set<String> alsoBreaks,
-    long seed,
-    String run,
-    List<Change> changes) {
+record Bug(String name, String title, Set<String> caughtBy, Check check, List<Change> changes) {
   private static final Path DIRECTORY = Path.of("src/simulator/src/test/resources/bugs");
 
   /**
@@ -74,9 +64,13 @@ record Bug(
   }
 
   private static Bug read(Path file) {
+    String name = DIRECTORY.relativize(file).toString().replace(".txt", "");
+    return parse(name, textOf(file).lines().toList());
+  }
+
+  private static String textOf(Path file) {
     try {
-      String name = DIRECTORY.relativize(file).toString().replace(".txt", "");
-      return parse(name, Files.readAllLines(file));
+      return Files.readString(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -86,35 +80,24 @@ record Bug(
     List<String> title = lines.stream().takeWhile(line -> !line.isEmpty()).toList();
     Iterator<String> rest = lines.subList(title.size(), lines.size()).iterator();
     Set<String> caughtBy = Set.of();
-    Set<String> alsoBreaks = Set.of();
-    long seed = 0;
-    String run = PatchedLoader.SeedRun.class.getName();
+    Check check = Check.ORDINARY;
     List<Change> changes = new ArrayList<>();
     while (rest.hasNext()) {
       String line = rest.next();
       if (line.startsWith("caught-by: ")) {
-        caughtBy = names(value(line));
-      } else if (line.startsWith("also-breaks: ")) {
-        alsoBreaks = names(value(line));
-      } else if (line.startsWith("seed: ")) {
-        seed = Long.parseLong(value(line));
-      } else if (line.startsWith("run: ")) {
-        run = value(line);
+        caughtBy = new TreeSet<>(List.of(value(line).split(" or |, ")));
       } else if (line.startsWith("patch: ")) {
         changes.add(change(value(line), rest));
       } else if (!line.isEmpty()) {
-        throw new IllegalArgumentException(name + ": " + line);
+        check =
+            Check.parse(line).orElseThrow(() -> new IllegalArgumentException(name + ": " + line));
       }
     }
-    return new Bug(name, String.join(" ", title), caughtBy, alsoBreaks, seed, run, changes);
+    return new Bug(name, String.join(" ", title), caughtBy, check, changes);
   }
 
   private static String value(String line) {
     return line.substring(line.indexOf(':') + 2);
-  }
-
-  private static Set<String> names(String words) {
-    return new TreeSet<>(List.of(words.split(" or |, ")));
   }
 
   private static Change change(String file, Iterator<String> lines) {
@@ -133,22 +116,22 @@ record Bug(
     return text.toString();
   }
 
-  /** Writes the seed into its file. */
-  void saveSeed(long found) {
-    Path file = DIRECTORY.resolve(name + ".txt");
-    try {
-      String text =
-          Files.readAllLines(file).stream()
-              .map(line -> line.startsWith("seed: ") ? "seed: " + found : line)
-              .collect(Collectors.joining("\n", "", "\n"));
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /**
+   * The text of each changed file, by its name.
+   *
+   * @throws IllegalStateException if a patch does not fit the sources
+   */
+  Map<String, String> patchedSources() {
+    Map<String, String> texts = new TreeMap<>();
+    for (Change change : changes) {
+      String text = texts.computeIfAbsent(change.file(), file -> textOf(Sources.find(file)));
+      texts.put(change.file(), change.applyTo(text));
     }
+    return texts;
   }
 
   @Override
   public String toString() {
-    return title;
+    return name;
   }
 }
