@@ -27,8 +27,7 @@ class ElectionSeedsTest {
       List.of("Token", "TokenAck", "Coordinator", "Lead", "Prepare", "Heard", "Leading");
 
   @Test
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   void aMajorityThatIsLeftInPeaceElectsOneLeaderInTime() {
     for (long seed = 0; seed < SEEDS; seed++) {
       List<String> history = new ArrayList<>();
@@ -41,8 +40,7 @@ class ElectionSeedsTest {
   }
 
   @Test
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   void aLeaderThatWorksIsNotDeposed() {
     for (long seed = 0; seed < SEEDS; seed += 5) {
       List<String> history = new ArrayList<>();
@@ -57,8 +55,7 @@ class ElectionSeedsTest {
   }
 
   @Test
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   void noBallotIsWonTwice() {
     for (long seed = 0; seed < SEEDS; seed += 5) {
       SimulatedRing world = disturbed(seed, line -> {});

@@ -42,8 +42,7 @@ class SeedsTest {
   private static final int THREADS = 2;
 
   @Test
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   void noFaultBreaksAnInvariantAndAHealedQuorumServesAll() throws InterruptedException {
     Campaign campaign = new Campaign(1, SEEDS);
 
@@ -80,8 +79,7 @@ class SeedsTest {
 
   /** {@code -Dsim.scenarios=N} runs N seeds of each. */
   @Nested
-  @Tag("full")
-  @Tag("search")
+  @Tag("slow")
   class Scenarios {
     private static long seeds(long usual) {
       return Long.getLong("sim.scenarios", usual);

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dbugs.only=WORD} selects the bugs with this word in their names. {@code
  * -Dbugs.all-seeds=true} goes on after the first catch, and prints all seeds that catch a bug.
  */
-@Tag("full")
-@Tag("search")
+@Tag("slow")
 class BugsTest {
   private static final String ONLY = System.getProperty("bugs.only", "");
   private static final boolean ALL_SEEDS = Boolean.getBoolean("bugs.all-seeds");
