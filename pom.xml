@@ -122,7 +122,7 @@
       <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- For the listeners in synod.fixtures.reports. -->
+    <!-- For the listeners in synod.fixtures.reports, and for BugsTest, which runs single tests. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -74,12 +74,5 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- BugsTest runs single tests of this module and of the ones above, with a bug planted. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -41,9 +40,7 @@ final class TestRun implements LongFunction<List<String>> {
   public List<String> apply(long seed) {
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     var request = LauncherDiscoveryRequestBuilder.request().selectors(selectMethod(type, test));
-    // The listeners of the build would report the failure that the bug is meant to cause.
-    var unreported = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false);
-    LauncherFactory.create(unreported.build()).execute(request.build(), listener);
+    LauncherFactory.create().execute(request.build(), listener);
     TestExecutionSummary summary = listener.getSummary();
     if (!summary.getFailures().isEmpty()) {
       Throwable thrown = summary.getFailures().get(0).getException();
