@@ -42,7 +42,7 @@ class BugsTest {
     Process hunter = Hunter.of(bugs, ALL_SEEDS, directory).redirectError(log.toFile()).start();
     return bugs.stream()
         .map(bug -> dynamicTest(bug.title(), () -> judge(bug, hunter, log)))
-        .onClose(hunter::destroyForcibly);
+        .onClose(() -> hunter.destroyForcibly().onExit().join());
   }
 
   private static void judge(Bug bug, Process hunter, Path log) {
