@@ -137,6 +137,10 @@ public final class Processes implements ClientPorts, AutoCloseable {
     throw new AssertionError("the replicas do not start\n" + lastLines());
   }
 
+  boolean isAnyStarting() {
+    return running.values().stream().anyMatch(ReplicaProcess::isStarting);
+  }
+
   private boolean allLive() {
     return running.values().stream().allMatch(ReplicaProcess::isAlive);
   }

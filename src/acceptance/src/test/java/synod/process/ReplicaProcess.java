@@ -28,6 +28,7 @@ public final class ReplicaProcess implements AutoCloseable {
   private final Path output;
   private final int linesBefore;
   private final Process process;
+  private volatile boolean hasStarted;
 
   private ReplicaProcess(int id, Path output, ProcessBuilder builder) throws IOException {
     this.id = id;
@@ -141,6 +142,14 @@ public final class ReplicaProcess implements AutoCloseable {
 
   public boolean isAlive() {
     return process.isAlive();
+  }
+
+  /** Whether it runs, and has not yet logged that it takes clients. */
+  boolean isStarting() {
+    if (!hasStarted && isAlive()) {
+      hasStarted = output().stream().anyMatch(line -> line.contains(" takes clients on "));
+    }
+    return !hasStarted && isAlive();
   }
 
   /** As a power cut does to a process: it has no last word. */
