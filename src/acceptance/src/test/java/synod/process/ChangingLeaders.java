@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -33,9 +34,22 @@ abstract class ChangingLeaders {
   }
 
   final void killLeadersAndThenAll(int kills) {
-    try (Writers writers = new Writers(processes, "w")) {
+    Map<String, String> acknowledged = killLeaders(kills);
+
+    processes.killAllAtOnce();
+    processes.ids().forEach(processes::start);
+    processes.awaitSettled(processes.ids());
+
+    Stores.holdAll(processes, acknowledged);
+    Stores.areEqual(processes);
+  }
+
+  /** Returns the puts that were acknowledged meanwhile. */
+  final Map<String, String> killLeaders(int kills) {
+    try (Writers writers = new Writers(processes, "kills-" + kills + "-")) {
       List<Long> gaps = new ArrayList<>();
       for (int i = 0; i < kills; i++) {
+        writers.awaitMoreThan(ENOUGH);
         gaps.add(killTheLeaderAndStartIt(writers));
       }
       writers.end();
@@ -45,13 +59,7 @@ abstract class ChangingLeaders {
       assertEquals(List.of(), writers.failures());
       Stores.holdAll(processes, writers.acknowledged());
       Stores.areEqual(processes);
-
-      processes.killAllAtOnce();
-      processes.ids().forEach(processes::start);
-      processes.awaitSettled(processes.ids());
-
-      Stores.holdAll(processes, writers.acknowledged());
-      Stores.areEqual(processes);
+      return writers.acknowledged();
     }
   }
 

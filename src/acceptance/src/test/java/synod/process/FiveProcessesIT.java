@@ -30,6 +30,12 @@ class FiveProcessesIT extends ChangingLeaders {
   }
 
   @Test
+  void everyAcknowledgedPutOutlivesTheLeader() {
+    killLeaders(1);
+  }
+
+  @Test
+  @Tag("full")
   void everyAcknowledgedPutOutlivesTwoLeadersAndThenAllFive() {
     killLeadersAndThenAll(2);
   }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
@@ -80,6 +81,7 @@ class FirstReleaseTest {
 
   /** The replica had accepted one more no-op when it was killed. */
   @Test
+  @Tag("full")
   void itsDirectoryIsRecovered() {
     StateSummary state =
         Recovery.run(

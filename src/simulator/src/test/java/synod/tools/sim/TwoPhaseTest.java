@@ -115,6 +115,7 @@ class TwoPhaseTest {
 
   /** Of the run that docs/internals/learn.md shows. */
   @Test
+  @Tag("slow")
   void theDiagramsShowTheBlockedParticipantsAndTheAdoptedSlot() {
     Comparison runs =
         Comparison.of(new Comparison.Scenario(1, 2_000_000, Optional.of(3_000_000L), 7_000_000));
