@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import synod.fixtures.ProcessorBudget;
 
 /**
  * Runs TLC in a process of its own, in a directory of its own. That a model has no next state is no
@@ -40,15 +42,16 @@ final class Tlc {
   /** Most runs last for seconds, which the JVM's second compiler makes longer. */
   private int compilers = 1;
 
+  private int workers = 1;
+
   Tlc(Path directory) {
     this.directory = directory;
-    options.addAll(List.of("-deadlock", "-workers", "1"));
+    options.add("-deadlock");
   }
 
   /** On all cores: a counterexample may then be longer than the shortest. */
   Tlc fast() {
-    String cores = Integer.toString(Runtime.getRuntime().availableProcessors());
-    options.set(options.indexOf("-workers") + 1, System.getProperty("spec.workers", cores));
+    workers = Integer.getInteger("spec.workers", Runtime.getRuntime().availableProcessors());
     compilers = 4;
     return this;
   }
@@ -120,6 +123,7 @@ final class Tlc {
     }
   }
 
+  /** The limit is the processor time of each worker. */
   Report run(SpecModel model, long limitSeconds) throws IOException, InterruptedException {
     model.layOut(directory);
     File log = directory.resolve("log").toFile();
@@ -143,9 +147,10 @@ final class Tlc {
   /** Random walks never end by themselves. */
   private boolean awaitEnd(Process process, Path log, long limitSeconds)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(limitSeconds);
+    ProcessorBudget budget =
+        new ProcessorBudget(process, Duration.ofSeconds(limitSeconds * workers));
     boolean ended = false;
-    while (!ended && System.nanoTime() - end < 0 && !hasWalked(log)) {
+    while (!ended && !budget.isExhausted() && !hasWalked(log)) {
       ended = process.waitFor(1, TimeUnit.SECONDS);
     }
     return ended;
@@ -171,6 +176,7 @@ final class Tlc {
     command.add("-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")));
     command.add(TlcMain.class.getName());
     command.addAll(options);
+    command.addAll(List.of("-workers", Integer.toString(workers)));
     command.addAll(List.of("-metadir", directory.resolve("states").toString()));
     command.addAll(List.of("-config", model.module() + ".cfg", model.module() + ".tla"));
     return command;

@@ -9,11 +9,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.ProcessorBudget;
 
 /** I17: the same seed gives the same run. */
 @Tag("slow")
@@ -58,7 +59,8 @@ class SameSeedTest {
             .redirectOutput(new File(out.toString()))
             .start();
     try {
-      assertTrue(process.waitFor(3, TimeUnit.MINUTES), "it does not end");
+      assertTrue(
+          new ProcessorBudget(process, Duration.ofMinutes(3)).awaitExit(), "it does not end");
       assertEquals(0, process.exitValue(), () -> tail(out));
     } finally {
       process.destroyForcibly();

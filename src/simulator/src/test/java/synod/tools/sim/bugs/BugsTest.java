@@ -2,7 +2,6 @@ package synod.tools.sim.bugs;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -11,12 +10,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.ProcessorBudget;
 
 /**
  * Puts each {@link Bug} into the code. Its {@link Check} must fail in the way that the bug names,
@@ -30,8 +31,10 @@ class BugsTest {
   private static final String ONLY = System.getProperty("bugs.only", "");
   private static final boolean ALL_SEEDS = Boolean.getBoolean("bugs.all-seeds");
 
-  /** Ends a bug that loops for ever. A search may get little of the processor for a long time. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  /** Processor time for one bug. It ends a bug that loops for ever. */
+  private static final Duration BUDGET = Duration.ofMinutes(5);
+
+  private static final long POLL_MS = 500;
 
   @TestFactory
   Stream<DynamicTest> isCaught(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
@@ -45,7 +48,8 @@ class BugsTest {
         .onClose(() -> hunter.destroyForcibly().onExit().join());
   }
 
-  private static void judge(Bug bug, Process hunter, Path log) {
+  private static void judge(Bug bug, Process hunter, Path log)
+      throws IOException, InterruptedException {
     String report = nextLine(hunter);
     assertNotNull(report, () -> "the process has ended: see " + log);
     if (ALL_SEEDS) {
@@ -54,13 +58,15 @@ class BugsTest {
     assertTrue(report.startsWith(Hunter.CAUGHT), () -> bug + ": " + report);
   }
 
-  private static String nextLine(Process hunter) {
+  private static String nextLine(Process hunter) throws IOException, InterruptedException {
     BufferedReader lines = hunter.inputReader();
-    try {
-      return assertTimeoutPreemptively(TIMEOUT, lines::readLine);
-    } catch (AssertionError hangs) {
-      hunter.destroyForcibly();
-      throw hangs;
+    ProcessorBudget budget = new ProcessorBudget(hunter, BUDGET);
+    while (!lines.ready() && !hunter.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
+      if (budget.isExhausted()) {
+        hunter.destroyForcibly();
+        throw new AssertionError("the search does not end");
+      }
     }
+    return lines.readLine();
   }
 }
