@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,15 +38,24 @@ class FuzzIT {
   private static final int MOST_MIB = 1500;
   private static final int REPLICAS = 3;
 
+  /**
+   * Jazzer reads each class that it could load, and makes a hook for each map and comparable among
+   * them. So it gets only the modules of the JDK and the libraries that the targets use.
+   */
+  private static final String MODULES =
+      "java.instrument,java.logging,java.naming,java.xml,"
+          + "jdk.attach,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs";
+
+  private static final Pattern LIBRARIES =
+      Pattern.compile(
+          "(synod|classes|test-classes|jazzer|junit|opentest4j|netty|logback|slf4j|config"
+              + "|HdrHistogram|jackson-(core|data|annotations)).*");
+
   @Test
   void noInputHangsCrashesOrGrows(@TempDir Path directory)
       throws IOException, InterruptedException, BadSettings, ReflectiveOperationException {
-    List<FuzzTarget> targets = List.of(FuzzTarget.values());
-    for (int i = 0; i < targets.size(); i += 2) {
-      Process first = start(targets.get(i), directory);
-      Process second = start(targets.get(i + 1), directory);
-      assertFoundNothing(targets.get(i), first, directory);
-      assertFoundNothing(targets.get(i + 1), second, directory);
+    for (FuzzTarget target : FuzzTarget.values()) {
+      assertFoundNothing(target, start(target, directory), directory);
     }
     theClusterServesWhileStrangersSend(directory);
   }
@@ -64,8 +76,9 @@ class FuzzIT {
             "-XX:Tier4CompileThreshold=1000000",
             "-XX:Tier4BackEdgeThreshold=2000000",
             "-XX:+UseSerialGC",
+            "--limit-modules=" + MODULES,
             "-cp",
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+            classPath(),
             "com.code_intelligence.jazzer.Jazzer",
             "--target_class=" + target.className(),
             "--instrumentation_includes=synod.**",
@@ -75,6 +88,8 @@ class FuzzIT {
             "--reproducer_path=" + directory,
             "-artifact_prefix=" + directory + "/" + target + "-",
             SECONDS > 0 ? "-max_total_time=" + SECONDS : "-runs=" + target.runs(),
+            // The entropic schedule takes longer to rate a request than the server to run it.
+            "-entropic=0",
             "-seed=" + (SECONDS > 0 ? 0 : 1),
             "-timeout=" + HANG_SECONDS,
             "-rss_limit_mb=" + MOST_MIB,
@@ -83,6 +98,12 @@ class FuzzIT {
         .redirectErrorStream(true)
         .redirectOutput(directory.resolve(target + ".log").toFile())
         .start();
+  }
+
+  private static String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .filter(entry -> LIBRARIES.matcher(new File(entry).getName()).matches())
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static void assertFoundNothing(FuzzTarget target, Process fuzzer, Path directory)
