@@ -26,7 +26,7 @@ import synod.tools.sim.spec.SpecTrace.Step;
 class TraceSpecTest {
   private static final long TRACES = Long.getLong("spec.traces", 120);
   private static final int EVENTS = Integer.getInteger("spec.events", 400);
-  private static final int AT_ONCE = 12;
+  private static final int AT_ONCE = 40;
 
   /** Each of them has to happen. */
   private static final Set<String> KINDS =

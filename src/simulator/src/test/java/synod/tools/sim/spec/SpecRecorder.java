@@ -31,6 +31,7 @@ import synod.tools.sim.spec.SpecTrace.Step;
 import synod.tools.sim.swarm.Swarm;
 import synod.tools.sim.world.RoleWatcher;
 import synod.tools.sim.world.SimulatedJournal;
+import synod.tools.sim.world.SimulatedProcess;
 import synod.tools.sim.world.SimulatedReplica;
 
 /**
@@ -88,11 +89,28 @@ public final class SpecRecorder implements RoleWatcher {
     Simulation.Result result = new Simulation(script, List.of(recorder)).go();
     result
         .failure()
+        .filter(failure -> !(failure.cause() instanceof TraceComplete))
         .ifPresent(
             failure -> {
               throw new IllegalStateException("seed " + seed + ": " + failure, failure.cause());
             });
     return recorder.recorded();
+  }
+
+  /** Ends a run whose trace is complete. {@code SeedsTest} runs the same seeds to their end. */
+  private static final class TraceComplete extends Error {
+    private static final long serialVersionUID = 1;
+
+    TraceComplete() {
+      super("the trace is complete", null, false, false);
+    }
+  }
+
+  @Override
+  public void idle(SimulatedProcess process) {
+    if (over) {
+      throw new TraceComplete();
+    }
   }
 
   private SpecTrace recorded() {
