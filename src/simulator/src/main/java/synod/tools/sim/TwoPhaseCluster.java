@@ -103,29 +103,25 @@ final class TwoPhaseCluster implements Comparison.Store {
 
   private void send(int from, int to, CommitMessage message) {
     String id = "m" + ++messages;
-    log.add(from, new Fact.Sent(id, to, said(to, message)));
+    Said said = said(to, message);
+    log.add(from, new Fact.Sent(id, to, said));
     if (from != to && chance(Knob.LOSS)) {
-      log.add(from, new Fact.Lost(id, to, said(to, message)));
+      log.add(from, new Fact.Lost(id, to, said));
       return;
     }
-    deliver(id, from, to, message);
-    if (from != to && chance(Knob.DOUBLE)) {
-      deliver(id, from, to, message);
-    }
-  }
-
-  private void deliver(String id, int from, int to, CommitMessage message) {
-    long micros = from == to ? 1 + random.nextLong(30) : delay();
-    timeline.in(
-        micros,
+    Runnable arrival =
         () -> {
           if (machine(to).up) {
-            log.add(to, new Fact.Received(id, from, said(to, message)));
+            log.add(to, new Fact.Received(id, from, said));
             machine(to).receive(from, message);
           } else {
-            log.add(from, new Fact.Lost(id, to, said(to, message)));
+            log.add(from, new Fact.Lost(id, to, said));
           }
-        });
+        };
+    timeline.in(from == to ? 1 + random.nextLong(30) : delay(), arrival);
+    if (from != to && chance(Knob.DOUBLE)) {
+      timeline.in(delay(), arrival);
+    }
   }
 
   private long delay() {
