@@ -17,16 +17,19 @@ public final class Stores {
 
   /** Reads every key through every replica. */
   public static void holdAll(Processes processes, Map<String, String> expected) {
+    processes.ids().forEach(id -> holdsAll(processes, id, expected));
+  }
+
+  /** Reads every key through one replica. */
+  public static void holdsAll(Processes processes, int id, Map<String, String> expected) {
     List<String> keys = new ArrayList<>(expected.keySet());
-    for (int id : processes.ids()) {
-      try (Jedis jedis = processes.connect(id)) {
-        for (int from = 0; from < keys.size(); from += AT_ONCE) {
-          List<String> some = keys.subList(from, Math.min(keys.size(), from + AT_ONCE));
-          assertEquals(
-              some.stream().map(expected::get).toList(),
-              mget(jedis, some),
-              () -> "what replica " + id + " holds of " + some);
-        }
+    try (Jedis jedis = processes.connect(id)) {
+      for (int from = 0; from < keys.size(); from += AT_ONCE) {
+        List<String> some = keys.subList(from, Math.min(keys.size(), from + AT_ONCE));
+        assertEquals(
+            some.stream().map(expected::get).toList(),
+            mget(jedis, some),
+            () -> "what replica " + id + " holds of " + some);
       }
     }
   }

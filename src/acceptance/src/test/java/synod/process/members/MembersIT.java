@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.process.Await;
 import synod.process.Away;
 import synod.process.Processes;
+import synod.process.Stores;
 import synod.process.Writers;
 
 /** Processes whose members change while clients write. */
@@ -58,9 +59,7 @@ class MembersIT {
         assertEquals(List.of(), writers.failures());
         assertEquals(
             0, writers.unknownOrLost(), () -> writers.summary() + "\n" + processes.lastLines());
-        writers
-            .acknowledged()
-            .forEach((key, value) -> assertEquals(value, processes.get(4, key).orElse("")));
+        Stores.holdsAll(processes, 4, writers.acknowledged());
       }
     }
   }
