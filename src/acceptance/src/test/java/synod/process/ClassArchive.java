@@ -3,6 +3,7 @@ package synod.process;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -23,6 +24,20 @@ public final class ClassArchive {
   private static final Path ARCHIVE = TARGET.resolve("tests.jsa").toAbsolutePath();
   private static final Path LOCK = TARGET.resolve("tests.jsa.lock");
 
+  /**
+   * Options for a JVM that lives for seconds. It does not verify classes: the JVM of the tests, the
+   * one that makes the archive, and those of {@code LauncherIT} do.
+   */
+  private static final List<String> QUICK_START =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:C1MaxInlineSize=8",
+          "-XX:MetaspaceSize=128m",
+          "-XX:-UsePerfData",
+          "-XX:-PrintWarnings",
+          "-Xverify:none",
+          "-Dakka.java-flight-recorder.enabled=false");
+
   private static boolean tried;
 
   private ClassArchive() {}
@@ -39,7 +54,16 @@ public final class ClassArchive {
             "-Xshare:auto",
             "-Xlog:disable",
             "-Xlog:all=error:stderr");
-    return Stream.concat(Program.QUICK_START.stream(), archive).toList();
+    return Stream.concat(QUICK_START.stream(), archive).toList();
+  }
+
+  /** The JVM uses an archive only if its class path begins with the one that made the archive. */
+  static String classPathWith(String more) {
+    return String.join(
+        File.pathSeparator,
+        TARGET.resolve("synod.jar").toString(),
+        TARGET.resolve("lib") + "/*",
+        more);
   }
 
   /**

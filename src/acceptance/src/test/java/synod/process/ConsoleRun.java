@@ -2,7 +2,6 @@ package synod.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import synod.tools.transfer.ConsoleProcess;
 
 /** The console as run-cluster.sh starts it, for one command; or that script itself. */
@@ -37,15 +35,10 @@ public record ConsoleRun(int exitCode, String output) {
   public static List<String> command(Processes processes, Path launcher, String mode) {
     URL fixtures = ConsoleProcess.class.getProtectionDomain().getCodeSource().getLocation();
     String classPath =
-        Stream.of(
-                HOME.resolve("target/synod.jar"),
-                HOME.resolve("target/lib/*"),
-                Path.of(URI.create(fixtures.toString())))
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator));
+        ClassArchive.classPathWith(Path.of(URI.create(fixtures.toString())).toString());
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(Program.QUICK_START);
+    command.addAll(ClassArchive.options());
     command.addAll(List.of("-XX:+UseSerialGC", "-cp", classPath, ConsoleProcess.class.getName()));
     command.addAll(
         List.of(addresses(processes), launcher.toString(), directory(processes).toString(), mode));

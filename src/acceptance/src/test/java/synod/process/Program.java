@@ -13,19 +13,6 @@ import java.util.List;
  * @param output the file with all that it has said
  */
 public record Program(Process process, Path output) implements AutoCloseable {
-  /**
-   * Options for a JVM that lives for seconds. It does not verify classes: the JVM of the tests, the
-   * one that makes the {@link ClassArchive}, and those of {@code LauncherIT} do.
-   */
-  static final List<String> QUICK_START =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:C1MaxInlineSize=8",
-          "-XX:MetaspaceSize=128m",
-          "-XX:-UsePerfData",
-          "-XX:-PrintWarnings",
-          "-Xverify:none",
-          "-Dakka.java-flight-recorder.enabled=false");
 
   private static final int LAST_LINES = 20;
 
@@ -38,9 +25,9 @@ public record Program(Process process, Path output) implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-Xmx128m",
                 "-cp",
-                System.getProperty("java.class.path"),
+                ClassArchive.classPathWith(System.getProperty("java.class.path")),
                 main.getName()));
-    command.addAll(1, QUICK_START);
+    command.addAll(1, ClassArchive.options());
     command.addAll(List.of(arguments));
     try {
       Process process =
