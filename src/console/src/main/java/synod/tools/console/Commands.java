@@ -62,6 +62,7 @@ public final class Commands {
   private ConsoleCommand.Waiter waiter = CountDownLatch::await;
   private Question question = Question.NOBODY;
   private boolean ended;
+  boolean stopsOnError;
 
   /**
    * The files of an installation that a console needs.
@@ -182,7 +183,7 @@ public final class Commands {
       for (List<String> lines = script.next(); !lines.isEmpty(); lines = script.next()) {
         for (String line : lines) {
           succeeded &= run(line);
-          if (ended) {
+          if (ended || (stopsOnError && !succeeded)) {
             return succeeded;
           }
         }

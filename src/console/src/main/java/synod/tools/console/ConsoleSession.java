@@ -42,6 +42,12 @@ public final class ConsoleSession {
     this.commands = new Commands(client, screen, locations, transfers);
   }
 
+  /** Makes the first command that fails end a script. Returns this session. */
+  public ConsoleSession stoppingOnError() {
+    commands.stopsOnError = true;
+    return this;
+  }
+
   /**
    * Returns the exit code.
    *
@@ -95,6 +101,9 @@ public final class ConsoleSession {
     boolean succeeded = true;
     for (String line : lines) {
       succeeded &= runOne(line.strip().split(" ", 2)[0], () -> commands.run(line));
+      if (commands.stopsOnError && !succeeded) {
+        break;
+      }
     }
     return succeeded ? 0 : 1;
   }
