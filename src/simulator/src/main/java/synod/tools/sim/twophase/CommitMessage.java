@@ -1,7 +1,6 @@
 package synod.tools.sim.twophase;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The messages between the machines.
@@ -52,9 +51,13 @@ public sealed interface CommitMessage {
 
   /** The name in a diagram: {@code vote-request}. */
   default String kind() {
-    return getClass()
-        .getSimpleName()
-        .replaceAll("(?<=[a-z])(?=[A-Z])", "-")
-        .toLowerCase(Locale.ROOT);
+    StringBuilder name = new StringBuilder();
+    String type = getClass().getSimpleName();
+    for (int at = 0; at < type.length(); at++) {
+      char letter = type.charAt(at);
+      boolean beginsAWord = Character.isUpperCase(letter) && at > 0;
+      name.append(beginsAWord ? "-" : "").append(Character.toLowerCase(letter));
+    }
+    return name.toString();
   }
 }
