@@ -19,6 +19,7 @@ import synod.base.TextInput;
 import synod.base.UserText;
 import synod.config.BadSettings;
 import synod.config.Settings;
+import synod.diagnostics.Version;
 import synod.storage.DataDirectory;
 import synod.tools.console.shell.Await;
 
@@ -151,16 +152,12 @@ record Installation(
   String version() throws IOException {
     Properties known = new Properties();
     Path release = home.resolve("release");
-    try (InputStream text =
-        Files.exists(release)
-            ? Files.newInputStream(release)
-            : Installation.class.getResourceAsStream(
-                "/META-INF/maven/synod/synod/pom.properties")) {
-      if (text != null) {
+    if (Files.exists(release)) {
+      try (InputStream text = Files.newInputStream(release)) {
         known.load(text);
       }
     }
-    String version = known.getProperty("VERSION", known.getProperty("version", "of a checkout"));
+    String version = known.getProperty("VERSION", Version.read());
     String commit = known.getProperty("COMMIT", "");
     return "synod " + version + (commit.isEmpty() ? "" : " (commit " + commit + ")");
   }
