@@ -132,15 +132,38 @@ find_run() {
 
 # A checkout gives help without Java or a build: the paragraph of a command, or else the overview.
 show_help() {
-  case $1 in
-    '' | *[!a-z]*) ;;
-    *) ! sed -n "1,/^----/d; /^$1\( .*\)*\$/,/^\$/p" "$help" | grep . || exit 0 ;;
-  esac
+  [ -z "$1" ] || ! paragraph "$1" || exit 0
   exec sed '/^----/,$d' "$help"
 }
 
+paragraph() {
+  case $1 in *[!a-z]*) return 1 ;; esac
+  sed -n "1,/^----/d; /^$1\( .*\)*\$/,/^\$/p" "$help" | grep .
+}
+
+# The launcher parses the line, but it is missing or out of date. Nothing is built or stopped for a
+# request for help or an unknown command.
+build_for() {
+  if [ -r "$help" ]; then
+    case ${1:--} in
+      -* | archives) ;;
+      *) paragraph "$1" >/dev/null || die "there is no such command: '${0##*/} help' names them all" ;;
+    esac
+    for word; do [ "$word" != --help ] || show_help "$1"; done
+    [ "${word:-}" != -h ] || show_help "$1"
+  fi
+  case "$#:$*" in
+    1:restart | '2:restart --no-wait')
+      ! is_there || (launch stop)
+      build
+      shift
+      launch start "$@"
+      ;;
+  esac
+  build
+}
+
 main() {
-  [ "$# ${2:-}" != '2 --help' ] || set -- help "$1"
   script=$(target_of "$0")
   called=$0
   [ "$(command -v "${0##*/}")" != "$0" ] || called=${0##*/}
@@ -154,26 +177,26 @@ main() {
     find_run
   fi
   help=$here/src/console/src/main/resources/synod/tools/console/shell/help.txt
-  case ${1:-} in help | -h | --help) [ ! -r "$help" ] || show_help "${2:-}" ;; esac
+  if [ -r "$help" ] && [ $# -le 2 ]; then
+    case ${1:-} in help | -h | --help) show_help "${2:-}" ;; esac
+    [ "${2:-}" != --help ] || show_help "$1"
+  fi
   # Under C, Java takes no letter but those of ASCII from a command line.
   case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
   find_java
   case "${1:-} ${2:-}" in
-    'restart --rolling') ;;
-    'restart '*)
-      ! is_there || (launch stop ${2:+"$2"})
-      shift
-      set -- start "$@"
+    'restart --rolling') is_there || build_for "$@" ;;
+    ' ' | 'start '* | 'restart '* | 'join '* | 'certificates '* | 'simulate '* | 'compare '* | 'check '* | 'migrate '*)
+      is_new || build_for "$@"
       ;;
-  esac
-  case ${1:-} in
-    '' | start | join | certificates | simulate | compare | check | migrate) is_new || build ;;
-    *) is_there || build ;;
+    *) is_there || build_for "$@" ;;
   esac
   if [ "${1:-}" = replica ]; then
     command=$(launch "$@")
     # Options in the environment can make the JVM print lines of its own before the command.
-    eval "exec env ${command#*\'env\' }"
+    case $command in *\'env\'\ *) eval "exec env ${command#*\'env\' }" ;; esac
+    printf '%s\n' "$command" # the help
+    exit
   fi
   launch "$@"
 }

@@ -10,7 +10,6 @@ import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.RollingRestart;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -60,7 +59,7 @@ public final class ConsoleSession {
     }
     return switch (mode) {
       case "exec" -> execute(arguments);
-      case "status" -> status(HelpTable.options(mode, arguments).flag("--json"));
+      case "status" -> status(arguments.contains("--json"));
       case "train" ->
           execute(List.of("status", "put a 1", "get a", "delete a", "log", "help"))
               + Prompt.train(commands);

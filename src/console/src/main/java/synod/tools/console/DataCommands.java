@@ -47,10 +47,13 @@ final class DataCommands {
             "store if the version matches; 0: no such key",
             this::cas),
         new ConsoleCommand(
-            "session", List.of("ACTION", "[ID]"), "open, resume or close a session", this::session),
+            "session",
+            List.of("open | resume|close ID"),
+            "open, resume or close a session",
+            this::session),
         new ConsoleCommand(
             "do",
-            List.of("SESSION", "N", "COMMAND..."),
+            List.of("SESSION", "N", "COMMAND", "[VALUE...]"),
             "apply a command once, however often it is sent",
             this::doOnce),
         new ConsoleCommand(
@@ -65,11 +68,8 @@ final class DataCommands {
             List.of("FILE"),
             "copy the whole store to a file; -: to stdout",
             this::backup),
-        new ConsoleCommand(
-            "restore",
-            List.of("BACKUP", "[REPLICA]", "[OPTION...]"),
-            "make data directories from a backup; stop all first",
-            this::restore));
+        ConsoleCommand.ofLauncher(
+            "restore", "make data directories from a backup; stop all first", this::restore));
   }
 
   // ---------------------------------------------------------------- keys

@@ -91,7 +91,7 @@ final class CommandsTest extends ConsoleFixture {
               .map(it -> String.join(" ", it.subList(2, it.size())))
               .toList());
       assertTrue(output().contains("there is no key 42\n"), this::output);
-      assertTrue(output().endsWith("a number or is called leader: explain key 42"), this::output);
+      assertTrue(output().contains("usage: explain (leader|SLOT|KEY | key KEY)"), this::output);
     }
   }
 
@@ -229,7 +229,7 @@ final class CommandsTest extends ConsoleFixture {
     assertTrue(said.contains("there is no command 'bogus'; 'help' lists them"), said);
     assertTrue(said.contains("usage: put KEY VALUE"), said);
     assertTrue(said.contains("there is no replica '7'; there are 9"), said);
-    assertTrue(said.contains("there is no role 'boss'; there are [proposer"), said);
+    assertTrue(said.contains("'boss' is unknown here; usage: crash REPLICA proposer|"), said);
     assertTrue(said.contains("the quote ' at column 5"), said);
     assertTrue(said.contains("no replica answers; './run-cluster.sh start' starts them"), said);
   }

@@ -10,71 +10,66 @@ import synod.config.Settings;
 import synod.paxos.Epoch;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.Options;
+import synod.tools.console.shell.Options.WrongUse;
 
-/** The replicas that a console talks to: those at a URL, or those of the configuration file. */
-final class ConsoleTarget {
-  /** The environment variable that stands for {@link #OPTION}. */
+/**
+ * The replicas that a console talks to.
+ *
+ * @param urls empty for the replicas of the configuration file
+ * @param database the one that the console selects first
+ */
+record ConsoleTarget(List<Endpoint> urls, int database) {
+  static final ConsoleTarget CONFIGURED = new ConsoleTarget(List.of(), 0);
+
+  /** The options that name a target. The short ones are those of redis-cli. */
+  static final List<String> OPTIONS = List.of("--url", "-u", "-h", "-p", "-n");
+
+  /** The environment variable that stands for {@code --url}. */
   static final String VARIABLE = "SYNOD_URL";
 
-  private static final String OPTION = "--url";
-
-  private ConsoleTarget() {}
-
-  /** Whether the console runs this command, so that it needs no replica on this machine. */
-  static boolean takesUrl(String command) {
-    return HelpTable.synopsis(command).contains(OPTION);
-  }
+  private static final int REDIS_PORT = 6379;
+  private static final int MAX_PORT = 65_535;
 
   /**
-   * Takes the URL off a command line.
+   * Reads the target from a command line.
    *
-   * @param line with the command; the rest stays
    * @param otherwise the value of {@link #VARIABLE}
-   * @return empty if the configuration file counts
    */
-  static Optional<String> takeUrl(List<String> line, String otherwise) throws Refused {
-    Optional<String> given = takeOption(line);
-    String command = line.isEmpty() ? "" : line.get(0);
-    boolean takesBareUrl = HelpTable.synopsis(command).contains("[" + OPTION + "]");
-    if (given.isEmpty() && takesBareUrl) {
-      given = line.stream().filter(one -> one.contains(":")).findFirst();
-      given.ifPresent(line::remove);
+  static ConsoleTarget of(Options options, String otherwise) throws WrongUse {
+    List<String> given = new ArrayList<>(options.all("--url"));
+    given.addAll(options.all("-u"));
+    if (options.flag("-h") || options.flag("-p")) {
+      given.add(hostAndPort(options));
     }
-    if (given.isPresent() && line.isEmpty()) {
-      line.add("console");
-    } else if (!takesUrl(command)) {
-      if (given.isPresent() || line.stream().anyMatch(Endpoint::isUrl)) {
-        throw new Refused(
-            Refused.WRONG_USE,
-            "only the commands of a console take a URL: console, exec, status, import and the like");
-      }
-      return Optional.empty();
+    if (given.size() > 1) {
+      throw new WrongUse("name the replicas once: by one URL, or by -h and -p");
     }
-    Optional<String> url = given.or(() -> Optional.of(otherwise).filter(text -> !text.isBlank()));
+    List<Endpoint> urls = List.of();
     try {
-      url.ifPresent(text -> Endpoint.requireAlike(Endpoint.parseList(text)));
+      if (!given.isEmpty() || !otherwise.isBlank()) {
+        urls = Endpoint.parseList(given.isEmpty() ? otherwise : given.get(0));
+        Endpoint.requireAlike(urls);
+      }
     } catch (IllegalArgumentException e) {
-      throw new Refused(
-          Refused.WRONG_USE, (given.isEmpty() ? VARIABLE + ": " : "") + e.getMessage());
+      throw new WrongUse((given.isEmpty() ? VARIABLE + ": " : "") + e.getMessage());
     }
-    return url;
+    int ofUrls = urls.isEmpty() ? 0 : Endpoint.database(urls);
+    return new ConsoleTarget(urls, (int) options.number("-n", Integer.MAX_VALUE).orElse(ofUrls));
   }
 
-  private static Optional<String> takeOption(List<String> line) throws Refused {
-    for (int i = 0; i < line.size(); i++) {
-      if (line.get(i).startsWith(OPTION + "=")) {
-        return Optional.of(line.remove(i).substring(OPTION.length() + 1));
-      }
-      if (line.get(i).equals(OPTION)) {
-        line.remove(i);
-        if (i == line.size()) {
-          throw new Refused(Refused.WRONG_USE, OPTION + " needs HOST:PORT or a redis:// URL");
-        }
-        return Optional.of(line.remove(i));
-      }
+  private static String hostAndPort(Options options) throws WrongUse {
+    String host = options.text("-h").orElse("127.0.0.1");
+    // An address of IPv6 has at least two colons.
+    if (host.matches("[^:]*:[^:]*|.*[/@,\\s].*|")) {
+      throw new WrongUse("-h takes only a host: the port follows -p, and a URL follows -u");
     }
-    return Optional.empty();
+    return host + ":" + options.number("-p", MAX_PORT).orElse(REDIS_PORT);
+  }
+
+  /** Whether the processes of this machine are the replicas. */
+  boolean isConfigured() {
+    return urls.isEmpty();
   }
 
   /** The directory with certificates, if clients use TLS. */
@@ -85,18 +80,17 @@ final class ConsoleTarget {
         .filter(directory -> settings.security().clients() != Settings.ClientTls.OFF);
   }
 
-  static ClusterClient client(Optional<String> url, Installation installation) throws Refused {
-    if (url.isPresent()) {
-      List<Endpoint> urls = Endpoint.parseList(url.get());
+  ClusterClient client(Installation installation) throws Refused {
+    if (!isConfigured()) {
       return new ClusterClient(Address.of(urls, Access.of(installation.environment())))
-          .inDatabase(Endpoint.database(urls));
+          .inDatabase(database);
     }
     Settings settings = installation.settings();
     if (installation.variable("SYNOD_TLS").isEmpty()) {
       certificates(settings)
           .ifPresent(dir -> installation.environment().put("SYNOD_TLS", dir.toString()));
     }
-    return client(settings, Access.of(installation.environment()));
+    return client(settings, Access.of(installation.environment())).inDatabase(database);
   }
 
   private static ClusterClient client(Settings settings, Access access) {

@@ -7,20 +7,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.config.Settings;
-import synod.tools.console.Commands;
-import synod.tools.console.ConsoleSession;
-import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.Launcher;
+import synod.tools.console.load.LoadCommand;
+import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Options.WrongUse;
+import synod.tools.console.shell.RawText;
 import synod.tools.offline.Surroundings;
-import synod.tools.transfer.TransferCommands;
 
 /**
  * The commands of {@code run-cluster.sh} and of {@code java -jar target/synod.jar}. {@link
@@ -33,9 +30,6 @@ public final class Main {
   private final Installation installation = Installation.find();
   private final StartedProcesses processes = new StartedProcesses(installation.run());
   private final Duration startLimit;
-
-  /** Empty if the console talks to the configured replicas. */
-  private Optional<String> url = Optional.empty();
 
   private Main() throws Refused {
     String seconds = installation.variable("SYNOD_START_TIMEOUT");
@@ -68,135 +62,106 @@ public final class Main {
   }
 
   private int run(String[] commandLine) throws Refused, IOException, WrongUse {
-    List<String> arguments = new ArrayList<>(List.of(commandLine));
-    url = ConsoleTarget.takeUrl(arguments, installation.variable(ConsoleTarget.VARIABLE));
-    String command = arguments.isEmpty() ? "" : arguments.remove(0);
-    if (arguments.equals(List.of("--help"))) {
-      help(command);
-      return 0;
-    }
-    String first =
-        arguments.stream().filter(argument -> !argument.equals(NO_WAIT)).findFirst().orElse("");
-    switch (command) {
+    CommandLine line = CommandLine.parse(List.of(commandLine), installation.name());
+    Options options = line.options();
+    List<String> operands = options.operands();
+    boolean waits = !options.flag(NO_WAIT);
+    switch (line.command()) {
       case "" -> {
         return everything();
       }
-      case "start" -> start(arguments);
-      case "join" -> join(arguments);
-      case "bootstrap" -> bootstrap(first);
-      case "stop" -> stop(first);
+      case "start" -> start(ids(operands), waits);
+      case "join" -> join(ids(operands), waits);
+      case "bootstrap" -> bootstrap(operands.get(0));
+      case "stop" -> stop(ids(operands));
       case "restart" -> {
-        if (first.equals("--rolling")) {
-          new Replicas(installation, installation.settingsToStart(), startLimit).needAll();
-          return console("rolling", List.of());
-        }
-        stop(first);
-        start(arguments);
+        return options.flag("--rolling") ? restartInTurn() : restart(ids(operands), waits);
       }
-      case "kill" -> replicas().kill(first);
-      case "pause" -> replicas().pause(first);
-      case "resume" -> replicas().resume(first);
-      case "logs" -> Logs.print(installation, replicas(), first);
-      case "clean" -> clean(arguments);
-      case "help", "-h", "--help" -> help(first);
-      case "version", "--version" -> System.out.println(installation.version());
+      case "kill" -> replicas().kill(id(operands.get(0)));
+      case "pause" -> replicas().pause(id(operands.get(0)));
+      case "resume" -> replicas().resume(id(operands.get(0)));
+      case "logs" ->
+          Logs.print(installation, replicas(), operands.isEmpty() ? "" : id(operands.get(0)));
+      case "clean" -> clean(options.flag(Clean.YES));
+      case "help" -> help(operands.isEmpty() ? "" : operands.get(0));
+      case "version" -> System.out.println(installation.version());
       // For the build of the container image.
-      case "archives" ->
-          new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
+      case "archives" -> prepareArchives();
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
         return processes.all().isEmpty() ? 1 : 0;
       }
       default -> {
-        return runProgram(command, arguments);
+        return runProgram(line);
       }
     }
     return 0;
   }
 
   /** The commands whose exit code is that of another program. */
-  private int runProgram(String command, List<String> arguments)
-      throws Refused, IOException, WrongUse {
+  private int runProgram(CommandLine line) throws Refused, IOException, WrongUse {
     Programs programs = new Programs(installation);
-    return switch (command) {
-      case "status" -> {
-        int exitCode = console(command, arguments);
-        if (exitCode != 0 && url.isEmpty() && arguments.isEmpty()) {
-          Logs.starts(installation.run().resolve("logs")).forEach(System.out::println);
+    List<String> arguments = line.arguments();
+    Consoles consoles =
+        new Consoles(installation, line.target(installation.variable(ConsoleTarget.VARIABLE)));
+    return switch (line.command()) {
+      case "reload" -> line.options().flag("--pid") ? reloadBySignal(line) : consoles.run(line);
+      case "export" -> {
+        if (line.options().operands().size() == 1) {
+          yield consoles.run(line);
         }
-        yield exitCode;
-      }
-      // For the archive of classes.
-      case "train" -> console(command, arguments);
-      case "reload" ->
-          arguments.size() == 2 && arguments.get(0).equals("--pid")
-              ? reloadBySignal(arguments.get(1))
-              : console(command, arguments);
-      case "export" ->
-          arguments.stream().filter(argument -> !argument.equals("--json")).count() > 1
-              ? DashArguments.run(arguments, 1, programs::export)
-              : console(command, arguments);
-      case "console" -> console(Terminal.isComplete() ? "console" : "script", List.of());
-      case "exec" -> {
-        if (arguments.isEmpty()) {
-          throw usage("exec needs commands, such as: %s exec 'put a 1' 'get a'");
-        }
-        yield console("exec", arguments);
+        line.requireNoConsole("the export of a backup");
+        yield DashArguments.run(arguments, 1, programs::export);
       }
       case "demo", "bench" -> {
-        if (url.isEmpty() && processes.all().isEmpty()) {
+        if (consoles.target().isConfigured() && processes.all().isEmpty()) {
+          requireSeconds(line.options().operands());
           start(List.of(), true);
         }
-        yield console(command, arguments);
+        yield consoles.run(line);
       }
       case "replica" -> {
         PrintStream out = System.out;
         if (Installation.isCalledByScript()) {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
-        require(arguments.size() == 1, "which replica?", command);
-        new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
+        prepareArchives();
         yield programs.replica(arguments.get(0), out);
       }
-      case "restore" -> {
-        require(!arguments.isEmpty(), "which backup?", command);
-        yield DashArguments.run(arguments, 0, programs::restore);
-      }
+      case "restore" -> DashArguments.run(arguments, 0, programs::restore);
       case "backups" -> DashArguments.run(arguments, 0, programs::backups);
       case "recover" -> programs.recover(arguments);
       case "migrate" -> DashArguments.run(arguments, 0, programs::migrate);
-      case "certificates" -> {
-        require(!arguments.isEmpty(), "which directory?", command);
-        yield programs.certificates(arguments);
-      }
-      case "simulate", "compare", "check" -> {
-        require(!command.equals("check") || arguments.size() == 1, "which history?", command);
-        yield DashArguments.run(arguments, 0, given -> programs.simulator(command, given));
-      }
-      default -> {
-        if (ConsoleTarget.takesUrl(command)) {
-          yield console(command, arguments);
-        }
-        throw usage(
-            "there is no command '"
-                + command
-                + "': '%s help' names them all; 'exec' runs those of the console");
-      }
+      case "certificates" -> programs.certificates(arguments);
+      case "simulate", "compare", "check" ->
+          DashArguments.run(arguments, 0, given -> programs.simulator(line.command(), given));
+      default -> consoles.run(line);
     };
   }
 
+  /** Refuses a wrong duration of {@code bench} before any replica is started for it. */
+  private static void requireSeconds(List<String> operands) throws WrongUse {
+    try {
+      for (String seconds : operands) {
+        LoadCommand.parseSeconds(RawText.encode(seconds));
+      }
+    } catch (ConsoleCommand.Failed e) {
+      throw new WrongUse(e.getMessage());
+    }
+  }
+
+  private void prepareArchives() throws Refused, IOException {
+    new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
+  }
+
   /** For a service manager, which has no password, and must hear of an invalid file. */
-  private int reloadBySignal(String pid) throws Refused, IOException {
+  private int reloadBySignal(CommandLine line) throws Refused, IOException, WrongUse {
+    line.requireNoConsole("--pid");
+    String pid = line.options().text("--pid").orElseThrow();
     installation.settings();
     StartedProcesses.signal("HUP", StartedProcesses.replica(pid));
     System.out.println("the replica reads its file again; its log says what has changed");
     return 0;
-  }
-
-  private void require(boolean isRight, String problem, String command) throws Refused {
-    if (!isRight) {
-      throw usage(problem + " usage: %s " + HelpTable.synopsis(command));
-    }
   }
 
   private Refused usage(String format) {
@@ -207,33 +172,54 @@ public final class Main {
     return new Replicas(installation, installation.settings(), startLimit);
   }
 
-  private void start(List<String> arguments) throws Refused, IOException, WrongUse {
-    Options options = HelpTable.options("start", arguments);
-    boolean waits = !options.flag(NO_WAIT);
-    start(options.rest(HelpTable.synopsis("start")), waits);
+  /** Checks all names of replicas, so that a wrong one is refused before any replica is touched. */
+  private List<String> ids(List<String> names) throws Refused {
+    List<String> ids = new ArrayList<>();
+    for (String name : names) {
+      ids.add(replicas().member(id(name)).id().toString());
+    }
+    return ids.stream().distinct().toList();
   }
 
-  private void start(List<String> wanted, boolean waits) throws Refused, IOException {
+  private String id(String name) throws Refused {
+    return name.equalsIgnoreCase("leader") ? configured().leader() : name;
+  }
+
+  private Consoles configured() {
+    return new Consoles(installation, ConsoleTarget.CONFIGURED);
+  }
+
+  private Settings settingsToStart() throws Refused {
     if (!installation.variable("SYNOD_DATA").isEmpty()) {
       throw usage(
           "SYNOD_DATA is one replica's directory: use it with '%s replica N', and SYNOD_RUN here");
     }
-    Settings settings = installation.settingsToStart();
+    return installation.settingsToStart();
+  }
+
+  private void start(List<String> wanted, boolean waits) throws Refused, IOException {
+    Settings settings = settingsToStart();
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
     Replicas replicas = new Replicas(installation, settings, startLimit);
-    for (String id : wanted) {
-      replicas.member(id);
-    }
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
     new ClassArchives(installation, replicas.share(ids.get(0))).prepare(startLimit);
     replicas.start(ids, waits);
   }
 
-  private void join(List<String> arguments) throws Refused, IOException, WrongUse {
-    Options options = HelpTable.options("join", arguments);
-    boolean waits = !options.flag(NO_WAIT);
-    List<String> wanted = options.rest(HelpTable.synopsis("join"));
-    require(!wanted.isEmpty(), "which replica joins?", "join");
+  /** Stops nothing if the configuration would not let it start again. */
+  private int restart(List<String> wanted, boolean waits) throws Refused, IOException {
+    settingsToStart();
+    stop(wanted);
+    start(wanted, waits);
+    return 0;
+  }
+
+  private int restartInTurn() throws Refused, IOException {
+    new Replicas(installation, installation.settingsToStart(), startLimit).needAll();
+    return configured().run("rolling");
+  }
+
+  private void join(List<String> wanted, boolean waits) throws Refused, IOException {
     installation.environment().put(Settings.JOIN, "true");
     start(wanted, waits);
     Replicas replicas = replicas();
@@ -252,9 +238,11 @@ public final class Main {
         String.join(" ", wanted));
   }
 
-  private void stop(String id) throws Refused, IOException {
-    if (!id.isEmpty()) {
-      replicas().stop(id);
+  private void stop(List<String> wanted) throws Refused, IOException {
+    if (!wanted.isEmpty()) {
+      for (String id : wanted) {
+        replicas().stop(id);
+      }
       return;
     }
     if (processes.all().isEmpty()) {
@@ -277,11 +265,7 @@ public final class Main {
     Bootstrap.run(installation.settings(), replicas().member(id).id(), Surroundings.ofProcess());
   }
 
-  private void clean(List<String> arguments) throws Refused, IOException, WrongUse {
-    Options options = HelpTable.options("clean", arguments);
-    boolean isConfirmed = options.flag(Clean.YES);
-    List<String> rest = options.rest(HelpTable.synopsis("clean"));
-    require(rest.isEmpty(), "clean deletes the data of all replicas;", "clean");
+  private void clean(boolean isConfirmed) throws Refused, IOException {
     Clean clean = new Clean(installation.run());
     if (!isConfirmed) {
       clean.requireConsent(Terminal.person());
@@ -306,13 +290,13 @@ public final class Main {
   private int everything() throws Refused, IOException {
     start(List.of(), true);
     if (Terminal.isComplete()) {
-      return console("console", List.of());
+      return configured().run("console");
     }
     // Nothing there means that nobody pipes commands. A pipe that stays open must not block.
     if (hasInput()) {
-      return console("script", List.of());
+      return configured().run("script");
     }
-    console("status", List.of());
+    configured().run("status");
     String tls =
         ConsoleTarget.certificates(installation.settings())
             .map(d -> " --tls --cacert " + UserText.quoteForShell(d + "/ca.pem"))
@@ -336,13 +320,5 @@ public final class Main {
     } catch (IOException e) {
       return false; // it is closed
     }
-  }
-
-  private int console(String mode, List<String> arguments) throws Refused, IOException {
-    Path script = url.isEmpty() ? installation.script() : Launcher.NONE;
-    ClusterClient client = ConsoleTarget.client(url, installation);
-    var locations = new Commands.Locations(script, installation.run());
-    return new ConsoleSession(client, Terminal.screen(), locations, TransferCommands::new)
-        .run(mode, arguments);
   }
 }

@@ -59,9 +59,10 @@ record Programs(Installation installation) {
     return "'" + argument.replace("'", "'\\''") + "'";
   }
 
-  int restore(List<String> arguments) throws Refused, IOException {
+  int restore(List<String> arguments) throws Refused, IOException, WrongUse {
+    String backup = HelpTable.options("restore", arguments).operands().get(0);
     // Before the advice to stop the replicas: an RDB file is imported, which needs them.
-    Optional<String> refusal = FileKind.refusalAsBackup(Path.of(arguments.get(0)));
+    Optional<String> refusal = FileKind.refusalAsBackup(Path.of(backup));
     if (refusal.isPresent()) {
       throw new Refused(Refused.CANNOT_RESTORE, refusal.get());
     }
@@ -94,7 +95,7 @@ record Programs(Installation installation) {
         .orElseThrow();
   }
 
-  int recover(List<String> arguments) throws Refused, IOException {
+  int recover(List<String> arguments) throws Refused, IOException, WrongUse {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");

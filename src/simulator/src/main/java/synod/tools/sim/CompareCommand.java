@@ -29,7 +29,6 @@ final class CompareCommand {
     this.crashMs = flags.number("--crash-ms", MOST).orElse(2_000L);
     this.backMs = flags.number("--back-ms", MOST).orElse(3_000L);
     this.svg = flags.text("--svg").map(RunOutput::writableSvg);
-    flags.requireNoRest("compare");
   }
 
   /** Returns the exit code. */

@@ -1,16 +1,13 @@
 package synod.tools.sim;
 
-import java.util.List;
 import java.util.Optional;
-import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Options.WrongUse;
 
 /** The values of the simulator's flags. If a flag is repeated, its last value counts. */
 record Flags(Options options) {
-  Optional<String> text(String name) throws WrongUse {
-    Optional<String> value = options.text(name);
-    return value.isEmpty() ? value : text(name).or(() -> value);
+  Optional<String> text(String name) {
+    return options.all(name).stream().reduce((earlier, later) -> later);
   }
 
   /** A number from 1 to {@code most}. */
@@ -26,13 +23,5 @@ record Flags(Options options) {
     }
     String range = most == Long.MAX_VALUE ? "of 1 or more" : "from 1 to " + most;
     throw new WrongUse(name + " needs a number " + range + ", not '" + word.orElse("") + "'");
-  }
-
-  /** The simulator takes no arguments but flags. */
-  void requireNoRest(String command) throws WrongUse {
-    List<String> rest = options.rest(HelpTable.synopsis(command));
-    if (!rest.isEmpty()) {
-      throw new WrongUse("there is no option '" + rest.get(0) + "'");
-    }
   }
 }

@@ -44,7 +44,6 @@ record SimulateOptions(
     Output output =
         new Output(
             options.flag("--transcript"), svg, options.flag("--ladder"), options.flag("--step"));
-    flags.requireNoRest("simulate");
     if (seed.isEmpty() && script.isEmpty() && !output.isEmpty()) {
       throw new WrongUse(
           "--transcript, --svg, --ladder and --step show one run: name it by --seed or --script");

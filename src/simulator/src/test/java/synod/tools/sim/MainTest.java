@@ -141,8 +141,8 @@ class MainTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--fly            | the option --fly is unknown or repeated",
-        "fly              | there is no option 'fly'",
+        "--fly            | there is no option '--fly'",
+        "fly              | there is an argument too many: 'fly'",
         "--seed           | --seed needs a value",
         "--seed x         | --seed needs a number from 1 to 60000, not 'x'",
         "--crash-ms 0     | --crash-ms needs a number from 1 to 60000, not '0'",

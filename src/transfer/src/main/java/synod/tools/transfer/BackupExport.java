@@ -37,7 +37,8 @@ public final class BackupExport {
   /** Returns the exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {
     try {
-      export(new Options(arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
+      export(
+          HelpTable.options("export", arguments), new Screen(out, 0, Screen.Style.PLAIN), errors);
       return 0;
     } catch (WrongUse e) {
       errors.println("error: " + Endpoint.hidePasswords(String.valueOf(e.getMessage())));
@@ -55,7 +56,7 @@ public final class BackupExport {
       throws WrongUse, ConsoleCommand.Failed {
     KeySelection keys = KeySelection.of(options);
     RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());
-    List<String> rest = options.rest(USAGE);
+    List<String> rest = options.operands();
     if (rest.size() != 2) {
       throw new WrongUse("usage: " + USAGE);
     }

@@ -13,9 +13,6 @@ import synod.tools.console.shell.TextTable;
 
 /** Shows the caches, and names the databases and prefixes whose keys may be evicted. */
 public final class CacheCommand {
-  private static final String USAGE =
-      "say 'cache', 'cache add DATABASE [prefix PREFIX] [size SIZE] [policy POLICY]' or 'cache"
-          + " remove DATABASE [prefix PREFIX]'";
 
   private static final String OF_TAGS =
       "if a library keeps tags here, as Symfony does, repeat this with 'policy hybrid': an evicted"
@@ -32,11 +29,8 @@ public final class CacheCommand {
   }
 
   public ConsoleCommand command() {
-    return new ConsoleCommand(
-        "cache",
-        List.of("[add|remove]", "[ARGUMENT...]"),
-        "what to evict: DB [prefix P] [size S] [policy P]",
-        this::run);
+    return ConsoleCommand.ofLauncher(
+        "cache", "show or change which keys may be evicted", this::run);
   }
 
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
@@ -45,9 +39,6 @@ public final class CacheCommand {
       return;
     }
     String verb = arguments.get(0).toLowerCase(Locale.ROOT);
-    if (!List.of("add", "remove").contains(verb) || arguments.size() % 2 != 0) {
-      throw new ConsoleCommand.Failed(USAGE);
-    }
     check(arguments);
     List<String> request = new ArrayList<>(List.of("SYNOD", "CACHE"));
     request.addAll(arguments);
@@ -70,7 +61,8 @@ public final class CacheCommand {
   /** A forgotten unit would empty the cache at once. */
   private static void check(List<String> arguments) throws ConsoleCommand.Failed {
     if (!arguments.get(1).matches("\\d+")) {
-      throw new ConsoleCommand.Failed("the number of a database comes first: " + USAGE);
+      throw new ConsoleCommand.Failed(
+          "the number of a database comes first, as in: cache add 0 prefix page:");
     }
     if (option("size", arguments).filter(size -> size.matches("\\d+")).isPresent()) {
       throw new ConsoleCommand.Failed("a size needs its unit, such as 200mb or 2GiB");

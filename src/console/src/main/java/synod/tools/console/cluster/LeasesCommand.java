@@ -32,14 +32,13 @@ public final class LeasesCommand {
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
     String choice = String.join(" ", arguments).toLowerCase(Locale.ROOT);
     switch (choice) {
-      case "" -> show();
       case "on" ->
           turn(
               "ON",
               "ok: leases are on. A leader whose clock stands still, as in a frozen virtual"
                   + " machine, may answer with old values");
       case "off" -> turn("OFF", "ok: leases are off. A quorum confirms every read");
-      default -> throw new ConsoleCommand.Failed("say 'leases', 'leases on' or 'leases off'");
+      default -> show();
     }
   }
 

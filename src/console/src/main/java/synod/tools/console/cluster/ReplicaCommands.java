@@ -11,7 +11,6 @@ import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TextTable;
 
@@ -46,9 +45,8 @@ public final class ReplicaCommands {
             List.of("[FROM]", "[COUNT]"),
             "applied slots; the last 20 unless given",
             this::log),
-        new ConsoleCommand(
+        ConsoleCommand.ofLauncher(
             "costs",
-            List.of("[COUNT]"),
             "the most expensive clients, commands and keys",
             arguments -> new CostsCommand(client, screen).run(arguments)),
         new ConsoleCommand(
@@ -62,7 +60,7 @@ public final class ReplicaCommands {
         new ConsoleCommand("elect", List.of(), "start an election", arguments -> elect()),
         new ConsoleCommand(
             "crash",
-            List.of("REPLICA", "ROLE"),
+            List.of("REPLICA", String.join("|", ROLES)),
             "make a role throw; supervision restarts it",
             this::crash),
         new ConsoleCommand("kill", replica, "kill -9 a replica's process", w -> launch("kill", w)),
@@ -81,9 +79,15 @@ public final class ReplicaCommands {
             "let a replica that lost its disk vote again, if safe",
             this::readmit),
         new ConsoleCommand(
-            "cut", List.of("A", "B"), "drop all messages between two replicas", this::cut),
+            "cut",
+            List.of("REPLICA", "REPLICA"),
+            "drop all messages between two replicas",
+            this::cut),
         new ConsoleCommand(
-            "heal", List.of("[A]", "[B]"), "end cut, for all links unless given", this::heal));
+            "heal",
+            List.of("[REPLICA REPLICA]"),
+            "end cut, for all links unless given",
+            this::heal));
   }
 
   // ---------------------------------------------------------------- what the replicas do
@@ -146,10 +150,6 @@ public final class ReplicaCommands {
   private void crash(List<String> arguments) throws ConsoleCommand.Failed {
     Address replica = client.find(arguments.get(0));
     String role = arguments.get(1).toLowerCase(Locale.ROOT);
-    if (!ROLES.contains(role)) {
-      throw new ConsoleCommand.Failed(
-          "there is no role '" + RawText.decode(role) + "'; there are " + ROLES);
-    }
     client.callReplica(replica, "SYNOD", "CRASH", role);
     screen.print(
         "ok: the " + role + " of replica " + replica.id() + " crashes; 'status' counts restarts");
@@ -167,14 +167,25 @@ public final class ReplicaCommands {
 
   // ---------------------------------------------------------------- links
 
+  private record Link(Address one, Address other) {
+    @Override
+    public String toString() {
+      return one.id() + " and " + other.id();
+    }
+  }
+
+  private Link link(List<String> ends) throws ConsoleCommand.Failed {
+    Link link = new Link(client.find(ends.get(0)), client.find(ends.get(1)));
+    if (link.one().equals(link.other())) {
+      throw new ConsoleCommand.Failed("a link has two ends: name two replicas");
+    }
+    return link;
+  }
+
   private void cut(List<String> arguments) throws ConsoleCommand.Failed {
-    failIfSilent(tellBothEnds("CUT", arguments));
-    screen.print(
-        String.format(
-            Locale.ROOT,
-            "ok: no message passes between %s and %s; 'heal' ends that",
-            arguments.get(0),
-            arguments.get(1)));
+    Link link = link(arguments);
+    failIfSilent(tellBothEnds("CUT", link));
+    screen.print("ok: no message passes between " + link + "; 'heal' ends that");
   }
 
   private void heal(List<String> arguments) throws ConsoleCommand.Failed {
@@ -184,15 +195,9 @@ public final class ReplicaCommands {
         tell(replica, silent, "SYNOD", "HEAL");
       }
       printHealed(silent, client.replicas().size(), "ok: no link is cut");
-    } else if (arguments.size() == BOTH) {
-      List<String> silent = tellBothEnds("HEAL", arguments);
-      printHealed(
-          silent,
-          BOTH,
-          String.format(
-              Locale.ROOT, "ok: %s and %s are connected", arguments.get(0), arguments.get(1)));
     } else {
-      throw new ConsoleCommand.Failed("usage: heal, or heal A B");
+      Link link = link(arguments);
+      printHealed(tellBothEnds("HEAL", link), BOTH, "ok: " + link + " are connected");
     }
   }
 
@@ -222,16 +227,10 @@ public final class ReplicaCommands {
   }
 
   /** Returns the ends that do not answer. */
-  private List<String> tellBothEnds(String action, List<String> arguments)
-      throws ConsoleCommand.Failed {
-    Address one = client.find(arguments.get(0));
-    Address other = client.find(arguments.get(1));
-    if (one.equals(other)) {
-      throw new ConsoleCommand.Failed("a link has two ends: name two replicas");
-    }
+  private List<String> tellBothEnds(String action, Link link) throws ConsoleCommand.Failed {
     List<String> silent = new ArrayList<>();
-    tell(one, silent, "SYNOD", action, arguments.get(1));
-    tell(other, silent, "SYNOD", action, arguments.get(0));
+    tell(link.one(), silent, "SYNOD", action, String.valueOf(link.other().id()));
+    tell(link.other(), silent, "SYNOD", action, String.valueOf(link.one().id()));
     return silent;
   }
 

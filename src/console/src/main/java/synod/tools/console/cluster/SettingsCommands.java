@@ -21,7 +21,6 @@ import synod.tools.console.shell.TextTable;
 /** Shows and changes the settings of all members, or of the one that {@code use} has selected. */
 public final class SettingsCommands {
   private static final int TIMEOUT_MS = 3000;
-  private static final String USAGE = "say 'config get [PATTERN]' or 'config set NAME VALUE...'";
 
   private final ClusterClient client;
   private final Screen screen;
@@ -33,11 +32,8 @@ public final class SettingsCommands {
 
   public List<ConsoleCommand> all() {
     return List.of(
-        new ConsoleCommand(
-            "config",
-            List.of("get|set", "[ARGUMENT...]"),
-            "get [PATTERN]; set NAME VALUE..., until a restart",
-            this::config),
+        ConsoleCommand.ofLauncher(
+            "config", "get [PATTERN]; set NAME VALUE..., until a restart", this::config),
         new ConsoleCommand(
             "reload",
             List.of("[REPLICA]"),
@@ -50,10 +46,8 @@ public final class SettingsCommands {
     List<String> rest = arguments.subList(1, arguments.size());
     if (verb.equals("get")) {
       show(rest.isEmpty() ? List.copyOf(LiveSettings.DEFAULTS.values().keySet()) : rest);
-    } else if (verb.equals("set") && !rest.isEmpty() && rest.size() % 2 == 0) {
-      change(addressed(), request("SYNOD", "CONFIGURE", rest));
     } else {
-      throw new ConsoleCommand.Failed(USAGE + "; a value with a blank needs quotes");
+      change(addressed(), request("SYNOD", "CONFIGURE", rest));
     }
   }
 

@@ -36,12 +36,10 @@ public final class UpgradeCommand {
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       show();
-    } else if (arguments.get(0).equalsIgnoreCase("finish")) {
+    } else {
       requireNoOldVersion();
       new EpochChange(client, screen, List.of("SYNOD", "UPGRADE", "FINISH")).make();
       screen.print("ok: the log has the newest level, and versions without it cannot return");
-    } else {
-      throw new ConsoleCommand.Failed("say 'upgrade', or 'upgrade finish'");
     }
   }
 

@@ -31,16 +31,10 @@ public final class ExplainCommands {
 
   public List<ConsoleCommand> all() {
     return List.of(
-        new ConsoleCommand(
-            "explain",
-            List.of("WHAT", "[KEY]"),
-            "a SLOT, 'leader' or a KEY; a key called 42: key 42",
-            this::explain),
-        new ConsoleCommand(
-            "history",
-            List.of("[COUNT]"),
-            "elections, crashes and restarts of the last hour",
-            this::history));
+        ConsoleCommand.ofLauncher(
+            "explain", "a SLOT, 'leader' or a KEY; a key called 42: key 42", this::explain),
+        ConsoleCommand.ofLauncher(
+            "history", "elections, crashes and restarts of the last hour", this::history));
   }
 
   // ---------------------------------------------------------------- explain
@@ -48,11 +42,6 @@ public final class ExplainCommands {
   private void explain(List<String> arguments) throws ConsoleCommand.Failed {
     String subject = arguments.get(0);
     if (arguments.size() == 2) {
-      if (!subject.equals("key")) {
-        throw new ConsoleCommand.Failed(
-            "usage: explain SLOT, explain leader, explain KEY; a key that is a number or is called"
-                + " leader: explain key 42");
-      }
       explainKey(arguments.get(1));
     } else if (subject.equals("leader")) {
       LeaderExplanation.lines(ids(), query("LEADER")).forEach(screen::print);

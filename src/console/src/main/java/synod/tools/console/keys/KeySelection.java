@@ -22,9 +22,6 @@ public record KeySelection(Bytes start, boolean isOneName, Optional<Integer> dat
     Optional<String> key = options.text("--key");
     Optional<String> prefix = options.text("--prefix");
     OptionalLong number = options.number("--database", Integer.MAX_VALUE);
-    if (key.isPresent() && prefix.isPresent()) {
-      throw new WrongUse("give either --key or --prefix");
-    }
     // An unset variable of the shell must not select all keys.
     if (prefix.filter(String::isEmpty).isPresent()) {
       throw new WrongUse("--prefix is empty: leave it out for all keys");

@@ -51,9 +51,8 @@ public final class BenchCommand {
   }
 
   public ConsoleCommand command() {
-    return new ConsoleCommand(
+    return ConsoleCommand.ofLauncher(
         "bench",
-        List.of("[SECONDS]"),
         "what this machine allows, and what limits the store",
         arguments ->
             run(arguments.isEmpty() ? SECONDS : LoadCommand.parseSeconds(arguments.get(0))));

@@ -88,7 +88,7 @@ public final class LoadCommand {
     return LoadPlan.Kind.valueOf(argument.toUpperCase(Locale.ROOT));
   }
 
-  static int parseSeconds(String argument) throws ConsoleCommand.Failed {
+  public static int parseSeconds(String argument) throws ConsoleCommand.Failed {
     return parseNumber("seconds", argument, LoadPlan.MAX_SECONDS);
   }
 

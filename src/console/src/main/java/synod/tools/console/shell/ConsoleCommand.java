@@ -9,10 +9,16 @@ import synod.client.ErrorCode;
 /**
  * A command of the console.
  *
- * @param parameters their names; optional ones are in brackets, such as {@code [COUNT]}, and the
- *     last one may stand for several arguments, such as {@code COMMAND...} or {@code [COMMAND...]}
+ * @param parameters the parts of its synopsis, in the notation of {@link Syntax}
  */
 public record ConsoleCommand(String name, List<String> parameters, String summary, Action action) {
+  /** A longer usage would not fit into the list of commands. */
+  private static final int MAX_USAGE = 76;
+
+  /** A command that the launcher has too. {@link HelpTable} declares the parameters of both. */
+  public static ConsoleCommand ofLauncher(String name, String summary, Action action) {
+    return new ConsoleCommand(name, List.of(HelpTable.parameters(name)), summary, action);
+  }
 
   /** Executes a command with the arguments after its name. */
   public interface Action {
@@ -66,20 +72,55 @@ public record ConsoleCommand(String name, List<String> parameters, String summar
     }
   }
 
+  /** The name and the parameters. Many options are abbreviated; {@link #help} has them all. */
   public String usage() {
+    String full = fullUsage();
+    return full.length() <= MAX_USAGE ? full : abbreviate(full);
+  }
+
+  private static String abbreviate(String usage) {
+    String shorter = usage.replaceAll(" \\[--[^\\[\\]]*]| \\| --.*", "");
+    return shorter.equals(usage) ? usage + " [OPTION...]" : abbreviate(shorter);
+  }
+
+  private String fullUsage() {
     return (name + " " + String.join(" ", parameters)).strip();
   }
 
+  public Syntax syntax() {
+    return new Syntax(fullUsage(), String.join(" ", parameters));
+  }
+
+  /** The lines that {@code help NAME} and {@code NAME --help} print. */
+  public List<String> help() {
+    return List.of(fullUsage() + ": " + summary);
+  }
+
+  public boolean asksForHelp(List<String> arguments) {
+    return syntax().asksForHelp(arguments);
+  }
+
+  public boolean accepts(List<String> arguments) {
+    return syntax().accepts(arguments);
+  }
+
+  /** See {@link Syntax#next}. */
+  public List<String> next(List<String> arguments) {
+    return syntax().next(arguments);
+  }
+
+  /** Parses arguments as {@link RawText} has them. */
+  public Options parse(List<String> arguments) throws Failed {
+    try {
+      return syntax().parse(arguments);
+    } catch (Options.WrongUse e) {
+      throw new Failed(RawText.decode(e.getMessage()));
+    }
+  }
+
+  /** Runs the action only if all arguments fit the parameters. */
   public void run(List<String> arguments) throws Failed {
-    long required = parameters.stream().filter(parameter -> !parameter.startsWith("[")).count();
-    boolean takesMore = usage().matches(".*[.]{3}]?");
-    if (arguments.size() > parameters.size() && !takesMore && !parameters.isEmpty()) {
-      throw new Failed(
-          "usage: " + usage() + "; an argument with blanks needs quotes, such as 'two words'");
-    }
-    if (arguments.size() < required || (arguments.size() > parameters.size() && !takesMore)) {
-      throw new Failed("usage: " + usage());
-    }
+    parse(arguments);
     action.run(arguments);
   }
 }

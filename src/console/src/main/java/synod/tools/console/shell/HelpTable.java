@@ -5,12 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * The launcher's commands and their flags, from {@code help.txt}. The table is text because {@code
@@ -18,13 +17,21 @@ import java.util.regex.Pattern;
  * and the completion of shells from it.
  *
  * <p>The file has the overview, a line of dashes, and a paragraph for each command. A paragraph
- * begins with the synopsis, whose further lines are indented by four. Its text is indented by two.
+ * begins with the synopsis (see {@link Syntax}), whose further lines are indented by four. Its text
+ * is indented by two.
  */
 public final class HelpTable {
-  private static final String[] PARTS = load().split("(?m)^----\n", 2);
+  /** In a synopsis: the command can use the replicas at a URL. */
+  public static final String URL = " [--url URL]";
 
-  /** In a synopsis, the name of a value has capital letters. */
-  private static final Pattern FLAG = Pattern.compile("--[a-z-]++(?!]? [A-Z])");
+  /** The same for a command that also takes the URL without the name of the option. */
+  public static final String BARE_URL = " [[--url] URL]";
+
+  /** In a synopsis: the command can print JSON. */
+  public static final String JSON = " [--json]";
+
+  private static final String[] PARTS = load().split("(?m)^----\n", 2);
+  private static final Map<String, String> PARAGRAPHS = paragraphs();
 
   private HelpTable() {}
 
@@ -47,23 +54,31 @@ public final class HelpTable {
     return paragraph(name).orElse("").replace("\n    ", " ").split("\n", 2)[0];
   }
 
-  /** The parser for the arguments of a command. Its flags without a value may be repeated. */
-  public static Options options(String name, List<String> arguments) {
-    List<String> once = new ArrayList<>(arguments);
-    for (String flag : FLAG.matcher(synopsis(name)).results().map(MatchResult::group).toList()) {
-      while (once.indexOf(flag) < once.lastIndexOf(flag)) {
-        once.remove(once.lastIndexOf(flag));
-      }
-    }
-    return new Options(once);
+  /** The commands, and the topic {@code environment}. */
+  public static List<String> topics() {
+    return List.copyOf(PARAGRAPHS.keySet());
+  }
+
+  /** The synopsis without the name, and without the options that only the launcher reads. */
+  public static String parameters(String name) {
+    String all = synopsis(name).substring(name.length());
+    return all.replace(URL, "").replace(BARE_URL, "").replace(JSON, "").strip();
+  }
+
+  /** Parses the arguments that the launcher has passed on to a program. */
+  public static Options options(String name, List<String> arguments) throws Options.WrongUse {
+    return new Syntax(synopsis(name), parameters(name)).parse(arguments);
   }
 
   private static Optional<String> paragraph(String name) {
+    return Optional.ofNullable(PARAGRAPHS.get(name));
+  }
+
+  private static Map<String, String> paragraphs() {
+    Map<String, String> byName = new LinkedHashMap<>();
     for (String paragraph : PARTS[1].split("\n\n", -1)) {
-      if (paragraph.replace('\n', ' ').split(" ", 2)[0].equals(name)) {
-        return Optional.of(paragraph.strip() + "\n");
-      }
+      byName.put(paragraph.replace('\n', ' ').split(" ", 2)[0], paragraph.strip() + "\n");
     }
-    return Optional.empty();
+    return byName;
   }
 }

@@ -45,8 +45,7 @@ public final class TopCommand {
   }
 
   public ConsoleCommand command() {
-    return new ConsoleCommand(
-        "top", List.of("[once]"), "the live view; 'once' prints it", this::top);
+    return ConsoleCommand.ofLauncher("top", "the live view; 'once' prints it", this::top);
   }
 
   public void useTerminal(Terminal one) {

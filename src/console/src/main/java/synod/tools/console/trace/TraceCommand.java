@@ -42,7 +42,7 @@ public final class TraceCommand {
   public ConsoleCommand command() {
     return new ConsoleCommand(
         "trace",
-        List.of("TIME|start|stop", "[FILE]", "[slot|election]", "[SLOT]"),
+        List.of("start | TIME|stop [FILE] [slot SLOT | election]"),
         "messages between replicas; FILE is .svg, .txt or .log",
         this::trace);
   }

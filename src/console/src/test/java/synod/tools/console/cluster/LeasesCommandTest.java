@@ -47,7 +47,8 @@ final class LeasesCommandTest extends ConsoleFixture {
     try (FakeReplica replica = replying("+OK\r\n")) {
       assertFalse(commands(replica.address(1)).run("leases maybe"));
 
-      assertEquals(List.of("error: say 'leases', 'leases on' or 'leases off'"), outputLines());
+      assertEquals(
+          List.of("error: 'maybe' is unknown here; usage: leases [on|off]"), outputLines());
       assertEquals(List.of(), replica.requests());
     }
   }

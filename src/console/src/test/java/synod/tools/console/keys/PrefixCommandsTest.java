@@ -72,7 +72,8 @@ final class PrefixCommandsTest extends ConsoleFixture {
           List.of(
               "error: this needs a yes, since it would delete 3 keys that begin with a*:. Add --yes"
                   + " to confirm",
-              "error: usage: delete KEY, or delete PREFIX --all; an argument with blanks needs quotes",
+              "error: usage: delete KEY [--all] [--yes]; an argument with blanks needs quotes,"
+                  + " such as 'two words'",
               "nothing was deleted",
               "deleted 3 keys"),
           outputLines());

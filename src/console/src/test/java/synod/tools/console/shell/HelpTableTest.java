@@ -35,11 +35,10 @@ final class HelpTableTest {
   void onlyAFlagWithoutAValueMayBeRepeated() throws Options.WrongUse {
     Options flags = HelpTable.options("recover", List.of("--dry-run", "1", "--dry-run"));
     assertTrue(flags.flag("--dry-run"));
-    assertEquals(List.of("1"), flags.rest(""));
+    assertEquals(List.of("1"), flags.operands());
 
     Options values = HelpTable.options("recover", List.of("--to", "a", "--to", "b"));
-    assertEquals("a", values.text("--to").orElseThrow());
-    assertThrows(Options.WrongUse.class, () -> values.rest(""));
+    assertThrows(Options.WrongUse.class, () -> values.text("--to"));
   }
 
   @Test
@@ -55,6 +54,8 @@ final class HelpTableTest {
     // Two other names of commands, a flag of the console's 'delete', and two of git.
     read.removeAll(Set.of("--help", "--version", "--all", "--always", "--dirty"));
 
+    // Those of redis-cli, which the launcher answers with advice.
+    read.removeAll(Set.of("--pass", "--user", "--tls", "--cacert"));
     assertEquals(found("(?<=\\[|\\| )--[a-z-]+", TABLE), read);
   }
 

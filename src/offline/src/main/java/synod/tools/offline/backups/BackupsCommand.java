@@ -19,7 +19,6 @@ import synod.tools.offline.replay.Catalog;
  */
 public final class BackupsCommand {
   private static final int INCOMPLETE = 1;
-  private static final String USAGE = HelpTable.synopsis("backups");
 
   private BackupsCommand() {}
 
@@ -31,13 +30,9 @@ public final class BackupsCommand {
 
   private static boolean isSuccess(
       List<String> arguments, Times times, PrintStream out, PrintStream errors) throws WrongUse {
-    Options options = new Options(arguments);
+    Options options = HelpTable.options("backups", arguments);
     SearchQuery query = SearchQuery.of(options, times);
-    List<String> rest = options.rest(USAGE);
-    if (rest.size() != 1) {
-      throw new WrongUse("usage: " + USAGE);
-    }
-    Path path = Path.of(rest.get(0)).toAbsolutePath().normalize();
+    Path path = Path.of(options.operands().get(0)).toAbsolutePath().normalize();
     if (arguments.size() == 1) {
       BackupListing listing = new BackupListing(times, out);
       return Files.isRegularFile(path) ? listing.ofFile(path) : listing.of(Catalog.of(path, times));

@@ -56,22 +56,15 @@ public final class Migration {
   }
 
   private void run(List<String> commandLine) throws WrongUse {
-    Options options = new Options(commandLine.stream().map(Migration::asPath).toList());
+    Options options = HelpTable.options("migrate", commandLine);
     Optional<Path> to =
         options.text("--to").map(name -> Path.of(name).toAbsolutePath().normalize());
-    List<String> arguments = options.rest(HelpTable.synopsis("migrate"));
+    List<String> arguments = options.operands();
     if (to.isPresent()) {
       export(arguments.stream().map(Path::of).toList(), to.get());
-    } else if (arguments.isEmpty()) {
-      replace();
     } else {
-      throw new WrongUse("--to FILE is missing: it names the new backup");
+      replace();
     }
-  }
-
-  /** Each word but the one flag names a file, also if it begins with dashes. */
-  private static String asPath(String word) {
-    return word.matches("(?s)--(?!to$|to=).*") ? "./" + word : word;
   }
 
   private static void say(String line) {

@@ -42,7 +42,7 @@ record RecoverOptions(
     Optional<String> to = options.text("--to");
     Optional<String> from = options.text("--from");
     OptionalLong above = OfflineCommand.above(options);
-    List<String> rest = new ArrayList<>(options.rest(USAGE));
+    List<String> rest = new ArrayList<>(options.operands());
     Optional<ReplicaId> replica =
         !rest.isEmpty() && rest.get(0).matches("[0-9]{1,9}")
             ? Optional.of(new ReplicaId(Integer.parseInt(rest.remove(0))))
@@ -52,8 +52,8 @@ record RecoverOptions(
         throw wrong("unexpected option " + argument);
       }
     }
-    if (from.isPresent() && (to.isPresent() || !rest.isEmpty())) {
-      throw wrong("--from takes the state as it is, without --to and further directories");
+    if (from.isPresent() && !rest.isEmpty()) {
+      throw wrong("--from takes the state as it is, without further directories");
     }
     if (from.isPresent() && above.isPresent()) {
       throw wrong("--from takes the tokens as they are: give --above on the first machine");

@@ -65,9 +65,6 @@ public sealed interface RestoreTarget {
   static RestoreTarget of(Options options, Times times) throws WrongUse {
     OptionalLong slot = options.number("--until-slot", Long.MAX_VALUE);
     Optional<Times.Typed> time = options.time("--until", times);
-    if (slot.isPresent() && time.isPresent()) {
-      throw new WrongUse("give either --until or --until-slot");
-    }
     if (slot.isPresent()) {
       return new Slot(slot.getAsLong());
     }

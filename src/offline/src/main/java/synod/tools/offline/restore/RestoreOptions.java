@@ -32,18 +32,13 @@ record RestoreOptions(
     OptionalLong clusterId) {
   static final String CLUSTER_ID = "--cluster-id";
 
-  private static final String USAGE = HelpTable.synopsis("restore");
-
   static RestoreOptions parse(List<String> arguments, Settings settings, Surroundings around)
       throws WrongUse {
-    Options options = new Options(arguments);
+    Options options = HelpTable.options("restore", arguments);
     OptionalLong clusterId = clusterId(options);
     OptionalLong above = OfflineCommand.above(options);
     RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());
-    List<String> values = options.rest(USAGE);
-    if (values.isEmpty() || values.size() > 2) {
-      throw new WrongUse("usage: " + USAGE);
-    }
+    List<String> values = options.operands();
     Path backup = around.path(values.get(0));
     if (Files.isRegularFile(backup) && !(target instanceof RestoreTarget.Newest)) {
       throw new WrongUse(RestoreTarget.NEEDS_DIRECTORY);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.console.shell.Times;
@@ -75,12 +76,13 @@ final class TimesTest {
 
   @Test
   void joinsATimeThatTheShellHasSplitButLeavesTheReplica() throws WrongUse {
-    Options options = new Options(List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
+    Options options =
+        HelpTable.options("restore", List.of("dir", "--until", "2026-03-01", "14:05", "UTC", "2"));
 
     Times.Typed time = options.time("--until", berlin).orElseThrow();
 
     assertEquals(Instant.parse("2026-03-01T14:05:00Z"), time.instant());
-    assertEquals(List.of("dir", "2"), options.rest(""));
+    assertEquals(List.of("dir", "2"), options.operands());
   }
 
   @ParameterizedTest
@@ -93,13 +95,9 @@ final class TimesTest {
         "--untill 5"
       })
   void refusesWrongOptions(String line) {
-    Options options = new Options(List.of(line.split(" ", -1)));
+    List<String> words = List.of(("dir " + line).split(" ", -1));
 
     assertThrows(
-        WrongUse.class,
-        () -> {
-          RestoreTarget.of(options, berlin);
-          options.rest("");
-        });
+        WrongUse.class, () -> RestoreTarget.of(HelpTable.options("restore", words), berlin));
   }
 }

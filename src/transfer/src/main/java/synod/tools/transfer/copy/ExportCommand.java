@@ -55,11 +55,8 @@ public final class ExportCommand {
   }
 
   public ConsoleCommand command() {
-    return new ConsoleCommand(
-        "export",
-        List.of("FILE", "[BACKUP]", "[OPTION...]"),
-        "write all keys for 'redis-cli --pipe'; -: to stdout",
-        this::run);
+    return ConsoleCommand.ofLauncher(
+        "export", "write all keys for 'redis-cli --pipe'; -: to stdout", this::run);
   }
 
   private void run(List<String> arguments) throws ConsoleCommand.Failed {

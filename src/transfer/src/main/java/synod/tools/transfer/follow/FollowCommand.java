@@ -12,7 +12,6 @@ import synod.tools.console.keys.KeyText;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
@@ -53,28 +52,22 @@ public final class FollowCommand {
 
   /** The command {@code import}. Without {@code --follow}, {@link ImportCommand} does the work. */
   public ConsoleCommand command() {
-    return new ConsoleCommand(
-        "import",
-        List.of("SOURCE[/DB]", "[--delete]", "[--yes]", "[--follow", "[--finish|--abandon]]"),
-        "copy a Redis (HOST:PORT) or its dump.rdb",
-        this::run);
+    return ConsoleCommand.ofLauncher(
+        "import", "copy a Redis (HOST:PORT) or its dump.rdb", this::run);
   }
 
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
-    Options options = HelpTable.options("import", arguments);
+    Options options = command().parse(arguments);
     boolean follows = options.flag(FOLLOW);
     boolean finishes = options.flag(FINISH);
     boolean abandons = options.flag(ABANDON);
     var deletion = new ImportCommand.Deletion(options.flag("--delete"), options.flag(Question.YES));
-    List<String> sources = sources(options);
-    if (!follows && (finishes || abandons)) {
-      throw new ConsoleCommand.Failed(FINISH + " and " + ABANDON + " need " + FOLLOW);
-    }
-    if (!follows && sources.equals(arguments.subList(0, 1))) {
+    List<String> sources = options.operands();
+    if (!follows) {
       new ImportCommand(client, screen, question, environment).run(sources.get(0), deletion);
-    } else if (abandons && !finishes && sources.size() <= 1) {
+    } else if (abandons) {
       abandon();
-    } else if (follows && !abandons && sources.size() == 1) {
+    } else {
       if (ImportFile.of(sources.get(0)).isPresent()) {
         throw new ConsoleCommand.Failed(
             "a file has no changes to follow: import it without " + FOLLOW);
@@ -83,17 +76,6 @@ public final class FollowCommand {
           Source source = new Source(RawText.decode(sources.get(0)), environment, report)) {
         follow(source, report, new Consent(deletion.isWanted(), deletion.isConfirmed()), finishes);
       }
-    } else {
-      throw new ConsoleCommand.Failed("usage: " + command().usage());
-    }
-  }
-
-  /** The error does not repeat the option, whose value may be a password. */
-  private List<String> sources(Options options) throws ConsoleCommand.Failed {
-    try {
-      return options.rest("");
-    } catch (Options.WrongUse e) {
-      throw new ConsoleCommand.Failed("import has no such option; usage: " + command().usage());
     }
   }
 
