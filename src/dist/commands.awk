@@ -1,6 +1,6 @@
 # Prints the launcher's table of commands for another reader. HelpTable.java has its format.
 #   -v as=words   for completion, a line for each command: NAME:WORD,WORD, a tab, and its first
-#                 sentence. A word is a flag, N for the id of a replica, or FILE
+#                 sentence. A word is a flag, a keyword, N for the id of a replica, or FILE
 #   -v as=man     the part of a manual page, with the headings COMMANDS and ENVIRONMENT
 function quote(text) {
   gsub(/\\/, "\\e", text)
@@ -12,7 +12,7 @@ function words(synopsis, all, count, word, i) {
   if (synopsis ~ /FILE|DIR|BACKUP|SOURCE/) all = "FILE,"
   count = split(synopsis, word, /[^A-Za-z-]+/)
   for (i = 2; i <= count; i++)
-    if (word[i] ~ /^--/ || (word[i] == "N" && word[i - 1] !~ /^--/)) all = all word[i] ","
+    if (word[i] ~ /^[-a-z]/ || (word[i] == "N" && word[i - 1] !~ /^--/)) all = all word[i] ","
   return word[1] ":" all
 }
 

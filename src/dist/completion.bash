@@ -1,7 +1,7 @@
 # Completes the commands of synod, their flags, and the ids of the replicas in its configuration.
 _synod() {
   local word=${COMP_WORDS[COMP_CWORD]} home configuration table entry takes=
-  # NAME:WORD,WORD, for each command. A word is a flag, N for the id of a replica, or FILE.
+  # NAME:WORD,WORD, for each command. A word is a flag, a keyword, N for an id, or FILE.
   IFS=' ' read -ra table <<<'@COMMANDS@'
   for entry in "${table[@]}"; do
     [ "${entry%%:*}" != "${COMP_WORDS[1]}" ] || takes=${entry#*:}
@@ -24,6 +24,8 @@ _synod() {
         grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$' |
         grep -- "^${word//[^0-9]/x}"
     )
+  else
+    mapfile -t COMPREPLY < <(compgen -W "${takes//,/ }" -X '-*' -- "$word")
   fi
 }
 complete -F _synod synod

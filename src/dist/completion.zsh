@@ -1,8 +1,8 @@
 #compdef synod
 # Completes the commands of synod, their flags, and the ids of the replicas in its configuration.
-local -a table subcommands ids flags
+local -a table subcommands ids flags keywords
 local configuration entry takes tab=$'\t'
-# NAME:WORD,WORD, a tab, and a description. A word is a flag, N for the id of a replica, or FILE.
+# NAME:WORD,WORD, a tab, and a description. A word is a flag, a keyword, N for an id, or FILE.
 table=(
 @COMMANDS@
 )
@@ -16,7 +16,7 @@ elif [[ $words[2] == help ]]; then
   subcommands+=(environment)
   _describe command subcommands
 elif [[ $words[CURRENT] == -* ]]; then
-  flags=(${(M)${(s:,:)takes}:#--*})
+  flags=(${(M)${(s:,:)takes}:#-*})
   compadd -a flags
 elif [[ $takes == *FILE,* ]]; then
   _files
@@ -26,4 +26,7 @@ elif [[ $takes == *N,* ]]; then
   ids=(${(f)"$(sed 's/#.*//; s|//.*||' $configuration 2>/dev/null |
     grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$')"})
   compadd -a ids
+else
+  keywords=(${${(s:,:)takes}:#-*})
+  compadd -a keywords
 fi

@@ -49,6 +49,18 @@ final class ShellCompletionTest {
   }
 
   @Test
+  @Tag("full")
+  void bothOfferTheKeywordsOfConfig(@TempDir Path directory) throws Exception {
+    Tools.need("zsh", "zsh");
+    String bash =
+        ". \"$0\"; COMP_WORDS=(synod config ''); COMP_CWORD=2; _synod; echo \"${COMPREPLY[*]}\"";
+    String zsh = "compadd() { echo ${(P)2}; }; words=(synod config ''); CURRENT=3; . \"$0\"";
+
+    assertEquals("get set\n", run(directory, "bash", "-c", bash, completion(directory, "bash")));
+    assertEquals("get set\n", run(directory, "zsh", "-fc", zsh, completion(directory, "zsh")));
+  }
+
+  @Test
   void bashOffersTheOptionsOfRecover(@TempDir Path directory) throws Exception {
     Tools.need("bash", "bash");
     String script =
