@@ -83,6 +83,5 @@ unpack() {
     (cd "$home" && ln -s synod-* synod)
   done
   cd ~/synod
-  # A start makes the class-data archives before it sees that there is no such replica.
-  [ -e run/archives/fits ] || ./run-cluster.sh replica 0 >/dev/null 2>&1 || true
+  [ -e run/archives/fits ] || ./run-cluster.sh archives >/dev/null 2>&1
 }

@@ -376,7 +376,7 @@ class LauncherIT {
       }
     }
     assertEquals("nothing runs\n", launch(0, List.of("stop")));
-    assertTrue(launch(2, List.of("clean", "2")).contains("all replicas"));
+    assertTrue(launch(2, List.of("clean", "2")).contains("an argument too many"));
     assertTrue(Files.exists(lock));
   }
 

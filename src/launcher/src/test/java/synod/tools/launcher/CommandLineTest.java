@@ -1,0 +1,67 @@
+package synod.tools.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import synod.tools.console.shell.Options.WrongUse;
+
+final class CommandLineTest {
+  private static CommandLine parse(String typed) throws WrongUse {
+    return CommandLine.parse(List.of(typed.split(" ", -1)), "synod");
+  }
+
+  @Test
+  void takesEachLineOfTheLastRelease() throws IOException, WrongUse {
+    Path file = Path.of("src/launcher/src/test/resources/released-lines.tsv");
+    for (String typed : Files.readAllLines(file).stream().skip(1).toList()) {
+      CommandLine line = CommandLine.parse(List.of(typed.split("\t", -1)), "synod");
+
+      assertNotEquals("help", line.command(), typed);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("synod.tools.launcher.CommandLine#commands")
+  void aRequestForHelpBecomesTheCommandHelp(String command) throws WrongUse {
+    for (String request : List.of(" --help", " 1 --help", " --help 1", " 1 -h", " 1 --x -h 1")) {
+      CommandLine line = parse(command + request);
+
+      assertEquals("help", line.command(), request);
+      assertEquals(List.of(command), line.options().operands());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      textBlock =
+          """
+          status --jsno,            did you mean '--json'
+          stauts,                   did you mean 'status'
+          get a,                    synod exec 'get a'
+          environment,              there is no command
+          kill 1 2,                 an argument too many: '2'
+          restart 1 --rolling,      --rolling does not go with
+          clean --yes=no,           --yes takes no value
+          stop -h db.example,       there is no option '-h'
+          status -h db --jsno,      did you mean '--json'
+          import a:1 --finish,      also needs --follow
+          recover --to --dry-run,   --to needs a value
+          exec -a secret ping,      SYNOD_PASSWORD
+          """)
+  void aRefusalNamesWhatWorks(String typed, String advice) {
+    String message = assertThrows(WrongUse.class, () -> parse(typed)).getMessage();
+
+    assertTrue(message.contains(advice), message);
+  }
+}
