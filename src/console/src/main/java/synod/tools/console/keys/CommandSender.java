@@ -38,12 +38,17 @@ public interface CommandSender {
 
   /** Visits the names of all keys that begin like this, page by page. A name may come twice. */
   default void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
+    scanMatches(KeyText.escaped(prefix) + "*", pages);
+  }
+
+  /** Like {@link #scan}, for the keys that match a pattern of Redis. */
+  default void scanMatches(String pattern, Sink<List<String>> pages) throws ConsoleCommand.Failed {
     String cursor = "0";
     do {
       RespReply reply =
-          prefix.isEmpty()
+          pattern.equals("*")
               ? callSure("SCAN", cursor, "COUNT", "200")
-              : callSure("SCAN", cursor, "MATCH", KeyText.escaped(prefix) + "*", "COUNT", "1000");
+              : callSure("SCAN", cursor, "MATCH", pattern, "COUNT", "1000");
       List<RespReply> parts = reply.array();
       cursor = parts.get(0).raw();
       List<String> names = parts.get(1).array().stream().map(RespReply::raw).toList();

@@ -47,24 +47,36 @@ public final class PrefixCommands {
       }
       most = Long.parseLong(arguments.get(1));
     }
+    String prefix = arguments.get(0);
+    try (StoreWriter store = new StoreWriter(client)) {
+      long count = printKeys(pages -> store.scan(prefix, pages), most);
+      String note = "";
+      if (count == 0 && prefix.contains("*")) {
+        count = printKeys(pages -> store.scanMatches(prefix, pages), most);
+        note =
+            count == 0
+                ? ""
+                : (count == 1 ? " matches" : " match") + " the pattern " + RawText.display(prefix);
+      }
+      String rest = count > most ? ", the first " + most + " are shown" : "";
+      screen.print("keys", count, KeyText.counted(count) + note + rest);
+      if (screen.isJson() && !note.isEmpty()) {
+        screen.print("pattern", RawText.jsonValue(prefix), "");
+      }
+    }
+  }
+
+  /** Prints the first keys, and returns the number of all. */
+  private long printKeys(FoundKeys found, long limit) throws ConsoleCommand.Failed {
     List<String> shown = new ArrayList<>();
     long[] count = {0};
-    long limit = most;
-    scan(
-        arguments.get(0),
+    found.scan(
         names -> {
           count[0] += names.size();
           names.stream().limit(limit - shown.size()).forEach(shown::add);
         });
     shown.forEach(screen::printKey);
-    String rest = count[0] > shown.size() ? ", the first " + shown.size() + " are shown" : "";
-    screen.print("keys", count[0], KeyText.counted(count[0]) + rest);
-  }
-
-  private void scan(String prefix, Sink<List<String>> pages) throws ConsoleCommand.Failed {
-    try (StoreWriter store = new StoreWriter(client)) {
-      store.scan(prefix, pages);
-    }
+    return count[0];
   }
 
   private void delete(List<String> arguments) throws ConsoleCommand.Failed {
