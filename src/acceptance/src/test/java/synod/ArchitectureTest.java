@@ -261,6 +261,7 @@ class ArchitectureTest {
         "explain",
         "cluster",
         "backup",
+        "store",
         "keys",
         "remote",
         "shell");

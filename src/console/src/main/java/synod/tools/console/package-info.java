@@ -12,6 +12,7 @@
  *   top, load, trace, explain   one command each, in this order
  *   cluster                     status, faults, members, upgrade, repair
  *   backup                      a copy of the whole store
+ *   store                       the commands of Redis, as in redis-cli
  *   keys                        many commands, and the keys with a prefix
  *   remote                      connections to the replicas, the launcher
  *   shell                       commands, typed text, output

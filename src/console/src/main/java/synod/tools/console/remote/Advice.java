@@ -38,7 +38,7 @@ public final class Advice {
   }
 
   /** The message of an error, for a user of the console. */
-  static String on(RespReply.Failure failure) {
+  public static String on(RespReply.Failure failure) {
     if (failure.is(ErrorCode.UNKNOWN)) {
       return FieldLine.parse(failure.detail(), "session", "number")
           .map(Advice::onUnknown)
@@ -51,7 +51,7 @@ public final class Advice {
   }
 
   /** Why a connection has failed. */
-  static String on(IOException e) {
+  public static String on(IOException e) {
     if (e instanceof UnknownHostException) {
       return "its host does not resolve";
     }

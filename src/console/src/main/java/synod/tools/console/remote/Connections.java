@@ -14,6 +14,7 @@ final class Connections {
   private static final int PING_TIMEOUT_MS = 1000;
 
   private final Map<Integer, RespConnection> byReplica = new TreeMap<>();
+  private int selectedDatabase;
 
   static RespConnection open(Address replica, int database) throws IOException {
     return new RespConnection(replica, COMMAND_TIMEOUT_MS).in(database);
@@ -24,6 +25,10 @@ final class Connections {
    * system accepts connections for a process that is paused, or is ending.
    */
   RespConnection to(Address replica, int database, Runnable ifDead) throws IOException {
+    if (database != selectedDatabase) {
+      closeAll();
+      selectedDatabase = database;
+    }
     RespConnection old = byReplica.get(replica.id());
     if (old != null && answers(old)) {
       return old;

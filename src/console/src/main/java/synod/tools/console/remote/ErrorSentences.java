@@ -36,6 +36,10 @@ public final class ErrorSentences {
         && failure.message().contains("to run");
   }
 
+  public static boolean isUnknownCommand(String error) {
+    return error.startsWith("ERR unknown command");
+  }
+
   public static boolean deniesKey(RespReply.Failure failure) {
     return failure.is(ErrorCode.NOPERM) && failure.message().endsWith(" key");
   }

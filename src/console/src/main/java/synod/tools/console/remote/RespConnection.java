@@ -3,12 +3,14 @@ package synod.tools.console.remote;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,36 @@ public final class RespConnection implements Closeable {
   /** Sends a command and waits for its reply. {@code arguments}: as in {@link RawText}. */
   public RespReply call(List<String> arguments) throws IOException {
     return callAll(List.of(arguments)).get(0);
+  }
+
+  /** Sends a command, and leaves its reply in {@link #input}. */
+  public void send(List<String> arguments) throws IOException {
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    write(arguments, request);
+    request.writeTo(output());
+  }
+
+  /** Whether a byte arrives in time. It stays unread. Fails at the end of the stream. */
+  public boolean awaitInput(int timeoutMs) throws IOException {
+    int usual = socket.getSoTimeout();
+    socket.setSoTimeout(timeoutMs);
+    try {
+      in.mark(1);
+      if (in.read() < 0) {
+        throw new EOFException("the connection closed");
+      }
+      in.reset();
+      return true;
+    } catch (SocketTimeoutException e) {
+      return false;
+    } finally {
+      socket.setSoTimeout(usual);
+    }
+  }
+
+  /** Tells the replica that no command follows. Replies can still be read. */
+  public void closeOutput() throws IOException {
+    socket.shutdownOutput();
   }
 
   /** Makes a new connection use a database. If that fails, the connection is closed. */

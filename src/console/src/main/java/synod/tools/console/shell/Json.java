@@ -83,6 +83,10 @@ final class Json {
       members.put(name, value);
     }
 
+    boolean isEmpty() {
+      return members.isEmpty();
+    }
+
     String text() {
       return write(members);
     }

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -27,6 +28,7 @@ public final class Screen {
   private final Style style;
   private PrintStream out;
   private boolean isUsed;
+  private boolean hasPrintedAtOnce;
   private Optional<Json.Document> document = Optional.empty();
 
   /** Colours the output, or leaves it plain. */
@@ -109,13 +111,16 @@ public final class Screen {
   /** Collects the output in a JSON object until {@link #endJson}. */
   public void beginJson() {
     document = Optional.of(new Json.Document());
+    hasPrintedAtOnce = false;
   }
 
   /** Prints the JSON object, if one was begun. */
   public void endJson() {
     Optional<Json.Document> complete = document;
     document = Optional.empty();
-    complete.ifPresent(json -> print(json.text()));
+    complete
+        .filter(json -> !(hasPrintedAtOnce && json.isEmpty()))
+        .ifPresent(json -> print(json.text()));
   }
 
   public boolean isJson() {
@@ -143,10 +148,25 @@ public final class Screen {
     if (document.isPresent()) {
       document.get().addLine(line);
     } else {
-      isUsed = true;
-      out.println(style.harmless(line));
-      out.flush();
+      write(line);
     }
+  }
+
+  /** Prints one message of a stream. In JSON it is an object of its own. */
+  public void printAtOnce(String name, Object value, String line) {
+    hasPrintedAtOnce = true;
+    write(isJson() ? Json.write(Map.of(name, value)) : line);
+  }
+
+  private void write(String line) {
+    isUsed = true;
+    out.println(style.harmless(line));
+    out.flush();
+  }
+
+  /** Whether output fails, as it does after the reader of a pipe has ended. */
+  public boolean isClosed() {
+    return out.checkError();
   }
 
   /** Prints a key on a line of its own. {@code raw}: as in {@link RawText}. */

@@ -1,0 +1,185 @@
+package synod.tools.console.store;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import synod.client.ErrorCode;
+import synod.tools.console.remote.Address;
+import synod.tools.console.remote.Advice;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.shell.ConsoleCommand;
+
+/**
+ * Sends commands over one connection, which follows {@code select} and {@code use}, and is replaced
+ * when it dies. State: that connection and its database.
+ */
+final class KeptConnection {
+  /** If no reply is written for these, the store keeps their elements. */
+  private static final Set<String> HARMLESS_WAITS =
+      Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop", "xread");
+
+  private final ClusterClient client;
+  private final Connector connector;
+  private final Transaction transaction;
+  private @Nullable StoreConnection connection;
+  private int database;
+
+  KeptConnection(ClusterClient client, Connector connector, Transaction transaction) {
+    this.client = client;
+    this.connector = connector;
+    this.transaction = transaction;
+  }
+
+  /** Sends a command at most once. An error of the store is a reply. */
+  WireReply call(Words command) throws ConsoleCommand.Failed {
+    if (command.is("reset") && command.arguments().isEmpty()) {
+      return reset();
+    }
+    closeIfStale(command);
+    if (transaction.abortReason().isPresent() && (transaction.isOpen() || command.is("multi"))) {
+      return answerAborted(command);
+    }
+    StoreConnection ready = prepare(command);
+    try {
+      WireReply reply = ready.call(command);
+      follow(command, reply);
+      return reply;
+    } catch (IOException e) {
+      close();
+      if (transaction.isOpen() && !command.is("exec")) {
+        return answerAborted(command);
+      }
+      if (transaction.isOpen()) {
+        transaction.end();
+      }
+      throw unanswered(command, ready.replica(), e);
+    }
+  }
+
+  /** The store's own {@code RESET} would also drop the login with which the console started. */
+  private WireReply reset() {
+    close();
+    transaction.end();
+    connector.reset();
+    client.inDatabase(0);
+    return new WireReply(WireReply.Type.STATUS, "RESET", List.of());
+  }
+
+  /** Finds a dead connection before the command is sent, while its outcome is still known. */
+  private void closeIfStale(Words command) throws ConsoleCommand.Failed {
+    StoreConnection old = connection;
+    if (old == null) {
+      return;
+    }
+    try {
+      if (client.selected().orElse(old.replica()).id() != old.replica().id()) {
+        close();
+      } else if (!transaction.isOpen()) {
+        old.call(Words.of("PING"), Connector.PING_TIMEOUT_MS);
+      } else if (command.is("exec")) {
+        old.requireOpen(); // A ping would be queued.
+      }
+    } catch (IOException e) {
+      close();
+      if (e instanceof StoreConnection.Interrupted) {
+        throw Connector.notSent(e);
+      }
+    }
+  }
+
+  private StoreConnection prepare(Words command) throws ConsoleCommand.Failed {
+    StoreConnection ready = connection == null ? connector.open() : connection;
+    connection = ready;
+    if (database != client.database() && !command.is("auth", "hello", "select")) {
+      try {
+        connector.select(ready);
+      } catch (IOException e) {
+        close();
+        throw Connector.notSent(e);
+      }
+      database = client.database();
+    }
+    return ready;
+  }
+
+  private WireReply answerAborted(Words command) throws ConsoleCommand.Failed {
+    String aborted =
+        "the transaction is aborted, because " + transaction.abortReason().orElseThrow();
+    if (!command.is("exec", "discard")) {
+      throw new ConsoleCommand.Failed(aborted + "; 'discard' ends it");
+    }
+    close();
+    transaction.end();
+    if (command.is("exec")) {
+      throw new ConsoleCommand.Failed(aborted + ". None of its commands was done");
+    }
+    return WireReply.OK;
+  }
+
+  private static ConsoleCommand.Failed unanswered(Words command, Address replica, IOException e) {
+    if (e instanceof StoreConnection.Interrupted && command.isIn(HARMLESS_WAITS)) {
+      return new ConsoleCommand.Failed("interrupted before an element came");
+    }
+    return new ConsoleCommand.Failed(
+        replica
+            + " gave no answer: "
+            + Advice.on(e)
+            + ". The outcome is unknown: it may have been done");
+  }
+
+  // ---------------------------------------------------------------- the state at the replica
+
+  private void follow(Words command, WireReply reply) {
+    if (transaction.isOpen()) {
+      followInTransaction(command, reply);
+    } else if (reply.isError()) {
+      transaction.lineFailed(command);
+    } else {
+      followSuccess(command);
+    }
+    // The replica may be cut off or removed, so the next command chooses one again.
+    if ((reply.is(ErrorCode.BUSY) || reply.is(ErrorCode.UNKNOWN))
+        && !transaction.needsItsConnection()) {
+      close();
+    }
+  }
+
+  private void followInTransaction(Words command, WireReply reply) {
+    if (command.is("exec") || (command.is("discard") && !reply.isError())) {
+      List<Words> queued = transaction.queued();
+      transaction.end();
+      for (int i = 0; i < Math.min(queued.size(), reply.items().size()); i++) {
+        if (!reply.items().get(i).isError()) {
+          followSuccess(queued.get(i));
+        }
+      }
+    } else if (!reply.isError()) {
+      transaction.queue(command);
+    } else if (command.is("watch")) {
+      transaction.lineFailed(command);
+    }
+  }
+
+  private void followSuccess(Words command) {
+    switch (command.name()) {
+      case "multi" -> transaction.open();
+      case "watch" -> transaction.watch();
+      case "unwatch" -> transaction.end();
+      case "select" -> {
+        database = Integer.parseInt(command.keyword(1));
+        client.inDatabase(database);
+      }
+      default -> connector.remember(command);
+    }
+  }
+
+  void close() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+      database = 0;
+      transaction.connectionLost();
+    }
+  }
+}
