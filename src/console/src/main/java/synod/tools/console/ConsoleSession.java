@@ -12,6 +12,7 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
+import synod.tools.console.store.StoreCommands;
 
 /**
  * One run of the console, for the launcher.
@@ -29,6 +30,7 @@ public final class ConsoleSession {
   private final Screen screen;
   private final Path directory;
   private final Commands commands;
+  private boolean stopsOnError;
 
   /** Makes a console that has not connected yet. */
   public ConsoleSession(
@@ -43,7 +45,7 @@ public final class ConsoleSession {
 
   /** Makes the first command that fails end a script. Returns this session. */
   public ConsoleSession stoppingOnError() {
-    commands.stopsOnError = true;
+    stopsOnError = true;
     return this;
   }
 
@@ -61,9 +63,9 @@ public final class ConsoleSession {
       case "exec" -> execute(arguments);
       case "status" -> status(arguments.contains("--json"));
       case "train" ->
-          execute(List.of("status", "put a 1", "get a", "delete a", "log", "help"))
+          execute(List.of("status", "put a 1", "get a", "type a", "delete a", "log", "help"))
               + Prompt.train(commands);
-      case "script" -> commands.runScript(takeInput()) ? 0 : 1;
+      case "script" -> new Script(commands, screen, stopsOnError).run(takeInput()) ? 0 : 1;
       case "rolling" -> restartAll();
       case "console" -> {
         takeInput();
@@ -97,19 +99,16 @@ public final class ConsoleSession {
   }
 
   private int execute(List<String> lines) throws IOException {
-    boolean succeeded = true;
-    for (String line : lines) {
-      succeeded &= runOne(line.strip().split(" ", 2)[0], () -> commands.run(line));
-      if (commands.stopsOnError && !succeeded) {
-        break;
-      }
-    }
-    return succeeded ? 0 : 1;
+    Script.Runner runner =
+        line -> runOne(Dispatcher.commandOf(line).name(), () -> commands.run(line));
+    return new Script(commands, screen, stopsOnError).run(lines, runner) ? 0 : 1;
   }
 
   /** These draw on the terminal, ask there, or tidy up after Ctrl-C. */
   private boolean runOne(String name, BooleanSupplier command) throws IOException {
-    boolean needsTerminal = List.of("top", "demo", "delete", "import").contains(name);
+    boolean needsTerminal =
+        List.of("top", "demo", "delete", "import").contains(name)
+            || StoreCommands.FLUSHES.contains(name);
     return (needsTerminal && screen.width() > 0)
         ? Prompt.runOne(commands, command)
         : command.getAsBoolean();

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import org.jline.reader.Candidate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -27,26 +28,22 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.NonBlockingReader;
 import synod.base.UserText;
 import synod.client.Endpoint;
-import synod.tools.console.cluster.MemberCommands;
-import synod.tools.console.cluster.ReplicaCommands;
-import synod.tools.console.load.LoadCommand;
 import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
 
 /** Reads commands from the terminal, with history and completion. */
-public final class Prompt {
+final class Prompt {
   private static final int POLL_MS = 100;
 
   /** The exit code of shells after Ctrl-C. */
   private static final int INTERRUPTED = 130;
 
-  /** The commands whose first argument is a replica. */
-  private static final List<String> REPLICA_COMMANDS =
-      List.of(
-          "crash", "kill", "start", "events", "use", "cut", "heal", "pause", "resume", "lead",
-          "readmit");
-
-  /** The kinds of {@code member} that name present members. */
-  private static final List<String> MEMBER_CHANGES = List.of("remove", "replace", "move", "set");
+  /** The commands that log in or set a password. */
+  private static final Pattern PASSWORD =
+      Pattern.compile(
+          "(?is)auth .*|hello .*auth .*|migrate .* auth2? .*|acl setuser .*"
+              + "|(config set|synod configure) .*(pass|auth).*|(redis|valkey)-cli .*(-a|--pass) .*");
 
   /** Kept, since the level of a logger without references is forgotten. */
   private static final Logger JLINE = Logger.getLogger("org.jline");
@@ -132,33 +129,43 @@ public final class Prompt {
         .parser(parser)
         .history(new HistoryWithoutPasswords())
         .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+        .option(LineReader.Option.CASE_INSENSITIVE, true)
         .completer(
             (reader, line, candidates) ->
-                completions(commands, line.words(), line.wordIndex())
+                commands
+                    .completions(line.words().subList(0, line.wordIndex()))
                     .forEach(argument -> candidates.add(new Candidate(argument))))
         .build();
   }
 
-  /** The history is a file, so it keeps no line with the password of a URL. */
+  /** The history is a file, so it keeps no line with a password. */
   static final class HistoryWithoutPasswords extends DefaultHistory {
     @Override
     public void add(Instant time, String line) {
-      if (Endpoint.hidePasswords(line).equals(line)) {
+      if (line.lines().noneMatch(Prompt::hasPassword)) {
         super.add(time, line);
       }
     }
   }
 
-  private static String prompt(ClusterClient client) {
+  static boolean hasPassword(String line) {
+    return !Endpoint.hidePasswords(line).equals(line)
+        || PASSWORD.matcher(String.join(" ", Dispatcher.commandOf(line).all())).matches();
+  }
+
+  static String prompt(Commands commands) {
+    ClusterClient client = commands.client();
     String replica = client.selected().map(one -> "[" + one.id() + "]").orElse("");
-    return "synod" + replica + (client.database() == 0 ? "" : " db" + client.database()) + "> ";
+    String database = client.database() == 0 ? "" : " db" + client.database();
+    return "synod" + replica + database + (commands.store().isInTransaction() ? "(TX)> " : "> ");
   }
 
   private static void readCommands(LineReader reader, Commands commands) {
     while (!commands.ended()) {
       try {
-        String line = reader.readLine(prompt(commands.client()));
-        interruptible(reader.getTerminal(), () -> commands.isText(line) && commands.run(line));
+        String typed = reader.readLine(prompt(commands));
+        interruptible(
+            reader.getTerminal(), () -> commands.isText(typed) && runPasted(commands, typed));
       } catch (UserInterruptException e) {
         // Ctrl-C discards the line.
       } catch (EndOfFileException e) {
@@ -167,41 +174,32 @@ public final class Prompt {
     }
   }
 
-  /** The possible arguments at an index of the line. */
-  public static List<String> completions(Commands commands, List<String> arguments, int index) {
-    String name = arguments.get(0);
-    if (index == 0) {
-      return commands.names();
-    }
-    if (index == 1 && REPLICA_COMMANDS.contains(name)) {
-      List<String> choices = new ArrayList<>();
-      choices.addAll(ids(commands));
-      if (name.equals("use") || name.equals("events")) {
-        choices.add(name.equals("use") ? "any" : "all");
+  /**
+   * A terminal delivers pasted lines as one text. Each is a command, and the first that fails ends
+   * them. A line end within quotes belongs to its argument, as in a Lua script.
+   */
+  static boolean runPasted(Commands commands, String text) {
+    List<String> pending = new ArrayList<>();
+    for (String line : text.lines().toList()) {
+      pending.add(line);
+      String command = String.join("\n", pending);
+      if (isComplete(command)) {
+        pending.clear();
+        if (commands.ended() || Thread.interrupted() || !commands.run(command)) {
+          return false;
+        }
       }
-      return choices;
     }
-    if (index == 1 && name.equals("help")) {
-      return commands.names();
-    }
-    if (index == 1 && name.equals("explain")) {
-      return List.of("leader");
-    }
-    if (index == 1 && name.equals("load")) {
-      return LoadCommand.KINDS;
-    }
-    if (name.equals("member")) {
-      return index == 1
-          ? MemberCommands.CHANGES
-          : MEMBER_CHANGES.contains(arguments.get(1)) ? ids(commands) : List.of();
-    }
-    return index == 2 && name.equals("crash") ? ReplicaCommands.ROLES : List.of();
+    return commands.run(String.join("\n", pending));
   }
 
-  private static List<String> ids(Commands commands) {
-    return commands.client().lastKnown().stream()
-        .map(replica -> String.valueOf(replica.id()))
-        .toList();
+  private static boolean isComplete(String command) {
+    try {
+      RawText.parseWords(command);
+      return true;
+    } catch (ConsoleCommand.Failed e) {
+      return false;
+    }
   }
 
   /** Asks for a letter and Enter. Everything but {@code y} means no. */

@@ -164,26 +164,28 @@ final class CommandsTest extends ConsoleFixture {
     }
   }
 
-  @Test
-  void neverRepeatsAPutAfterALostConnection() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"put a 1", "SET a 1"})
+  void neverRepeatsAWriteAfterALostConnection(String line) throws IOException {
     try (FakeReplica breaks = new FakeReplica(arguments -> "");
         FakeReplica replica = new FakeReplica(CommandsTest::answer)) {
-      assertFalse(commands(breaks.address(1), replica.address(2)).run("put a 1"));
+      assertFalse(commands(breaks.address(1), replica.address(2)).run(line));
 
       assertTrue(output().contains("outcome is unknown"), this::output);
       assertEquals(List.of(), replica.requests());
     }
   }
 
-  @Test
-  void sendsNoPutToAKilledReplicaWhosePortIsStillOpen() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"put", "SET"})
+  void sendsNoWriteToAKilledReplicaWhosePortIsStillOpen(String name) throws IOException {
     try (FakeReplica killed = new FakeReplica(CommandsTest::answer);
         FakeReplica replica = new FakeReplica(CommandsTest::answer)) {
       Commands commands = commands(killed.address(1), replica.address(2));
-      assertTrue(commands.run("put a 1"), this::output);
+      assertTrue(commands.run(name + " a 1"), this::output);
       killed.beginToEnd();
 
-      assertTrue(commands.run("put a 2"), this::output);
+      assertTrue(commands.run(name + " a 2"), this::output);
 
       assertEquals(List.of(List.of("SET", "a", "1")), killed.requests());
       assertEquals(List.of(List.of("SET", "a", "2")), replica.requests());
@@ -218,15 +220,56 @@ final class CommandsTest extends ConsoleFixture {
   }
 
   @Test
+  void theCommandsOfTheStoreFollowUse() throws IOException {
+    try (FakeReplica one = new FakeReplica(CommandsTest::answer);
+        FakeReplica two = new FakeReplica(CommandsTest::answer)) {
+      Commands commands = commands(one.address(1), two.address(2));
+
+      assertTrue(commands.run("SET a 1") && commands.run("use 2") && commands.run("SET a 2"));
+
+      assertEquals(List.of(List.of("SET", "a", "2")), two.requests());
+    }
+  }
+
+  @Test
+  void anExecWithoutAReplyHasAnUnknownOutcome() throws IOException {
+    try (FakeReplica replica = new FakeReplica(words -> words.contains("exec") ? "" : "+OK\r\n")) {
+      Commands commands = commands(replica.address(1));
+      assertTrue(commands.run("multi") && commands.run("set a 1"));
+
+      assertFalse(commands.run("exec"));
+
+      assertTrue(output().endsWith("outcome is unknown: it may have been done"), this::output);
+      assertTrue(commands.run("set a 2"), this::output);
+    }
+  }
+
+  @Test
+  void theHistoryKeepsNoPassword() {
+    for (String line :
+        List.of(
+            "AUTH x",
+            " redis 'auth' a x",
+            "auth 'x",
+            "hello 3 AUTH a x",
+            "acl setuser a >x",
+            "config set requirepass x",
+            "import redis://a:x@host")) {
+      assertTrue(Prompt.hasPassword(line), line);
+    }
+    assertFalse(Prompt.hasPassword("set auth 1"));
+  }
+
+  @Test
   void invalidCommandsPrintARemedy() throws IOException {
     Commands commands = commands(closedPort());
 
-    for (String line : List.of("bogus", "put a", "use 7", "crash 9 boss", "put 'a", "status")) {
+    for (String line : List.of("stauts", "put a", "use 7", "crash 9 boss", "put 'a", "status")) {
       assertFalse(commands.run(line), line);
     }
 
     String said = output();
-    assertTrue(said.contains("there is no command 'bogus'; 'help' lists them"), said);
+    assertTrue(said.contains("starts replicas. Or did you mean 'status'?"), said);
     assertTrue(said.contains("usage: put KEY VALUE"), said);
     assertTrue(said.contains("there is no replica '7'; there are 9"), said);
     assertTrue(said.contains("'boss' is unknown here; usage: crash REPLICA proposer|"), said);
@@ -278,17 +321,18 @@ final class CommandsTest extends ConsoleFixture {
 
   @Test
   void aMistypedCommandGetsAHint() throws IOException {
-    Commands commands = commands(closedPort());
+    try (FakeReplica replica = new FakeReplica(CommandsTest::answer)) {
+      Commands commands = commands(replica.address(1));
 
-    for (String line : List.of("stauts", "SET a 1", "delte a", "xyz", "put my key 1")) {
-      assertFalse(commands.run(line), line);
+      for (String line : List.of("stauts", "delte a", "xyz", "put my key 1")) {
+        assertFalse(commands.run(line), line);
+      }
+      assertTrue(commands.run("help put"));
     }
-    assertTrue(commands.run("help put"));
 
     assertEquals(
         List.of(
             "error: there is no command 'stauts'; did you mean 'status'?",
-            "error: there is no command 'SET'; did you mean 'put KEY VALUE'?",
             "error: there is no command 'delte'; did you mean 'delete KEY [--all] [--yes]'?",
             "error: there is no command 'xyz'; 'help' lists them",
             "error: usage: put KEY VALUE; an argument with blanks needs quotes, such as 'two words'",
@@ -395,19 +439,18 @@ final class CommandsTest extends ConsoleFixture {
   }
 
   @Test
-  void completesCommandsReplicasAndRoles() {
-    Commands commands = commands(new Address(1, "a", 1), new Address(2, "a", 2));
+  void completesCommandsReplicasAndRoles() throws IOException {
+    Commands commands = commands(FakeReplica.closed(1), FakeReplica.closed(2));
 
-    assertTrue(Prompt.completions(commands, List.of("st"), 0).contains("status"));
-    assertEquals(List.of("1", "2"), Prompt.completions(commands, List.of("kill", ""), 1));
-    assertEquals(List.of("1", "2"), Prompt.completions(commands, List.of("lead", ""), 1));
-    assertEquals(List.of("1", "2", "any"), Prompt.completions(commands, List.of("use", ""), 1));
-    assertEquals(ReplicaCommands.ROLES, Prompt.completions(commands, List.of("crash", "1", ""), 2));
-    assertEquals(
-        List.of("put", "get", "mix"), Prompt.completions(commands, List.of("load", ""), 1));
-    assertTrue(Prompt.completions(commands, List.of("help", ""), 1).contains("put"));
-    assertEquals(List.of("leader"), Prompt.completions(commands, List.of("explain", ""), 1));
-    assertEquals(List.of(), Prompt.completions(commands, List.of("put", ""), 1));
+    assertTrue(commands.completions(List.of()).contains("status"));
+    assertEquals(List.of("1", "2", "leader"), commands.completions(List.of("kill")));
+    assertEquals(List.of("1", "2", "leader"), commands.completions(List.of("lead")));
+    assertEquals(List.of("1", "2", "leader", "any"), commands.completions(List.of("use")));
+    assertEquals(ReplicaCommands.ROLES, commands.completions(List.of("crash", "1")));
+    assertEquals(List.of("put", "get", "mix"), commands.completions(List.of("load")));
+    assertTrue(commands.completions(List.of("help")).contains("put"));
+    assertEquals(List.of("leader", "key"), commands.completions(List.of("explain")));
+    assertEquals(List.of(), commands.completions(List.of("put")));
   }
 
   @Test

@@ -36,7 +36,9 @@ final class ScriptInputTest extends ConsoleFixture {
     byte[] script = ("put a 1\n".repeat(5000) + "put b Grüße\n").getBytes(ISO_8859_1);
     try (FakeReplica replica = new FakeReplica(request -> "+OK\r\n")) {
 
-      assertFalse(commands(replica.address(1)).runScript(new ByteArrayInputStream(script)));
+      assertFalse(
+          new Script(commands(replica.address(1)), screen, false)
+              .run(new ByteArrayInputStream(script)));
 
       assertEquals(List.of(), replica.requests());
       assertTrue(output().matches("error: line 5001 .*Latin-1.* No line has run"), output());

@@ -86,7 +86,7 @@ public final class PrefixCommands {
       screen.print(existed ? "deleted" : "(none)");
       return;
     }
-    if (!options.get(0).equals(ALL) || !List.of(ALL, Question.YES).containsAll(options)) {
+    if (!options.contains(ALL)) {
       throw new ConsoleCommand.Failed(
           "usage: delete KEY, or delete PREFIX " + ALL + "; an argument with blanks needs quotes");
     }

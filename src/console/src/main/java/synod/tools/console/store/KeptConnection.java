@@ -2,7 +2,6 @@ package synod.tools.console.store;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
@@ -15,10 +14,6 @@ import synod.tools.console.shell.ConsoleCommand;
  * when it dies. State: that connection and its database.
  */
 final class KeptConnection {
-  /** If no reply is written for these, the store keeps their elements. */
-  private static final Set<String> HARMLESS_WAITS =
-      Set.of("blpop", "brpop", "blmpop", "bzpopmin", "bzpopmax", "bzmpop", "xread");
-
   private final ClusterClient client;
   private final Connector connector;
   private final Transaction transaction;
@@ -53,7 +48,7 @@ final class KeptConnection {
       if (transaction.isOpen()) {
         transaction.end();
       }
-      throw unanswered(command, ready.replica(), e);
+      throw unanswered(ready.replica(), e);
     }
   }
 
@@ -117,10 +112,7 @@ final class KeptConnection {
     return WireReply.OK;
   }
 
-  private static ConsoleCommand.Failed unanswered(Words command, Address replica, IOException e) {
-    if (e instanceof StoreConnection.Interrupted && command.isIn(HARMLESS_WAITS)) {
-      return new ConsoleCommand.Failed("interrupted before an element came");
-    }
+  private static ConsoleCommand.Failed unanswered(Address replica, IOException e) {
     return new ConsoleCommand.Failed(
         replica
             + " gave no answer: "

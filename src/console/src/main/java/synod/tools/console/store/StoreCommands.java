@@ -152,6 +152,7 @@ public final class StoreCommands {
       }
       return Result.DONE;
     } catch (StoreConnection.Interrupted e) {
+      Thread.currentThread().interrupt();
       return Result.DONE;
     } catch (IOException e) {
       throw new ConsoleCommand.Failed(

@@ -65,6 +65,8 @@ final class StoreConnection implements Closeable {
         return skipPushes(() -> nextWithin(LAST_REPLY_MS));
       } catch (IOException noReply) {
         throw interrupted;
+      } finally {
+        Thread.currentThread().interrupt();
       }
     }
   }

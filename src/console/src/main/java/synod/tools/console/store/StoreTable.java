@@ -57,6 +57,11 @@ public final class StoreTable {
     this.connector = connector;
   }
 
+  /** The commands without their subcommands. */
+  public List<String> names() throws ConsoleCommand.Failed {
+    return load().keySet().stream().filter(name -> !name.contains(" ")).toList();
+  }
+
   /** The commands or subcommands that may follow some words; none if the store cannot be asked. */
   public List<String> next(List<String> words) {
     String start = words.isEmpty() ? "" : String.join(" ", words).toLowerCase(Locale.ROOT) + " ";

@@ -22,7 +22,6 @@ import synod.client.ErrorCode;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
-import synod.tools.console.Prompt;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
@@ -325,10 +324,9 @@ final class MemberCommandsTest extends ConsoleFixture {
 
     assertTrue(commands.run("member"));
     assertTrue(outputLines().get(0).startsWith("member add ID HOST"), this::output);
-    assertEquals(MemberCommands.CHANGES, Prompt.completions(commands, List.of("member", ""), 1));
+    assertEquals(MemberCommands.CHANGES, commands.completions(List.of("member")));
+    assertEquals(List.of("1", "2", "leader"), commands.completions(List.of("member", "remove")));
     assertEquals(
-        List.of("1", "2"), Prompt.completions(commands, List.of("member", "remove", ""), 2));
-    assertEquals(
-        List.of("1", "2"), Prompt.completions(commands, List.of("member", "remove", "1", ""), 3));
+        List.of("1", "2", "leader"), commands.completions(List.of("member", "remove", "1")));
   }
 }

@@ -1,0 +1,178 @@
+package synod.tools.console;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import synod.base.UserText;
+import synod.client.Endpoint;
+import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.store.StoreCommands;
+import synod.tools.console.store.Words;
+
+/** Checks a line, and passes it to the console's command or to the store (rule 38). */
+final class Dispatcher {
+  /** At the end of a line, outside quotes: prints the output as JSON. */
+  private static final String JSON = "--json";
+
+  /** Commands without an end, which therefore cannot print one JSON document. */
+  private static final Set<String> ENDLESS = Set.of("events", "demo", "top");
+
+  private final ClusterClient client;
+  private final Screen screen;
+  private final CommandTable table;
+  private final StoreCommands store;
+  private final Help help;
+  private Optional<ScriptRules> rules = Optional.empty();
+
+  Dispatcher(ClusterClient client, Screen screen, CommandTable table, StoreCommands store) {
+    this.client = client;
+    this.screen = screen;
+    this.table = table;
+    this.store = store;
+    this.help = new Help(screen, table, store.table());
+  }
+
+  Help help() {
+    return help;
+  }
+
+  void beginScript() {
+    rules = Optional.of(new ScriptRules(client));
+  }
+
+  /** Returns false and prints the reason if the line fails. */
+  boolean run(String line) {
+    String stripped = line.stripTrailing();
+    return stripped.endsWith(" " + JSON)
+        ? asJson(() -> parseAndRun(stripped.substring(0, stripped.length() - JSON.length())))
+        : parseAndRun(line);
+  }
+
+  /** Like {@link #run(String)}, for words that a shell has split. */
+  boolean run(List<String> words) {
+    int last = words.size() - 1;
+    return last > 0 && words.get(last).equals(JSON)
+        ? asJson(() -> runWords(words.subList(0, last)))
+        : runWords(words);
+  }
+
+  private boolean asJson(BooleanSupplier command) {
+    screen.beginJson();
+    try {
+      return command.getAsBoolean();
+    } finally {
+      screen.endJson();
+    }
+  }
+
+  private boolean parseAndRun(String line) {
+    try {
+      return runWords(RawText.parseWords(line));
+    } catch (ConsoleCommand.Failed e) {
+      fail(commandOf(line), e);
+      return false;
+    }
+  }
+
+  /** The words of a line without {@code redis} in front, also if its quotes are wrong. */
+  static Words commandOf(String line) {
+    Words words;
+    try {
+      words = new Words(RawText.parseWords(line));
+    } catch (ConsoleCommand.Failed e) {
+      words = Words.of(RawText.encode(line.strip()).split("\\s+", -1));
+    }
+    return words.is(CommandTable.REDIS) ? new Words(words.arguments()) : words;
+  }
+
+  private boolean runWords(List<String> words) {
+    client.forgetMembers();
+    Request request = table.resolve(new Words(words), store.isInTransaction());
+    try {
+      return words.isEmpty() || help.answers(request) || execute(request);
+    } catch (ConsoleCommand.Failed e) {
+      // The store's commands name their own cause, and may use another login.
+      fail(request.words(), request.own().isPresent() ? client.causeOf(e) : e);
+      return false;
+    }
+  }
+
+  private boolean execute(Request request) throws ConsoleCommand.Failed {
+    Words line = request.words();
+    check(request);
+    if (request.own().isPresent()) {
+      request.own().get().run(line.arguments());
+    } else if (!send(line)) {
+      rules.ifPresent(script -> script.failed(line));
+      return false;
+    }
+    rules.ifPresent(script -> script.succeeded(line));
+    return true;
+  }
+
+  private void check(Request request) throws ConsoleCommand.Failed {
+    if (request.own().isPresent()) {
+      checkSyntax(request.own().get(), request.words());
+      checkContext(request);
+    } else if (!request.isLiteral()) {
+      Hints.refuseIfForeign(request.words());
+    }
+    if (rules.isPresent()) {
+      rules.get().check(request, store.isInTransaction());
+    }
+  }
+
+  private static void checkSyntax(ConsoleCommand command, Words line) throws ConsoleCommand.Failed {
+    try {
+      command.parse(line.arguments());
+    } catch (ConsoleCommand.Failed e) {
+      throw new ConsoleCommand.Failed(
+          e.getMessage() + Hints.onWrongArguments(line).map(hint -> "; " + hint).orElse(""));
+    }
+  }
+
+  private void checkContext(Request request) throws ConsoleCommand.Failed {
+    Words line = request.words();
+    String name = "'" + line.name() + "'";
+    if (screen.isJson() && line.isIn(ENDLESS)) {
+      throw new ConsoleCommand.Failed(name + " runs until it is ended; " + JSON + " needs an end");
+    }
+    if (client.database() != 0 && line.isIn(Request.LOADS)) {
+      throw new ConsoleCommand.Failed(name + " uses database 0: 'select 0' first");
+    }
+    if (store.isInTransaction() && request.usesDatabase()) {
+      throw new ConsoleCommand.Failed(
+          name
+              + " is a command of the console, and cannot be queued: 'discard' the transaction,"
+              + " and use the store's commands, such as 'set' and 'del'");
+    }
+  }
+
+  private boolean send(Words line) throws ConsoleCommand.Failed {
+    StoreCommands.Result result;
+    try {
+      result = store.run(line);
+    } catch (ConsoleCommand.Failed e) {
+      throw help.withoutStore(line, e);
+    }
+    if (result == StoreCommands.Result.NO_SUCH_COMMAND) {
+      throw help.noSuchCommand(line);
+    }
+    return result == StoreCommands.Result.DONE;
+  }
+
+  private void fail(Words line, ConsoleCommand.Failed failure) {
+    store.lineFailed(line);
+    rules.ifPresent(script -> script.failed(line));
+    String message = Endpoint.hidePasswords(failure.getMessage());
+    if (failure.isBesideData()) {
+      System.err.println("error: " + UserText.inLine(message));
+    } else {
+      screen.printError(message);
+    }
+  }
+}

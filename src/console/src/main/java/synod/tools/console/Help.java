@@ -1,0 +1,148 @@
+package synod.tools.console;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import synod.commands.table.RedisCommands;
+import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
+import synod.tools.console.shell.Typos;
+import synod.tools.console.store.StoreTable;
+import synod.tools.console.store.Words;
+
+/** Explains the commands of the console and of the store, and finds the one that was mistyped. */
+final class Help {
+  /** A longer usage gets a line of its own. */
+  private static final int USAGE_WIDTH = 22;
+
+  private static final int LINE_WIDTH = 80;
+
+  private final Screen screen;
+  private final CommandTable table;
+  private final StoreTable store;
+
+  Help(Screen screen, CommandTable table, StoreTable store) {
+    this.screen = screen;
+    this.table = table;
+    this.store = store;
+  }
+
+  /** A line with a command after {@code redis} goes to the store, and never to this action. */
+  List<ConsoleCommand> commands() {
+    return List.of(
+        new ConsoleCommand(
+            CommandTable.REDIS,
+            List.of("[COMMAND...]"),
+            "a command of the store; alone, it lists them",
+            arguments -> listStore()),
+        new ConsoleCommand(
+            "help", List.of("[COMMAND...]"), "this list, or what a command does", this::help));
+  }
+
+  /** Prints help if the line asks for it, and returns whether it does. */
+  boolean answers(Request request) throws ConsoleCommand.Failed {
+    Words line = request.words();
+    if (line.isIn(StoreTable.HELP) || line.is("?")) {
+      help(line.arguments());
+      return true;
+    }
+    boolean asks =
+        request.own().isPresent()
+            ? request.own().get().asksForHelp(line.arguments())
+            : store.asksForHelp(line, request.isLiteral());
+    if (asks) {
+      explain(request);
+    }
+    return asks;
+  }
+
+  private void help(List<String> arguments) throws ConsoleCommand.Failed {
+    if (arguments.isEmpty()) {
+      listOwn();
+    } else {
+      explain(table.resolve(new Words(arguments), false));
+    }
+  }
+
+  private void explain(Request request) throws ConsoleCommand.Failed {
+    List<String> lines =
+        request.own().isPresent() ? request.own().get().help() : helpOfStore(request.words());
+    lines.forEach(screen::print);
+  }
+
+  private List<String> helpOfStore(Words command) throws ConsoleCommand.Failed {
+    Optional<String> foreign = Hints.onForeign(command);
+    if (foreign.isPresent()) {
+      return List.of(command.name() + " is no command here; " + foreign.get());
+    }
+    List<String> lines = store.help(command);
+    if (lines.isEmpty()) {
+      throw noSuchCommand(command);
+    }
+    return lines;
+  }
+
+  private void listOwn() {
+    for (ConsoleCommand command : table.all()) {
+      String usage = "  " + command.usage();
+      boolean fits = command.usage().length() <= USAGE_WIDTH;
+      screen.print(fits ? padded(usage) + command.summary() : usage);
+      if (!fits) {
+        screen.print(padded("") + command.summary());
+      }
+    }
+    screen.print("Any other line goes to the store, as in redis-cli: hset user:1 name Ann");
+    screen.print("Add --json to a command to get its output as one JSON object.");
+    screen.print("Quote an argument with blanks: put 'my key' \"a\\nb\"; \\xHH is a byte.");
+  }
+
+  private static String padded(String text) {
+    return text + " ".repeat(USAGE_WIDTH + 2 + 3 - text.length());
+  }
+
+  private void listStore() throws ConsoleCommand.Failed {
+    StringBuilder line = new StringBuilder();
+    for (String name : store.names()) {
+      if (line.length() + name.length() > LINE_WIDTH) {
+        screen.print(line.toString().strip());
+        line.setLength(0);
+      }
+      line.append(name).append(' ');
+    }
+    screen.print(line.toString().strip());
+  }
+
+  // ---------------------------------------------------------------- typos
+
+  /** The error for a name that the store does not know. */
+  ConsoleCommand.Failed noSuchCommand(Words line) {
+    List<String> names = new ArrayList<>(table.names());
+    names.addAll(store.next(List.of()));
+    String hint =
+        table.find(line.name()).isPresent()
+            ? "only the console has it: leave out 'redis'"
+            : didYouMean(line, names).orElse("'help' lists them");
+    return new ConsoleCommand.Failed(
+        "there is no command '" + RawText.decode(line.all().get(0)) + "'; " + hint);
+  }
+
+  /** Adds a hint to the failure of a line that the store has not seen, and that may be a typo. */
+  ConsoleCommand.Failed withoutStore(Words line, ConsoleCommand.Failed failure) {
+    return didYouMean(line, table.names())
+        .filter(hint -> !isKnownOffline(line))
+        .map(hint -> new ConsoleCommand.Failed(failure.getMessage() + ". Or " + hint))
+        .orElse(failure);
+  }
+
+  private static boolean isKnownOffline(Words line) {
+    return line.isIn(CommandTable.SHARED)
+        || RedisCommands.all().stream().anyMatch(command -> line.is(command.usage().name()));
+  }
+
+  private Optional<String> didYouMean(Words line, List<String> names) {
+    return Typos.closest(line.name(), names)
+        .map(name -> table.find(name).map(ConsoleCommand::usage).orElse(name))
+        .map(usage -> "did you mean '" + usage + "'?");
+  }
+}
