@@ -32,12 +32,22 @@ final class Completion {
     }
     return table
         .find(line.name())
-        .map(own -> own.next(line.arguments()).stream().flatMap(this::expand).distinct().toList())
+        .map(
+            own ->
+                own.next(line.arguments()).stream()
+                    .flatMap(word -> expand(line, word))
+                    .distinct()
+                    .toList())
         .orElseGet(() -> store.next(words));
   }
 
-  private Stream<String> expand(String word) {
-    return switch (word) {
+  private Stream<String> expand(Words line, String word) {
+    boolean isMember =
+        word.equals("ID")
+            && line.is("member")
+            && !line.arguments().isEmpty()
+            && !line.is("member add");
+    return switch (isMember ? "REPLICA" : word) {
       case "REPLICA" ->
           Stream.concat(
               client.lastKnown().stream().map(replica -> String.valueOf(replica.id())),

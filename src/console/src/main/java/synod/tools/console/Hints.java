@@ -46,7 +46,7 @@ final class Hints {
           entry("make-mirror", FOLLOW),
           entry("replicaof", FOLLOW),
           entry("slaveof", FOLLOW),
-          entry("shutdown", "'kill REPLICA' ends one replica, and " + inShell("stop") + " all"),
+          entry("shutdown", "'kill REPLICA' ends one replica; to end all, type " + inShell("stop")),
           entry(
               "connect",
               "'use REPLICA' chooses a replica, and " + inShell("console URL") + " a cluster"),

@@ -50,6 +50,9 @@ final class StoreCommandsTest extends StoreFixture {
 
     assertEquals(
         "1# \"f\" => \"v\"\n1~ \"m\"\n(double) 1.5", ok("hgetall h", "smembers s", "zscore z m"));
+    assertEquals(
+        "1# \"k\" => \n   1) (integer) 1\n   2) (integer) 2",
+        ok("eval 'return {map={k={1,2}}}' 0"));
   }
 
   @Test

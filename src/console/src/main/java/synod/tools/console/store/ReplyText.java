@@ -57,12 +57,17 @@ final class ReplyText {
     List<String> entries = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String label = (i + 1) + mark;
-      entries.add(
-          reply.items().subList(i * step, (i + 1) * step).stream()
-              .map(item -> format(item, deeper))
-              .collect(Collectors.joining(" => ", " ".repeat(width - label.length()) + label, "")));
+      String item = format(reply.items().get(i * step), deeper);
+      String value = step == 1 ? "" : mapped(reply.items().get(i * step + 1), deeper);
+      entries.add(" ".repeat(width - label.length()) + label + item + value);
     }
     return String.join("\n" + indent, entries);
+  }
+
+  /** A value of several lines begins below its key. */
+  private static String mapped(WireReply value, String indent) {
+    String text = format(value, indent);
+    return " => " + (text.contains("\n") ? "\n" + indent : "") + text;
   }
 
   private static String report(String raw) {
