@@ -55,7 +55,7 @@ final class Dispatcher {
   /** Like {@link #run(String)}, for words that a shell has split. */
   boolean run(List<String> words) {
     int last = words.size() - 1;
-    return last > 0 && words.get(last).equals(JSON)
+    return (last > 0 && words.get(last).equals(JSON))
         ? asJson(() -> runWords(words.subList(0, last)))
         : runWords(words);
   }
