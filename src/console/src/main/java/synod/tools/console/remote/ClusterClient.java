@@ -6,11 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import synod.base.UserText;
 import synod.client.Access;
 import synod.client.ErrorCode;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.top.ReplicaStatus;
+import synod.tools.top.Verdict;
 
 /**
  * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
@@ -36,6 +39,9 @@ public final class ClusterClient {
   /** For a replica that no other one can stand in for. It may be busy, or have just started. */
   private static final int PATIENT_PING_TIMEOUT_MS = 3000;
 
+  /** The argument that stands for the id of the replica that leads. */
+  public static final String LEADER = "leader";
+
   private final Routes routes;
   private List<Address> replicas;
   private final Connections connections = new Connections();
@@ -50,6 +56,10 @@ public final class ClusterClient {
 
   private final List<Address> order = new ArrayList<>();
   private boolean knowsMembers;
+
+  /** The leader for the present command, so that all its arguments mean the same replica. */
+  private Optional<Integer> leader = Optional.empty();
+
   private int database;
 
   public ClusterClient(List<Address> replicas) {
@@ -98,9 +108,10 @@ public final class ClusterClient {
     return replicas;
   }
 
-  /** The members may have changed since the last command. */
+  /** The members and the leader may have changed since the last command. */
   public void forgetMembers() {
     knowsMembers = false;
+    leader = Optional.empty();
   }
 
   private void askForMembers() {
@@ -143,13 +154,32 @@ public final class ClusterClient {
     return replicas.get(0).access();
   }
 
-  public Address find(String id) throws ConsoleCommand.Failed {
+  /** The member with this id, or the one that leads for {@link #LEADER}. */
+  public Address find(String argument) throws ConsoleCommand.Failed {
+    String id = argument.equalsIgnoreCase(LEADER) ? String.valueOf(leader()) : argument;
     return replicas().stream()
         .filter(replica -> String.valueOf(replica.id()).equals(id))
         .findFirst()
         .orElseThrow(
             () ->
                 new ConsoleCommand.Failed("there is no replica '" + id + "'; there are " + ids()));
+  }
+
+  /** Asks all members, because a single one may still name a leader that was deposed. */
+  private int leader() throws ConsoleCommand.Failed {
+    if (leader.isEmpty()) {
+      Map<Integer, ReplicaStatus> statuses = Poll.status(replicas(), PATIENT_PING_TIMEOUT_MS);
+      Set<Integer> withoutRoute =
+          replicas.stream()
+              .filter(one -> !one.hasRoute())
+              .map(Address::id)
+              .collect(Collectors.toSet());
+      leader = new Verdict(statuses, withoutRoute).leader();
+    }
+    return leader.orElseThrow(
+        () ->
+            new ConsoleCommand.Failed(
+                "no replica leads at the moment; 'explain leader' tells why. Name a replica by its id"));
   }
 
   private String ids() {
