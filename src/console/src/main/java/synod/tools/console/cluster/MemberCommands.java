@@ -16,6 +16,11 @@ public final class MemberCommands {
   public static final List<String> CHANGES = List.of("add", "remove", "replace", "move", "set");
   static final String DRY_RUN = "DRYRUN";
 
+  private static final String LIST = "list";
+  private static final String USAGE =
+      "usage: member list, or member "
+          + String.join("|", CHANGES)
+          + " ID...; 'member' alone explains it";
   private static final String NEWCOMER = "newcomer.";
 
   private static final String HELP =
@@ -25,10 +30,11 @@ public final class MemberCommands {
       member replace ID...                                   these go on with a new disk or machine
       member move ID HOST ARTERY-PORT LINK-PORT CLIENT-PORT  a member has another address
       member set ID...                                       the whole new list, all in one step
+      member list                                            the members, and where they are
       A list may name several members, and a new one with its address as in 'add'. After a member:
       voter, non-voting, priority N, and announce HOST PORT [sentinel PORT] if clients find it at
       another address. At the end: quorums PHASE1 PHASE2, and dryrun, which only tells what would
-      change.""";
+      change. 'leader' stands for the ID of the replica that leads.""";
 
   private final ClusterClient client;
   private final Screen screen;
@@ -44,14 +50,14 @@ public final class MemberCommands {
             "members", List.of(), "the members, and where they are", arguments -> members()),
         new ConsoleCommand(
             "member",
-            List.of("[" + String.join("|", CHANGES) + "]", "[ID...]"),
+            List.of("[" + LIST + "|" + String.join("|", CHANGES) + "]", "[ARGUMENT...]"),
             "change the members; 'member' alone explains it",
             this::member),
         new ConsoleCommand(
             "quorums",
             List.of("PHASE1", "PHASE2", "[dryrun]"),
             "how many replicas an election and a write need",
-            arguments -> change("QUORUMS", arguments)));
+            this::quorums));
   }
 
   // ---------------------------------------------------------------- members
@@ -116,9 +122,24 @@ public final class MemberCommands {
   private void member(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       HELP.lines().forEach(screen::print);
-    } else {
-      change("MEMBER", arguments);
+      return;
     }
+    String kind = arguments.get(0).toLowerCase(Locale.ROOT);
+    if (kind.equals(LIST) && arguments.size() == 1) {
+      members();
+    } else if (CHANGES.contains(kind) && arguments.size() > 1 && MemberIds.isId(arguments.get(1))) {
+      change("MEMBER", MemberIds.resolve(arguments, client));
+    } else {
+      throw new ConsoleCommand.Failed(USAGE);
+    }
+  }
+
+  private void quorums(List<String> arguments) throws ConsoleCommand.Failed {
+    if (!String.join(" ", arguments).matches("(?i)[0-9]+ [0-9]+( " + DRY_RUN + ")?")) {
+      throw new ConsoleCommand.Failed(
+          "usage: quorums PHASE1 PHASE2 [dryrun], such as 'quorums 4 2'");
+    }
+    change("QUORUMS", arguments);
   }
 
   /** First tells what the change does, then makes it. */

@@ -329,4 +329,39 @@ final class MemberCommandsTest extends ConsoleFixture {
     assertEquals(
         List.of("1", "2", "leader"), commands.completions(List.of("member", "remove", "1")));
   }
+
+  @Test
+  void memberListPrintsTheMembers() throws IOException {
+    AtomicReference<String> list = new AtomicReference<>(members(0));
+    try (FakeReplica replica = new FakeReplica(asked -> list.get())) {
+      list.set(members(1, replica.address(1)));
+      Commands commands = commands(replica.address(1));
+      assertTrue(commands.run("members"), this::output);
+      List<String> once = outputLines();
+
+      assertTrue(commands.run("member list"), this::output);
+
+      assertEquals(Stream.concat(once.stream(), once.stream()).toList(), outputLines());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "member promote 3",
+        "member list 3",
+        "member remove",
+        "member dryrun",
+        "member remove dryrun",
+        "quorums 3 3 now",
+        "quorums 3 dryrun"
+      })
+  void sendsNothingOfALineThatItDoesNotUnderstand(String line) throws IOException {
+    try (FakeReplica replica = new FakeReplica(asked -> items())) {
+      assertFalse(commands(replica.address(1)).run(line));
+
+      assertTrue(output().contains("usage: "), this::output);
+      assertEquals(List.of(), replica.requests());
+    }
+  }
 }
