@@ -51,11 +51,7 @@ final class Demo {
   }
 
   void run() throws ConsoleCommand.Failed {
-    await(RECOVERY_MS, this::isHealthy);
-    if (!isHealthy()) {
-      throw new ConsoleCommand.Failed(
-          "the demo needs every replica and a leader; 'status' shows them");
-    }
+    new DemoSetup(replicas, screen, launcher).run();
     CountDownLatch ended = new CountDownLatch(1);
     Thread hook = endWithTheConsole(Thread.currentThread(), ended);
     try {
@@ -131,8 +127,7 @@ final class Demo {
   }
 
   private boolean isHealthy() {
-    ClusterStatus status = ClusterStatus.query(replicas);
-    return status.up().size() == replicas.size() && status.leader().isPresent();
+    return DemoSetup.isReady(ClusterStatus.query(replicas), replicas);
   }
 
   private void begin(String text) throws ConsoleCommand.Failed {
