@@ -1,6 +1,7 @@
 package synod.tools.console.top;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -77,8 +78,11 @@ public final class TopCommand {
         TopScreen top = new TopScreen(on, screen.style() != Screen.Style.PLAIN)) {
       poller.start();
       top.run(view, keys);
+    } catch (InterruptedIOException e) {
+      // The prompt was handling a Ctrl-C while the view opened. That ends the view like any other.
     } catch (IOException e) {
-      throw new ConsoleCommand.Failed("the terminal is closed: " + e.getMessage());
+      throw new ConsoleCommand.Failed(
+          "the terminal is closed" + (e.getMessage() == null ? "" : ": " + e.getMessage()));
     }
   }
 

@@ -31,6 +31,8 @@ final class TopScreen implements AutoCloseable {
   private final Display display;
   private final Attributes savedAttributes;
   private final Terminal.SignalHandler savedHandler;
+  private final Terminal.SignalHandler savedInterruptHandler;
+  private final AtomicBoolean interrupted = new AtomicBoolean();
   private final AtomicBoolean resized = new AtomicBoolean(true);
   private final AtomicBoolean restored = new AtomicBoolean();
   private final Thread shutdownHook = new Thread(this::restore, "top-restore");
@@ -38,6 +40,13 @@ final class TopScreen implements AutoCloseable {
   TopScreen(Terminal terminal, boolean colour) {
     this.terminal = terminal;
     this.colour = colour;
+    // Ctrl-C can arrive as a signal too. The handler of the prompt would interrupt this thread,
+    // and the next call of the terminal would fail. It may have done so before the view opens.
+    this.savedInterruptHandler =
+        terminal.handle(Terminal.Signal.INT, signal -> interrupted.set(true));
+    if (Thread.interrupted()) {
+      interrupted.set(true);
+    }
     this.display = new Display(terminal, true);
     this.savedAttributes = terminal.enterRawMode();
     Attributes raw = terminal.getAttributes();
@@ -62,10 +71,10 @@ final class TopScreen implements AutoCloseable {
         : Line.Symbols.ASCII;
   }
 
-  /** Draws the view until a key ends it. */
+  /** Draws the view until a key or Ctrl-C ends it. */
   void run(View view, TopKeys keys) throws IOException {
     boolean open = true;
-    while (open) {
+    while (open && !interrupted.get()) {
       draw(view);
       int key = readKey();
       if (key == NonBlockingReader.EOF) {
@@ -136,6 +145,7 @@ final class TopScreen implements AutoCloseable {
       terminal.flush();
       terminal.setAttributes(savedAttributes);
       terminal.handle(Terminal.Signal.WINCH, savedHandler);
+      terminal.handle(Terminal.Signal.INT, savedInterruptHandler);
     }
   }
 
