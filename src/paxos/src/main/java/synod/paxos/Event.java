@@ -18,8 +18,13 @@ public sealed interface Event {
 
   record Prepared(Ballot ballot, long from) implements Event {}
 
-  /** Phase 1 is done: {@code adopted} slots keep an earlier batch, {@code gaps} become no-ops. */
-  record Recovered(Ballot ballot, long from, int adopted, int gaps) implements Event {}
+  /**
+   * Phase 1 is done: {@code adopted} slots keep an earlier batch, {@code gaps} become no-ops.
+   *
+   * @param acceptors the quorum whose promises have completed it
+   */
+  record Recovered(Ballot ballot, long from, int adopted, int gaps, List<ReplicaId> acceptors)
+      implements Event {}
 
   /** The batch that is proposed next in this slot is one that was accepted at an earlier ballot. */
   record Adopted(Ballot ballot, long slot, Ballot from) implements Event {}
@@ -134,15 +139,36 @@ public sealed interface Event {
      * Why this replica has won.
      *
      * @param prefix the last slot that it knew to be chosen
-     * @param equal the number of candidates with that prefix
+     * @param compared the candidates among which the reason has decided, with the winner
+     * @param passedOver the voters that have lost in spite of a higher id, priority or prefix, or
+     *     because they led before
      */
-    public record Merit(Elected.Reason reason, long prefix, int equal) {}
+    public record Merit(
+        Elected.Reason reason,
+        long prefix,
+        List<ReplicaId> compared,
+        List<PassedOver> passedOver) {}
+
+    public record PassedOver(ReplicaId replica, Obstacle obstacle) {}
+
+    /** The first rule of an election by which a voter has lost, in the order of the rules. */
+    public enum Obstacle {
+      ABSENT,
+      NOT_ELIGIBLE,
+      NO_QUORUM,
+      SHORTER_PREFIX,
+      LED_BEFORE,
+      LOWER_PRIORITY,
+      LOWER_ID
+    }
 
     public enum Reason {
       ONLY_CANDIDATE,
       LONGEST_PREFIX,
       PRIORITY,
-      ID
+      ID,
+      /** The election was forced, and only the leader had an equally long prefix. */
+      LEADER_YIELDS
     }
   }
 

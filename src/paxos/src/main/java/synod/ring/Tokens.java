@@ -7,7 +7,6 @@ import java.util.Optional;
 import synod.paxos.Ballot;
 import synod.paxos.Event.Elected;
 import synod.paxos.Event.Elected.Merit;
-import synod.paxos.Event.Elected.Reason;
 import synod.paxos.Message.Token;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
@@ -97,18 +96,7 @@ final class Tokens {
   static Elected elected(Ring ring, Token token, ReplicaId winner) {
     List<ReplicaId> suspecters =
         replicas(token.path().stream().filter(TokenEntry::suspects).toList());
-    Merit merit = merit(ring, eligible(ring, token.path()), winner);
+    Merit merit = new ElectionReasons(ring, token, winner).merit();
     return new Elected(token.round(), winner, suspecters, token.forced(), merit);
-  }
-
-  private static Merit merit(Ring ring, List<TokenEntry> able, ReplicaId winner) {
-    long longest = able.stream().mapToLong(TokenEntry::chosen).max().orElse(0);
-    List<ReplicaId> equal = replicas(able.stream().filter(e -> e.chosen() == longest).toList());
-    if (equal.size() == 1) {
-      return new Merit(
-          able.size() == 1 ? Reason.ONLY_CANDIDATE : Reason.LONGEST_PREFIX, longest, 1);
-    }
-    long rivals = equal.stream().filter(id -> ring.priority(id) >= ring.priority(winner)).count();
-    return new Merit(rivals == 1 ? Reason.PRIORITY : Reason.ID, longest, equal.size());
   }
 }

@@ -70,7 +70,7 @@ class EventsTest {
         List.of(
             new Event.BallotMade(OURS),
             new Event.Prepared(OURS, 7),
-            new Event.Recovered(OURS, 7, 0, 0),
+            new Event.Recovered(OURS, 7, 0, 0, Probe.replicas(2)),
             new Event.Proposed(OURS, 7, Batch.noOp(0).size()),
             new Event.Retransmitted(OURS, 7),
             new Event.Led(OURS, 7),

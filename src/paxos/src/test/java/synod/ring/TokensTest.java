@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,45 @@ class TokensTest {
     assertEquals(Optional.of(new ReplicaId(winner)), Tokens.winner(ring, path, forced));
   }
 
+  /** Replica 2 led before. A prefix of -1 means that the token has not visited the replica. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          5 |  5 | 0 0 0 | false | 3 ID [1, 2, 3] []
+          5 | -1 | 0 0 0 | false | 2 ID [1, 2] [3 ABSENT]
+          5 |  4 | 0 0 0 | false | 2 ID [1, 2] [3 SHORTER_PREFIX]
+          5 |  5 | 1 1 0 | false | 2 ID [1, 2] [3 LOWER_PRIORITY]
+          5 |  5 | 0 0 1 | false | 3 PRIORITY [1, 2, 3] []
+          4 |  5 | 0 1 0 | false | 3 ID [1, 3] [2 SHORTER_PREFIX]
+          5 |  5 | 0 0 0 | true  | 3 ID [1, 3] [2 LED_BEFORE]
+          5 |  5 | 1 2 0 | true  | 1 PRIORITY [1, 3] [2 LED_BEFORE, 3 LOWER_PRIORITY]
+          5 |  4 | 0 0 0 | true  | 1 LEADER_YIELDS [1, 2] [2 LED_BEFORE, 3 SHORTER_PREFIX]
+          6 |  5 | 0 0 0 | true  | 2 LONGEST_PREFIX [1, 2, 3] [3 SHORTER_PREFIX]
+          """)
+  void theReasonIsTheRuleThatHasDecided(
+      long chosen2, long chosen3, String priorities, boolean forced, String expected) {
+    Map<ReplicaId, Integer> byId = new TreeMap<>();
+    ALL.forEach(id -> byId.put(id, Integer.valueOf(priorities.split(" ", -1)[id.number() - 1])));
+    List<TokenEntry> path =
+        Stream.of(
+                entry(ONE, true, 5, true, ALL),
+                entry(TWO, true, chosen2, true, ALL),
+                entry(THREE, true, chosen3, true, ALL))
+            .filter(entry -> entry.chosen() >= 0)
+            .toList();
+
+    assertEquals(expected, reasons(new Ring(ALL, byId, Quorums.majority(3)), path, forced));
+  }
+
+  private static String reasons(Ring ring, List<TokenEntry> path, boolean forced) {
+    ReplicaId winner = Tokens.winner(ring, path, forced).orElseThrow();
+    var merit = Tokens.elected(ring, new Token(8, ONE, path, forced), winner).merit();
+    var losers = merit.passedOver().stream().map(one -> one.replica() + " " + one.obstacle());
+    return winner + " " + merit.reason() + " " + merit.compared() + " " + losers.toList();
+  }
+
   @Test
   void aReplicaThatReachesNoQuorumOrIsNotEligibleDoesNotWin() {
     List<TokenEntry> path =
@@ -60,6 +100,7 @@ class TokensTest {
             entry(THREE, true, 9, true, List.of(THREE)));
 
     assertEquals(Optional.of(ONE), Tokens.winner(RING, path, false));
+    assertEquals("1 ONLY_CANDIDATE [1] [2 NOT_ELIGIBLE, 3 NO_QUORUM]", reasons(RING, path, false));
     assertEquals(Optional.empty(), Tokens.winner(RING, path.subList(1, 3), false));
   }
 

@@ -21,7 +21,7 @@ import synod.paxos.Event;
  * live view, {@code explain} and traces all use it.
  *
  * <p>Kinds and names of fields are an interface for programs, and people search the log for the
- * sentences. Consoles of earlier versions read the sentences as well. So add, but change nothing.
+ * sentences. So never change a kind or a name, and change a sentence only if it misleads.
  */
 public final class EventText {
   private EventText() {}
@@ -35,12 +35,7 @@ public final class EventText {
               Event.Prepared.class,
               notice("sent prepare at ballot {ballot} for all slots from {slot}"),
               e -> List.of(e.ballot(), e.from())),
-          row(
-              Event.Recovered.class,
-              notice(
-                  "a quorum promised ballot {ballot}: proposes from slot {slot}, {adopted} adopted,"
-                      + " {gaps} gaps"),
-              e -> List.of(e.ballot(), e.from(), e.adopted(), e.gaps())),
+          row(Event.Recovered.class, EventText::recovered),
           row(
               Event.Proposed.class,
               debug("proposed slot {slot} at ballot {ballot}, {bytes} bytes"),
@@ -82,6 +77,14 @@ public final class EventText {
               Event.ReadsRide.class,
               debug("{reads} reads ride on slot {slot} at ballot {ballot}"),
               e -> List.of(e.reads(), e.slot(), e.ballot())));
+
+  private static Sentence recovered(Event.Recovered e) {
+    return notice(
+            "a quorum promised ballot {ballot}: proposes from slot {slot}, {adopted} adopted,"
+                + " {gaps} gaps")
+        .fill(e.ballot(), e.from(), e.adopted(), e.gaps())
+        .with("acceptors", e.acceptors());
+  }
 
   /** Without a higher ballot it reached no quorum, and a person should look at that. */
   private static Sentence stoodDown(Event.StoodDown e) {
@@ -198,35 +201,43 @@ public final class EventText {
 
   // ---------------------------------------------------------------- elector
 
+  private static final String TOKEN = "the round-{round} token of replica {initiator}";
+
   private static final List<Row<?>> ELECTOR =
       List.of(
           row(Event.LeaderChanged.class, e -> leader(e.ballot())),
           row(Event.Suspected.class, EventText::suspected),
           row(
               Event.TokenStarted.class,
-              verbose("starts a token, round {round}"),
+              verbose("starts an election with a token for round {round}"),
               e -> List.of(Ballot.numberOf(e.round()))),
-          row(
-              Event.TokenForwarded.class,
-              verbose("token {round} of {initiator} goes to {to} with {entries}"),
-              e -> List.of(Ballot.numberOf(e.round()), e.initiator(), e.to(), e.entries())),
+          row(Event.TokenForwarded.class, EventText::forwarded),
           row(
               Event.HopSkipped.class,
-              verbose("token {round} of {initiator} skips {skipped}, which is silent"),
+              verbose(TOKEN + " skips replica {skipped}, which is silent"),
               e -> List.of(Ballot.numberOf(e.round()), e.initiator(), e.skipped())),
-          row(
-              Event.RingClosed.class,
-              verbose("token {round} of {initiator} has been at {path}"),
-              e -> List.of(Ballot.numberOf(e.round()), e.initiator(), e.path())),
+          row(Event.RingClosed.class, EventText::closed),
           row(
               Event.PeersAsked.class,
-              verbose("the ring does not close: asks all, round {round}"),
+              verbose("the ring does not close: asks all replicas directly in round {round}"),
               e -> List.of(Ballot.numberOf(e.round()))),
           row(Event.Elected.class, EventText::elected),
           row(Event.ElectionAborted.class, EventText::aborted),
           row(Event.TakeoverEnded.class, EventText::takeover),
           row(Event.ReachChanged.class, verbose("reaches {replicas}"), e -> List.of(e.reach())),
           row(Event.ClockCompared.class, e -> clock(e).with("clock", e.state())));
+
+  private static Sentence forwarded(Event.TokenForwarded e) {
+    String visited = e.entries() == 1 ? "{entries} replica" : "{entries} replicas";
+    return verbose("passes " + TOKEN + " to replica {to}; it has visited " + visited)
+        .fill(Ballot.numberOf(e.round()), e.initiator(), e.to(), e.entries());
+  }
+
+  private static Sentence closed(Event.RingClosed e) {
+    String visited = e.path().size() == 1 ? "only replica {path}" : "replicas {path}";
+    return verbose("closes the ring: " + TOKEN + " has visited " + visited)
+        .fill(Ballot.numberOf(e.round()), e.initiator(), e.path());
+  }
 
   private static Sentence elected(Event.Elected e) {
     return notice("round {round} names replica {winner}: {why}")

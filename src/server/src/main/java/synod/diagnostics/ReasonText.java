@@ -1,8 +1,11 @@
 package synod.diagnostics;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import synod.paxos.Event;
+import synod.paxos.Event.Elected.Obstacle;
+import synod.paxos.Event.Elected.PassedOver;
 import synod.paxos.ReplicaId;
 
 /** The reasons of events in English: the field {@code why} of {@link EventText}. */
@@ -26,17 +29,42 @@ public final class ReasonText {
         event.forced()
             ? "it was asked for"
             : "no leader was heard by " + ids(event.suspecters(), " ");
-    return occasion + "; " + of(event.merit());
+    List<String> clauses = new ArrayList<>(List.of(occasion));
+    for (Obstacle obstacle : Obstacle.values()) {
+      List<ReplicaId> losers =
+          event.merit().passedOver().stream()
+              .filter(loser -> loser.obstacle() == obstacle)
+              .map(PassedOver::replica)
+              .toList();
+      if (!losers.isEmpty()) {
+        clauses.add(replicas(losers) + " " + of(obstacle));
+      }
+    }
+    clauses.add("replica " + event.winner() + " " + of(event.merit()));
+    return String.join("; ", clauses);
+  }
+
+  private static String of(Obstacle obstacle) {
+    return switch (obstacle) {
+      case ABSENT -> "took no part";
+      case NOT_ELIGIBLE -> "could not stand as a candidate";
+      case NO_QUORUM -> "reached no quorum";
+      case SHORTER_PREFIX -> "knew fewer chosen slots";
+      case LED_BEFORE -> "led before, so it ranked last";
+      case LOWER_PRIORITY -> "had a lower priority";
+      case LOWER_ID -> "had a lower id";
+    };
   }
 
   private static String of(Event.Elected.Merit merit) {
-    String ofEquals =
-        " of " + merit.equal() + " equally up-to-date candidates, at slot " + merit.prefix();
+    String amongEquals = " among " + replicas(merit.compared()) + ", all at slot " + merit.prefix();
     return switch (merit.reason()) {
-      case ONLY_CANDIDATE -> "the only one that may lead and reaches a quorum";
-      case LONGEST_PREFIX -> "it knew the longest chosen prefix, up to slot " + merit.prefix();
-      case PRIORITY -> "the highest priority" + ofEquals;
-      case ID -> "the highest id" + ofEquals;
+      case ONLY_CANDIDATE -> "was the only candidate that reached a quorum";
+      case LONGEST_PREFIX ->
+          "knew the longest chosen prefix of all candidates, up to slot " + merit.prefix();
+      case LEADER_YIELDS -> "was the only other candidate at slot " + merit.prefix();
+      case PRIORITY -> "had the highest priority" + amongEquals;
+      case ID -> "had the highest id" + amongEquals;
     };
   }
 
@@ -58,6 +86,10 @@ public final class ReasonText {
       case NO_LEADER -> "no leader is known that could hand over";
       case NOT_HANDED_OVER -> "the leader did not hand over in time";
     };
+  }
+
+  private static String replicas(List<ReplicaId> ids) {
+    return (ids.size() == 1 ? "replica " : "replicas ") + ids(ids, " ");
   }
 
   private static String ids(List<ReplicaId> replicas, String separator) {

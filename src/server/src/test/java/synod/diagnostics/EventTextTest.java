@@ -17,6 +17,8 @@ import synod.fixtures.Samples;
 import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Event;
+import synod.paxos.Event.Elected.Obstacle;
+import synod.paxos.Event.Elected.PassedOver;
 import synod.paxos.ReplicaId;
 
 class EventTextTest {
@@ -50,7 +52,8 @@ class EventTextTest {
       events.add(new Event.StoodDown(BALLOT, Ballot.NONE, reason));
     }
     for (var reason : Event.Elected.Reason.values()) {
-      var merit = new Event.Elected.Merit(reason, 12, 3);
+      var merit =
+          new Event.Elected.Merit(reason, 12, List.of(two.get(0), BALLOT.replica()), List.of());
       events.add(new Event.Elected(7, BALLOT.replica(), two, false, merit));
     }
     for (var reason : Event.ElectionAborted.Reason.values()) {
@@ -72,6 +75,22 @@ class EventTextTest {
         events().stream().map(EventText::happened).map(EventLine::write).collect(joining("\n"));
 
     assertEquals(Files.readString(KNOWN).strip(), lines);
+  }
+
+  @Test
+  void anElectionTellsWhyHigherIdsHaveLost() {
+    List<ReplicaId> ids = Stream.of(1, 2, 3, 4, 5, 6).map(ReplicaId::new).toList();
+    var losers =
+        List.of(
+            new PassedOver(ids.get(3), Obstacle.LED_BEFORE),
+            new PassedOver(ids.get(4), Obstacle.ABSENT),
+            new PassedOver(ids.get(5), Obstacle.ABSENT));
+    var merit = new Event.Elected.Merit(Event.Elected.Reason.ID, 12, ids.subList(0, 3), losers);
+
+    assertEquals(
+        "it was asked for; replicas 5 6 took no part; replica 4 led before, so it ranked last;"
+            + " replica 3 had the highest id among replicas 1 2 3, all at slot 12",
+        ReasonText.of(new Event.Elected(7, ids.get(2), ids.subList(0, 4), true, merit)));
   }
 
   @Test

@@ -2,6 +2,7 @@ package synod.process.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -58,7 +59,7 @@ class TopIT {
 
       keys(socket, "k", "y");
       await(socket, "the dead process", leader + ". +down");
-      await(socket, "an election", "starts a token, round");
+      await(socket, "an election", "starts an election with a token");
       await(socket, "four that serve", "serving: leader \\d, quorum 4 of 5");
       assertTrue(leader(screen(socket)) != leader, () -> screen(socket));
 
@@ -70,6 +71,14 @@ class TopIT {
       await(socket, "the prompt again", "synod>$");
       keys(socket, "leader", "Enter");
       await(socket, "an answer at the prompt", "(?m)^replica \\d");
+
+      for (int i = 0; i < 5; i++) {
+        keys(socket, "top", "Enter");
+        await(socket, "the view again", "q quit$");
+        keys(socket, "C-c");
+        await(socket, "the prompt after Ctrl-C", "synod>$");
+        assertFalse(screen(socket).contains("error"), () -> screen(socket));
+      }
     } finally {
       end(socket);
     }

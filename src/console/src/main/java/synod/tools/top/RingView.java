@@ -23,11 +23,13 @@ final class RingView {
     }
 
     private String text() {
-      String name = "token " + round + " of " + initiator;
+      String prefix = "round " + round + ": ";
       if (closed) {
-        return name + " has been round";
+        return prefix + "replica " + to + " has closed the ring";
       }
-      return from == to ? name + " starts" : name + ": " + from + " > " + to;
+      return from == to
+          ? prefix + "replica " + initiator + " starts a token"
+          : prefix + "the token goes from " + from + " to " + to;
     }
   }
 

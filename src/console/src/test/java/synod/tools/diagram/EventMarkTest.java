@@ -12,7 +12,7 @@ class EventMarkTest {
   /** The reasons are long, and the tooltip has them. */
   @Test
   void anElectedReplicaIsNamedWithoutTheReasons() {
-    var merit = new Event.Elected.Merit(Event.Elected.Reason.ID, 12, 3);
+    var merit = new Event.Elected.Merit(Event.Elected.Reason.ID, 12, List.of(), List.of());
     Event elected = new Event.Elected(7, new ReplicaId(5), List.of(new ReplicaId(1)), false, merit);
 
     assertEquals("names replica 5", EventMark.of(EventText.happened(elected)).label());

@@ -155,15 +155,23 @@ final class ViewTest {
     report(2, new Event.TokenForwarded(4, new ReplicaId(1), new ReplicaId(3), 2));
 
     assertTrue(text().contains("A token goes round the ring"), this::text);
-    assertTrue(text().contains("1 > 2 > [3] > 4 > (5) > 1   token 4 of 1: 2 > 3"), this::text);
+    assertTrue(
+        text().contains("1 > 2 > [3] > 4 > (5) > 1   round 4: the token goes from 2 to 3"),
+        this::text);
     assertTrue(
         text().contains("1 2  suspects replica 5, the leader at ballot 7.5: silent for 1200 ms"),
         this::text);
-    assertTrue(text().contains("2  token 4 of 1 goes to 3 with 2"), this::text);
+    assertTrue(
+        text()
+            .replaceAll("\\s+", " ")
+            .contains(
+                "2 passes the round-4 token of replica 1 to replica 3; it has visited 2 replicas"),
+        this::text);
 
     report(1, new Event.RingClosed(4, new ReplicaId(1), ids(1, 2, 3, 4)));
     report(4, new Event.TokenForwarded(4, new ReplicaId(1), new ReplicaId(2), 4));
-    assertTrue(text().contains("[1] > 2 > 3 > 4 > (5) > 1   token 4 of 1 has been round"));
+    assertTrue(
+        text().contains("[1] > 2 > 3 > 4 > (5) > 1   round 4: replica 1 has closed the ring"));
 
     report(4, new Event.Led(ballot(8, 4), 121));
     assertTrue(text().contains("4  leads at ballot 8.4: its no-op is chosen in slot 121"));

@@ -128,7 +128,9 @@ final class Leader {
     phase2.begin(ballot, phase1.first());
     lease.begin(ballot, ownNoOp());
     lastProgress = now;
-    out.emit(new Event.Recovered(ballot, phase1.first(), phase1.adoptions(), phase1.gaps()));
+    out.emit(
+        new Event.Recovered(
+            ballot, phase1.first(), phase1.adoptions(), phase1.gaps(), phase1.acceptors()));
     proposeWhatFits(out);
   }
 

@@ -1,6 +1,7 @@
 package synod.paxos.proposer;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -89,6 +90,11 @@ final class Phase1 {
 
   boolean complete() {
     return quorums.isPhase1(finished);
+  }
+
+  /** The acceptors whose whole promise has arrived. */
+  List<ReplicaId> acceptors() {
+    return List.copyOf(finished);
   }
 
   /** The same question to the acceptors, without their answers so far. */

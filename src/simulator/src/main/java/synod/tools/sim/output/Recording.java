@@ -101,7 +101,8 @@ public final class Recording implements Observer {
   /** The proposer believes that it adopts, see {@code RunWithoutAdoption}. */
   private static Event withoutAdoption(Event event) {
     return event instanceof Event.Recovered recovered
-        ? new Event.Recovered(recovered.ballot(), recovered.from(), 0, recovered.gaps())
+        ? new Event.Recovered(
+            recovered.ballot(), recovered.from(), 0, recovered.gaps(), recovered.acceptors())
         : event;
   }
 
