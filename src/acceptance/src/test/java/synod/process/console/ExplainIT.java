@@ -59,6 +59,13 @@ class ExplainIT {
     String led = exec("explain leader");
     assertTrue(led.contains("replica " + next + " leads at ballot"), led);
     assertTrue(led.contains("no leader was heard by"), led);
+    assertTrue(
+        led.matches("(?s).*  token     replica \\d started it.* passed it to replica .*"), led);
+    String survivor = "[1-5&&[^" + leader + "]]";
+    assertTrue(
+        led.matches("(?s).*  phase 1 +\\S+ replicas( " + survivor + "){3,4} promised .*"), led);
+    String used = exec("use leader");
+    assertTrue(used.contains("commands go to replica " + next), used);
     assertTrue(led.contains("  do        start " + leader), led);
     String history = exec("history 30");
     assertTrue(history.contains("hears nothing any more from " + leader), history);

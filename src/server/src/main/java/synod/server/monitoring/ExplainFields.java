@@ -42,6 +42,7 @@ import synod.store.log.SessionId;
  *     last.Led.at last.Led.text ...                   the last event of each of many kinds
  *     elected.round elected.winner elected.why  closed.round closed.path  led.ballot
  *     stooddown.ballot  takeover.leads
+ *     recovered.ballot recovered.by recovered.from recovered.adopted recovered.gaps    phase 1
  * </pre>
  */
 final class ExplainFields {
@@ -179,6 +180,12 @@ final class ExplainFields {
     } else if (event instanceof Event.RingClosed e) {
       put("closed.round", e.round());
       put("closed.path", ReplicaId.join(" ", e.path()));
+    } else if (event instanceof Event.Recovered e) {
+      put("recovered.ballot", e.ballot());
+      put("recovered.by", ReplicaId.join(" ", e.acceptors()));
+      put("recovered.from", e.from());
+      put("recovered.adopted", e.adopted());
+      put("recovered.gaps", e.gaps());
     } else if (event instanceof Event.Led e) {
       put("led.ballot", e.ballot());
     } else if (event instanceof Event.StoodDown e) {

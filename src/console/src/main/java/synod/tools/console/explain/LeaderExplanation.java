@@ -121,6 +121,7 @@ final class LeaderExplanation {
             leader.text("led.ballot"),
             leader.time("last.led.at")));
     lines.addAll(LeadershipOrigin.lines(leader, answers));
+    lines.addAll(LeadershipOrigin.phase1(leader, answers));
     List<Integer> followers =
         answers.stream()
             .filter(answer -> answer.text("leader").equals(String.valueOf(leader.id())))

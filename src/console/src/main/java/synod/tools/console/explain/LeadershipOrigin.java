@@ -23,7 +23,7 @@ final class LeadershipOrigin {
             .filter(answer -> hasElected(answer, leader))
             .max(Comparator.comparingLong(answer -> answer.number("elected.round")));
     return closer
-        .map(LeadershipOrigin::election)
+        .map(one -> election(one, leader))
         .orElseGet(() -> List.of("  why       " + other(leader)));
   }
 
@@ -36,7 +36,7 @@ final class LeadershipOrigin {
         && msAgo <= leader.number("uptime_ms");
   }
 
-  private static List<String> election(ReplicaFields closer) {
+  private static List<String> election(ReplicaFields closer, ReplicaFields leader) {
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
@@ -46,10 +46,53 @@ final class LeadershipOrigin {
             Ballot.numberOf(closer.number("elected.round")),
             closer.id(),
             closer.text("elected.why")));
-    if (closer.text("closed.round").equals(closer.text("elected.round"))) {
-      lines.add("  token     it had been at replicas " + closer.text("closed.path"));
+    String label = "  token     ";
+    for (String step : TokenRoute.steps(closer, leader)) {
+      lines.add(label + step);
+      label = " ".repeat(label.length());
     }
     return lines;
+  }
+
+  /**
+   * The promises for the present ballot. A leader of version 0.4.0 does not report its quorum. Then
+   * the acceptors tell their promises, which an accept may have raised after phase 1.
+   */
+  static List<String> phase1(ReplicaFields leader, List<ReplicaFields> answers) {
+    String ballot = leader.text("led.ballot");
+    if (leader.has("recovered.by") && leader.text("recovered.ballot").equals(ballot)) {
+      return List.of(
+          String.format(
+              Locale.ROOT,
+              "  phase 1   %s %s promised ballot %s, which made a quorum",
+              leader.time("last.recovered.at"),
+              ReplicaFields.replicas(leader.ids("recovered.by")),
+              ballot),
+          String.format(
+              Locale.ROOT,
+              "            from slot %d on, it adopted %s and filled %s with no-ops",
+              leader.number("recovered.from"),
+              count(leader.number("recovered.adopted"), "accepted value"),
+              count(leader.number("recovered.gaps"), "gap")));
+    }
+    List<Integer> promised =
+        answers.stream()
+            .filter(answer -> answer.text("acceptor").equals("voting"))
+            .filter(answer -> answer.has("promised") && answer.text("promised").equals(ballot))
+            .map(ReplicaFields::id)
+            .toList();
+    return promised.isEmpty()
+        ? List.of()
+        : List.of(
+            String.format(
+                Locale.ROOT,
+                "  phase 1   %s promised ballot %s, in phase 1 or since",
+                ReplicaFields.replicas(promised),
+                ballot));
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   private static String other(ReplicaFields leader) {

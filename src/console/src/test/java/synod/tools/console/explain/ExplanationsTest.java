@@ -196,7 +196,10 @@ class ExplanationsTest {
         List.of(
             "replica 1 leads at ballot 4.1 since " + at(0),
             "  elected   " + at(0) + " in round 4, closed by replica 1: no leader was heard by 1 2",
-            "  token     it had been at replicas 1 2",
+            "  token     replica 1 started it",
+            "            replica 1 passed it to replica 2",
+            "            replica 2 passed it to replica 1",
+            "            replica 1 had seen it before, and closed the ring",
             "  followed  by replicas 1 2 3"),
         LeaderExplanation.lines(THREE, all));
   }

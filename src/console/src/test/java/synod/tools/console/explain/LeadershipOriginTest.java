@@ -1,10 +1,12 @@
 package synod.tools.console.explain;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.tools.console.remote.ReplicaFields;
@@ -20,7 +22,7 @@ class LeadershipOriginTest {
     for (String argument : arguments.split(" +", -1)) {
       fields.put(
           argument.substring(0, argument.indexOf('=')),
-          argument.substring(argument.indexOf('=') + 1));
+          argument.substring(argument.indexOf('=') + 1).replace(',', ' '));
     }
     return new ReplicaFields(id, fields);
   }
@@ -46,5 +48,70 @@ class LeadershipOriginTest {
     String first = LeadershipOrigin.lines(leader, List.of(leader, CLOSER)).get(0);
 
     assertTrue(first.contains(expected), first);
+  }
+
+  private static List<String> route(String more, String ballot) {
+    String known = "elected.round=4 closed.round=4 last.ringclosed.at=7 last.elected.at=9 ";
+    return TokenRoute.steps(
+        fields(3, known + "replicas=1,2,3,4,5,6 learners=6 " + more),
+        fields(4, "led.ballot=" + ballot));
+  }
+
+  @Test
+  void tellsEachHopOfTheTokenAndTheVotersThatItSkipped() {
+    assertEquals(
+        List.of(
+            "replica 3 started it",
+            "replica 3 passed it to replica 4",
+            "replica 4 passed it to replica 1, skipping replica 5",
+            "replica 1 passed it to replica 3, skipping replica 2",
+            "replica 3 had seen it before, and closed the ring"),
+        route("closed.path=3,4,1", "4.4"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          closed.path=1,2,3     | 4.4   | replica 3 found no replica that took it, and closed the ring
+          closed.path=2,3,4     | 4.4   | replica 4 passed it to replica 3, skipping replicas 5 1
+          closed.path=2,3,4     | 1.1.4 | replica 4 passed it to replica 3
+          last.peersasked.at=8  | 4.4   | earlier rounds had failed, so replica 3 asked all others directly
+          last.ringclosed.at=10 | 4.4   | replica 3 no longer remembers its way
+          """)
+  void inventsNoHop(String fields, String ballot, String step) {
+    List<String> steps = route(fields, ballot);
+
+    assertTrue(steps.contains(step), steps::toString);
+  }
+
+  @Test
+  void namesTheQuorumOfPhase1() {
+    ReplicaFields leader =
+        fields(
+            1,
+            "led.ballot=4.1 recovered.ballot=4.1 recovered.by=1,3 recovered.from=8"
+                + " recovered.adopted=1 recovered.gaps=2");
+
+    List<String> lines = LeadershipOrigin.phase1(leader, List.of(leader));
+
+    assertTrue(lines.get(0).endsWith("replicas 1 3 promised ballot 4.1, which made a quorum"));
+    assertEquals(
+        "from slot 8 on, it adopted 1 accepted value and filled 2 gaps with no-ops",
+        lines.get(1).strip());
+  }
+
+  @Test
+  void takesThePromisesFromTheAcceptorsIfTheLeaderIsOfAnEarlierVersion() {
+    List<ReplicaFields> all =
+        List.of(
+            fields(1, "acceptor=voting promised=4.1 led.ballot=4.1"),
+            fields(2, "acceptor=voting promised=3.2"),
+            fields(3, "acceptor=voting promised=4.1"));
+
+    assertEquals(
+        List.of("  phase 1   replicas 1 3 promised ballot 4.1, in phase 1 or since"),
+        LeadershipOrigin.phase1(all.get(0), all));
   }
 }
