@@ -32,26 +32,16 @@ final class Completion {
     }
     return table
         .find(line.name())
-        .map(
-            own ->
-                own.next(line.arguments()).stream()
-                    .flatMap(word -> expand(line, word))
-                    .distinct()
-                    .toList())
+        .map(own -> own.next(line.arguments()).stream().flatMap(this::expand).distinct().toList())
         .orElseGet(() -> store.next(words));
   }
 
-  private Stream<String> expand(Words line, String word) {
-    boolean isMember =
-        word.equals("ID")
-            && line.is("member")
-            && !line.arguments().isEmpty()
-            && !line.is("member add");
-    return switch (isMember ? "REPLICA" : word) {
+  private Stream<String> expand(String word) {
+    return switch (word) {
       case "REPLICA" ->
           Stream.concat(
               client.lastKnown().stream().map(replica -> String.valueOf(replica.id())),
-              Stream.of("leader"));
+              Stream.of(ClusterClient.LEADER));
       case "COMMAND" -> store.next(List.of()).stream();
       default -> Character.isUpperCase(word.charAt(0)) ? Stream.empty() : Stream.of(word);
     };

@@ -60,9 +60,18 @@ final class Help {
   private void help(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       listOwn();
-    } else {
-      explain(table.resolve(new Words(arguments), false));
+      return;
     }
+    Request topic = table.resolve(new Words(arguments), false);
+    // A keyword may follow the name, as in "help member add".
+    if (topic
+        .own()
+        .filter(own -> !own.next(List.of()).containsAll(topic.words().arguments()))
+        .isPresent()) {
+      throw new ConsoleCommand.Failed(
+          "help explains one command, as in: help " + topic.words().name());
+    }
+    explain(topic);
   }
 
   private void explain(Request request) throws ConsoleCommand.Failed {

@@ -13,14 +13,8 @@ import synod.tools.console.shell.TextTable;
 
 /** The commands that show and change the members of the cluster. */
 public final class MemberCommands {
-  public static final List<String> CHANGES = List.of("add", "remove", "replace", "move", "set");
   static final String DRY_RUN = "DRYRUN";
 
-  private static final String LIST = "list";
-  private static final String USAGE =
-      "usage: member list, or member "
-          + String.join("|", CHANGES)
-          + " ID...; 'member' alone explains it";
   private static final String NEWCOMER = "newcomer.";
 
   private static final String HELP =
@@ -50,7 +44,7 @@ public final class MemberCommands {
             "members", List.of(), "the members, and where they are", arguments -> members()),
         new ConsoleCommand(
             "member",
-            List.of("[" + LIST + "|" + String.join("|", CHANGES) + "]", "[ARGUMENT...]"),
+            List.of("[list | (add ID | remove|replace|move|set REPLICA) [REPLICA|WORD...]]"),
             "change the members; 'member' alone explains it",
             this::member),
         new ConsoleCommand(
@@ -122,15 +116,13 @@ public final class MemberCommands {
   private void member(List<String> arguments) throws ConsoleCommand.Failed {
     if (arguments.isEmpty()) {
       HELP.lines().forEach(screen::print);
-      return;
-    }
-    String kind = arguments.get(0).toLowerCase(Locale.ROOT);
-    if (kind.equals(LIST) && arguments.size() == 1) {
+    } else if (arguments.get(0).equalsIgnoreCase("list")) {
       members();
-    } else if (CHANGES.contains(kind) && arguments.size() > 1 && MemberIds.isId(arguments.get(1))) {
+    } else if (MemberIds.isId(arguments.get(1))) {
       change("MEMBER", MemberIds.resolve(arguments, client));
     } else {
-      throw new ConsoleCommand.Failed(USAGE);
+      throw new ConsoleCommand.Failed(
+          "usage: member CHANGE ID..., with an id first; 'member' alone explains it");
     }
   }
 

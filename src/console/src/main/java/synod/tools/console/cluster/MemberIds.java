@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.RawText;
 
 /**
  * Finds the ids among the arguments of {@code member}. Only in their places does {@code leader}
@@ -32,6 +33,12 @@ final class MemberIds {
       }
       at++;
       at += isId(argument) && isLeaderAHost(arguments, at) ? 1 + PORTS : valuesAfter(argument);
+      if (at > arguments.size()) {
+        throw new ConsoleCommand.Failed(
+            "'"
+                + RawText.decode(argument)
+                + "' is no id, or lacks its values; a host needs three ports. 'member' alone explains it");
+      }
     }
     return resolved;
   }

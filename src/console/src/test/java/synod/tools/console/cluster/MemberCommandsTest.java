@@ -324,7 +324,9 @@ final class MemberCommandsTest extends ConsoleFixture {
 
     assertTrue(commands.run("member"));
     assertTrue(outputLines().get(0).startsWith("member add ID HOST"), this::output);
-    assertEquals(MemberCommands.CHANGES, commands.completions(List.of("member")));
+    assertEquals(
+        List.of("list", "add", "remove", "replace", "move", "set"),
+        commands.completions(List.of("member")));
     assertEquals(List.of("1", "2", "leader"), commands.completions(List.of("member", "remove")));
     assertEquals(
         List.of("1", "2", "leader"), commands.completions(List.of("member", "remove", "1")));
