@@ -39,6 +39,7 @@
 
   <properties>
     <top>${maven.multiModuleProjectDirectory}</top>
+    <launcher.jar>${top}/target/synod.jar</launcher.jar>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -165,6 +166,28 @@
               <id>fixtures</id>
               <goals><goal>test-jar</goal></goals>
               <configuration><skip>false</skip></configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <!-- Later versions do not run on Maven 3.8. -->
+          <version>3.6.4</version>
+          <executions>
+            <execution>
+              <!-- For the profiles start, stop and console. The launcher runs in Maven's JVM and
+                   ends it, so no stack trace or summary of modules hides its output. -->
+              <id>launcher</id>
+              <inherited>false</inherited>
+              <phase>validate</phase>
+              <goals><goal>java</goal></goals>
+              <configuration>
+                <mainClass>synod.tools.launcher.Main</mainClass>
+                <additionalClasspathElements>
+                  <element>${launcher.jar}</element>
+                </additionalClasspathElements>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -313,6 +336,98 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- "mvn -Pstart" builds as run-cluster.sh does, and starts the replicas. A second Maven
+           does the build, because a profile cannot leave out the modules of the tests. -->
+      <id>start</id>
+      <build>
+        <defaultGoal>validate</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>build</id>
+                <phase>validate</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target><ant antfile="${top}/.mvn/build-for-start.xml"/></target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <arguments><argument>start</argument></arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- "mvn -Pstop" stops the replicas. -->
+      <id>stop</id>
+      <build>
+        <defaultGoal>validate</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <configuration>
+              <rules combine.self="override">
+                <requireFilesExist>
+                  <files><file>${launcher.jar}</file></files>
+                  <message>Synod is not built: 'mvn -Pstart' builds and starts it.</message>
+                </requireFilesExist>
+              </rules>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <arguments><argument>stop</argument></arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -q -Dconsole="get a" runs one command of the console. -->
+      <id>console</id>
+      <activation>
+        <property><name>console</name></property>
+      </activation>
+      <properties>
+        <console>help</console>
+      </properties>
+      <build>
+        <defaultGoal>validate</defaultGoal>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <configuration>
+              <rules combine.self="override">
+                <requireFilesExist>
+                  <files><file>${launcher.jar}</file></files>
+                  <message>Synod is not built: 'mvn -Pstart' builds and starts it.</message>
+                </requireFilesExist>
+              </rules>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <configuration>
+              <arguments><argument>exec</argument><argument>${console}</argument></arguments>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The formatter for JDK 17 does not run on JDK 25; this one formats alike. Newer compilers
            warn of ExtendedOpenOption, the only way to O_DIRECT, and no flag turns that off. -->

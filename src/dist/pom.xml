@@ -176,8 +176,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <!-- Later versions do not run on Maven 3.8. -->
-            <version>3.6.4</version>
             <executions>
               <execution>
                 <id>dist</id>

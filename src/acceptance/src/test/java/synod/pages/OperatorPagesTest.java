@@ -14,8 +14,7 @@ class OperatorPagesTest {
   /** The beginning of a command, and why no test types it. */
   private static final Map<String, String> NOT_TYPED =
       Map.ofEntries(
-          Map.entry(
-              "mvn ", "the tests run within Maven; they call the scripts of its profile dist"),
+          Map.entry("mvn ", "FirstStepsIT starts Synod so; other tests call the scripts of dist"),
           Map.entry("./run-cluster.sh bench", "it takes both processors for two minutes"),
           Map.entry("./run-cluster.sh migrate --to FILE", "MigrateIT runs it with its own files"),
           Map.entry("redis_exporter ", "a program of others, which Debian names differently"),
