@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
-/** The name of a command and its arguments, as in {@link RawText}. */
+/** The name of a command and its arguments, as in {@link synod.tools.console.shell.RawText}. */
 public record Words(List<String> all) {
   public static Words of(String... words) {
     return new Words(List.of(words));
