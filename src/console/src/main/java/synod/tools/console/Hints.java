@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.base.UserText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.HelpTable;
@@ -22,6 +23,7 @@ final class Hints {
   private static final String DELETE = "'delete PREFIX --all' removes the keys with a prefix";
   private static final String KEYS =
       "'keys PREFIX' lists keys, and 'mget KEY...' reads their values";
+  private static final String JSON = "--json at the end of a line prints JSON";
   private static final String PASTED = "leave out the name of the program and its options";
 
   /** Commands that neither the console nor the store has. */
@@ -33,7 +35,9 @@ final class Hints {
           entry("lease", "'set KEY VALUE ex SECONDS' and 'expire KEY SECONDS' make a key expire"),
           entry("lock", "'synod lock KEY OWNER px MS' takes a lock"),
           entry("unlock", "'synod unlock KEY OWNER' releases a lock"),
-          entry("txn", "'multi' begins a transaction, and 'cas' compares and sets one key"),
+          entry(
+              "txn",
+              "'multi' begins a transaction, and 'cas KEY VERSION VALUE' sets an unchanged key"),
           entry("compact", COMPACT),
           entry("compaction", COMPACT),
           entry("defrag", COMPACT),
@@ -61,11 +65,26 @@ final class Hints {
   /** For arguments that the console's command does not take. */
   private static final Map<String, String> OTHER_USES =
       Map.of(
-          "snapshot save", "'backup FILE' copies the store to a file",
-          "snapshot restore", "'restore FILE' makes data directories from a backup",
-          "elect", "applications elect a leader with 'synod lock KEY OWNER px MS wait'");
+          "get",
+          KEYS,
+          "snapshot save",
+          "'backup FILE' copies the store to a file",
+          "snapshot restore",
+          "'restore FILE' makes data directories from a backup",
+          "elect",
+          "applications elect a leader with 'synod lock KEY OWNER px MS wait'");
 
-  /** For the options of etcdctl, such as {@code --prefix}. */
+  /** The options of etcdctl that have one replacement, whatever their command is. */
+  private static final Map<String, String> OPTIONS =
+      Map.of(
+          "--prev-kv", "'getdel KEY' and 'set KEY VALUE get' return the previous value",
+          "--rev", "the store keeps only the newest value, and 'version KEY' shows its version",
+          "--limit", "'keys PREFIX COUNT' lists the first keys, and 'mget KEY...' reads them",
+          "--print-value-only", "'get KEY' prints only the value",
+          "--write-out", JSON,
+          "-w", JSON);
+
+  /** For its other options, such as {@code --prefix}. */
   private static final Map<String, String> WITH_OPTION =
       Map.of(
           "get",
@@ -85,6 +104,11 @@ final class Hints {
 
   /** What replaces the command of another tool; empty for any other line. */
   static Optional<String> onForeign(Words line) {
+    if (line.name().matches("[0-9]+")) {
+      return Optional.of("redis-cli can repeat a command, and 'load' sends many");
+    } else if (line.name().startsWith("@")) {
+      return Optional.of("'acl cat CATEGORY' lists the commands of a category, and 'redis' all");
+    }
     return lookUp(FOREIGN, line)
         .or(
             () ->
@@ -130,7 +154,13 @@ final class Hints {
 
   private static Optional<String> onOption(Words line) {
     boolean hasOption = line.arguments().stream().anyMatch(word -> word.startsWith("--"));
-    return hasOption ? lookUp(WITH_OPTION, line) : Optional.empty();
+    if (!WITH_OPTION.containsKey(line.name())) {
+      return Optional.empty();
+    }
+    return line.arguments().stream()
+        .flatMap(word -> Stream.ofNullable(OPTIONS.get(word.split("=", 2)[0])))
+        .findFirst()
+        .or(() -> hasOption ? lookUp(WITH_OPTION, line) : Optional.empty());
   }
 
   private static Optional<String> onLauncher(Words line) {

@@ -3,6 +3,7 @@ package synod.tools.launcher;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
@@ -25,18 +26,22 @@ record CommandLine(String command, List<String> arguments, Options options) {
 
   private static final String TARGET = " [--url URL] [-u URL] [-h HOST] [-p PORT] [-n DATABASE]";
 
-  /** The options with which redis-cli logs in. */
-  private static final List<String> LOGIN = List.of("-a", "--pass", "--user", "--tls", "--cacert");
-
   /**
    * Parses the words after the name of the program.
    *
    * @param program that name, for the advice in an error
    */
   static CommandLine parse(List<String> typed, String program) throws WrongUse {
-    List<String> words = withCommandFirst(typed);
+    try {
+      return parseInOrder(withCommandFirst(typed), program);
+    } catch (WrongUse refused) {
+      throw ForeignOptions.advice(typed).map(WrongUse::new).orElse(refused);
+    }
+  }
+
+  private static CommandLine parseInOrder(List<String> words, String program) throws WrongUse {
     String command = words.get(0);
-    requireCommand(command, program);
+    requireCommand(words, program);
     List<String> arguments = withNamedUrl(command, words.subList(1, words.size()));
     Syntax syntax = syntax(command, program);
     if (arguments.equals(List.of("--help")) || syntax.asksForHelp(arguments)) {
@@ -45,7 +50,11 @@ record CommandLine(String command, List<String> arguments, Options options) {
         return help(command, program);
       }
     }
-    requireSuitableTarget(command, arguments, syntax);
+    if (!takesUrl(command)
+        && (arguments.contains("--url") || arguments.stream().anyMatch(Endpoint::isUrl))) {
+      throw new WrongUse(
+          "only the commands of a console take a URL: console, exec, status, import and the like");
+    }
     return new CommandLine(command, arguments, syntax.parse(arguments));
   }
 
@@ -71,7 +80,7 @@ record CommandLine(String command, List<String> arguments, Options options) {
       words.set(0, "version");
     }
     int at = 0;
-    while (at < words.size() && ConsoleTarget.OPTIONS.contains(words.get(at).split("=", 2)[0])) {
+    while (at < words.size() && namesTarget(words.get(at))) {
       at += words.get(at).contains("=") ? 1 : 2;
     }
     boolean hasCommand = at == 0 || (at < words.size() && !words.get(at).startsWith("-"));
@@ -86,7 +95,8 @@ record CommandLine(String command, List<String> arguments, Options options) {
     return HelpTable.topics().stream().filter(topic -> !topic.equals("environment")).toList();
   }
 
-  private static void requireCommand(String command, String program) throws WrongUse {
+  private static void requireCommand(List<String> words, String program) throws WrongUse {
+    String command = words.get(0);
     if (UNLISTED.contains(command) || commands().contains(command)) {
       return;
     }
@@ -95,7 +105,28 @@ record CommandLine(String command, List<String> arguments, Options options) {
         Typos.closest(command, commands()).map(one -> " (did you mean '" + one + "'?)").orElse("");
     throw new WrongUse(
         ("there is no command '" + shown + "'" + hint + ": '" + program + " help' names them all;")
-            + (" those of the console and the store run as in: " + program + " exec 'get a'"));
+            + (" for the console or the store, type: " + program + asExec(words)));
+  }
+
+  /** Rewrites {@code get a -p 7001} as {@code -p 7001 exec 'get a'}. */
+  private static String asExec(List<String> words) {
+    StringBuilder target = new StringBuilder();
+    List<String> command = new ArrayList<>();
+    String before = "";
+    for (String word : words) {
+      String shown = Endpoint.hidePasswords(word);
+      if (namesTarget(word) || ConsoleTarget.OPTIONS.contains(before)) {
+        target.append(' ').append(UserText.quoteForShell(shown));
+      } else {
+        command.add(shown.matches("[^\\s'\"]+") ? shown : UserText.quote(shown));
+      }
+      before = word;
+    }
+    return target + " exec " + UserText.quoteForShell(String.join(" ", command));
+  }
+
+  private static boolean namesTarget(String word) {
+    return ConsoleTarget.OPTIONS.contains(word.split("=", 2)[0]);
   }
 
   static Syntax syntax(String command, String program) {
@@ -126,20 +157,6 @@ record CommandLine(String command, List<String> arguments, Options options) {
       before = word;
     }
     return named;
-  }
-
-  private static void requireSuitableTarget(String command, List<String> arguments, Syntax syntax)
-      throws WrongUse {
-    if (!takesUrl(command)) {
-      if (arguments.contains("--url") || arguments.stream().anyMatch(Endpoint::isUrl)) {
-        throw new WrongUse(
-            "only the commands of a console take a URL: console, exec, status, import and the like");
-      }
-    } else if (arguments.stream().anyMatch(LOGIN::contains) && !syntax.accepts(arguments)) {
-      throw new WrongUse(
-          "the console logs in with the variables SYNOD_USER and SYNOD_PASSWORD, and finds its"
-              + " certificates by SYNOD_TLS: see 'help environment'");
-    }
   }
 
   /** The replicas that the command talks to; {@code variable} is the value of SYNOD_URL. */

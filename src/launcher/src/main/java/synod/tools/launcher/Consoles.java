@@ -59,7 +59,7 @@ record Consoles(Installation installation, ConsoleTarget target) {
     List<String> complete =
         lines.stream().map(line -> line.endsWith(json) ? line : line + json).toList();
     int exitCode = session(options).run("exec", complete);
-    if (exitCode != 0 && lines.size() > 1 && lines.stream().noneMatch(one -> one.contains(" "))) {
+    if (exitCode != 0 && lines.size() > 1 && !lines.get(0).contains(" ")) {
       System.err.println("each argument of exec is a command; quote its words: exec 'put a 1'");
     }
     return exitCode;

@@ -49,6 +49,9 @@ final class CommandLineTest {
           status --jsno,            did you mean '--json'
           stauts,                   did you mean 'status'
           get a,                    synod exec 'get a'
+          -p 1 set a 1,             synod -p 1 exec 'set a 1'
+          --endpoints=a:1 get a,    --url HOST:PORT exec
+          -p 1 --scan,              exec 'keys PATTERN'
           environment,              there is no command
           kill 1 2,                 an argument too many: '2'
           restart 1 --rolling,      --rolling does not go with

@@ -47,15 +47,16 @@ final class HelpTableTest {
     for (String code : List.of("console", "offline", "transfer", "launcher", "simulator")) {
       try (Stream<Path> files = Files.walk(Path.of("src", code, "src/main"))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
-          read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
+          if (!file.endsWith("ForeignOptions.java")
+              && !file.endsWith("Hints.java")) { // other tools' flags
+            read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
+          }
         }
       }
     }
     // Two other names of commands, a flag of the console's 'delete', and two of git.
     read.removeAll(Set.of("--help", "--version", "--all", "--always", "--dirty"));
 
-    // Those of redis-cli, which the launcher answers with advice.
-    read.removeAll(Set.of("--pass", "--user", "--tls", "--cacert"));
     assertEquals(found("(?<=\\[|\\| )--[a-z-]+", TABLE), read);
   }
 
