@@ -208,14 +208,20 @@ final class Prompt {
     terminal.flush();
     StringBuilder answer = new StringBuilder();
     try {
-      for (int next = terminal.reader().read(); next >= 0; next = terminal.reader().read()) {
-        if (next == '\n' || next == '\r') {
-          break;
+      // A read without a timeout would not end at Ctrl-C.
+      int next = terminal.reader().read(POLL_MS);
+      while (next != '\n' && next != '\r' && next != NonBlockingReader.EOF) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new InterruptedIOException();
+        } else if (next != NonBlockingReader.READ_EXPIRED) {
+          answer.append((char) next);
         }
-        answer.append((char) next);
+        next = terminal.reader().read(POLL_MS);
       }
-    } catch (IOException e) {
-      return false; // Ctrl-C, or the terminal is closed
+    } catch (IOException ctrlCOrClosed) {
+      terminal.writer().println();
+      terminal.flush();
+      return false;
     }
     return answer.toString().strip().toLowerCase(Locale.ROOT).matches("y|yes");
   }
