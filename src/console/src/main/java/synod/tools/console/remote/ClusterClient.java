@@ -147,6 +147,10 @@ public final class ClusterClient {
     replicas = members;
     order.clear();
     order.addAll(members);
+    // INFO and CLIENT LIST concern one replica, which should be the one that the user has named.
+    if (isRemote()) {
+      order.sort(Comparator.comparing(one -> configured().stream().noneMatch(one::isSamePlace)));
+    }
   }
 
   /** The same for all replicas. */
