@@ -1,8 +1,10 @@
 package synod.tools.console;
 
+import java.util.List;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Typos;
 import synod.tools.console.store.Words;
 
 /**
@@ -27,7 +29,8 @@ final class ScriptRules {
   void check(Request request, boolean isInTransaction) throws ConsoleCommand.Failed {
     String refused = "'" + RawText.decode(request.words().name()) + "' is refused, because ";
     if (!isInTransaction && intendedDatabase != client.database() && request.usesDatabase()) {
-      throw new ConsoleCommand.Failed(refused + "a 'select' has failed: select a database first");
+      throw new ConsoleCommand.Failed(
+          refused + "a 'select' has failed or was discarded: select a database first");
     }
     if (hasFailed && request.skipsQuestion()) {
       throw new ConsoleCommand.Failed(
@@ -45,7 +48,8 @@ final class ScriptRules {
 
   void failed(Words line) {
     hasFailed = true;
-    if (line.is("select")) {
+    // A mistyped select has failed too, but "elect" and "delete" are commands.
+    if (line.name().startsWith("s") && Typos.closest(line.name(), List.of("select")).isPresent()) {
       intendedDatabase = NO_DATABASE;
     }
   }

@@ -20,7 +20,7 @@ final class ScriptTest extends StoreFixture {
   void noCommandUsesADatabaseAfterAFailedSelect() throws IOException {
     ok("put user:1 a");
 
-    for (String select : List.of("select 16", "SELECT", "select '1", "redis select x")) {
+    for (String select : List.of("select 16", "SELECT", "selct 1", "select '1", "redis select x")) {
       assertFalse(
           script(
               select,
@@ -55,6 +55,13 @@ final class ScriptTest extends StoreFixture {
             "put b --yes"));
 
     assertEquals("1  --yes", other("mget", "a", "b"));
+  }
+
+  @Test
+  void norDoesASessionFlushAfterAFailure() throws IOException {
+    assertFalse(script("get", "do 1 1 flushall", "do 1 1 'FLUSHDB sync'", "synod do 1 1 flushdb"));
+
+    assertEquals(3, output().lines().filter(line -> line.contains("is refused")).count());
   }
 
   @Test
