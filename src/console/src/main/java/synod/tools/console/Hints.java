@@ -77,12 +77,20 @@ final class Hints {
   /** The options of etcdctl that have one replacement, whatever their command is. */
   private static final Map<String, String> OPTIONS =
       Map.of(
-          "--prev-kv", "'getdel KEY' and 'set KEY VALUE get' return the previous value",
-          "--rev", "the store keeps only the newest value, and 'version KEY' shows its version",
-          "--limit", "'keys PREFIX COUNT' lists the first keys, and 'mget KEY...' reads them",
-          "--print-value-only", "'get KEY' prints only the value",
-          "--write-out", JSON,
-          "-w", JSON);
+          "--prev-kv",
+          "'getdel KEY' and 'set KEY VALUE get' return the previous value",
+          "--rev",
+          "the store keeps only the newest value, and 'version KEY' shows its version",
+          "--limit",
+          "'keys PREFIX COUNT' lists the first keys, and 'mget KEY...' reads them",
+          "--print-value-only",
+          "'get KEY' prints only the value",
+          "--write-out",
+          JSON,
+          "--json",
+          JSON,
+          "-w",
+          JSON);
 
   /** For its other options, such as {@code --prefix}. */
   private static final Map<String, String> WITH_OPTION =

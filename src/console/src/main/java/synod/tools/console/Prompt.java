@@ -42,8 +42,9 @@ final class Prompt {
   /** The commands that log in or set a password. */
   private static final Pattern PASSWORD =
       Pattern.compile(
-          "(?is)auth .*|hello .*auth .*|migrate .* auth2? .*|acl setuser .*"
-              + "|(config set|synod configure) .*(pass|auth).*|(redis|valkey)-cli .*(-a|--pass) .*");
+          "(?is)auth .*|hello .*auth .*|migrate .* auth2? .*|(.* )?acl .* [<>].*"
+              + "|acl setuser .*|user (add|passwd) .*"
+              + "|(config set|synod configure) .*(pass|auth|rescue).*|(redis|valkey)-cli .*(-a|--pass) .*");
 
   /** Kept, since the level of a logger without references is forgotten. */
   private static final Logger JLINE = Logger.getLogger("org.jline");

@@ -147,6 +147,11 @@ final class StoreCommandsTest extends StoreFixture {
     fails("get k --prefix", "'keys PREFIX'");
     fails("del k --prefix", "'delete PREFIX --all'");
     fails("watch k --prefix", "'synod watch");
+    fails("del k --prev-kv", "'getdel KEY'");
+    fails("get k -w json", "--json");
+    fails("get k --rev=1", "'version KEY'");
+    fails("get a z", "'mget KEY...'");
+    fails("3 incr k", "redis-cli can repeat");
     fails("snapshot save f", "'backup FILE'");
     fails("stop", "'./run-cluster.sh stop' in a shell");
     fails("logs 1", "'./run-cluster.sh logs' in a shell");

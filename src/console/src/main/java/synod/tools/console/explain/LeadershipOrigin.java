@@ -100,7 +100,8 @@ final class LeadershipOrigin {
         leader.text("takeover.leads").equals("yes")
             && leader.number("last.takeoverended.at") > leader.number("last.stooddown.at");
     if (wasAsked) {
-      return "it was asked to lead at " + leader.time("last.takeoverended.at");
+      return "it was asked to lead, and the hand-over ended at "
+          + leader.time("last.takeoverended.at");
     }
     long round = leader.round("led.ballot");
     return Ballot.epochOf(round) > 0 && Ballot.numberOf(round) == 1
