@@ -103,6 +103,14 @@ class FirstStepsIT {
       console.await("five that serve", "serving: leader \\d, quorum 5 of 5");
       console.keys("q");
       console.await("the prompt", "synod>$");
+      console.keys("flushall", "Enter");
+      console.await("a question", "\\[y/N]$");
+      console.keys("C-c");
+      console.await("Ctrl-C as a no", "nothing was deleted\nsynod>$");
+      shell.keys("./run-cluster.sh exec flushall | cat", "Enter");
+      shell.await("a flush that cannot ask", "(?s)this needs a yes.*\\$$");
+      shell.keys(withFreePorts("./run-cluster.sh -p 7003 exec info | grep tcp_port"), "Enter");
+      shell.await("the named replica", withFreePorts("tcp_port:7003\n\\[0]\\$$"));
       assertEquals("ok", typeFromReadme(shell, "mvn -q -Dconsole=\"put 'my key' 1\""));
 
       write(SOURCE, "A source has changed while the replicas run.");

@@ -10,6 +10,7 @@ import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.RollingRestart;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Question;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.store.StoreCommands;
@@ -47,6 +48,11 @@ public final class ConsoleSession {
   public ConsoleSession stoppingOnError() {
     stopsOnError = true;
     return this;
+  }
+
+  /** A person has typed the commands, so a flush asks, or needs --yes if it cannot ask. */
+  public void requireConsent() {
+    commands.askWith(Question.NOBODY);
   }
 
   /**

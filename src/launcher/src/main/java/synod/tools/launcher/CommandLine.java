@@ -21,10 +21,16 @@ import synod.tools.console.shell.Typos;
 record CommandLine(String command, List<String> arguments, Options options) {
   static final String JSON = "--json";
 
+  static final String QUOTES =
+      "each argument of exec is a command; quote its words: exec 'put a 1'";
+
   /** Commands without arguments or a paragraph. Synod's own scripts use the named ones. */
   private static final List<String> UNLISTED = List.of("", "archives", "runs", "train");
 
-  private static final String TARGET = " [--url URL] [-u URL] [-h HOST] [-p PORT] [-n DATABASE]";
+  private static final String TARGET = " [--url URL] [-u URL] [-h HOST] [-p PORT]";
+
+  /** The commands that work in one database, and so take -n. */
+  private static final List<String> IN_A_DATABASE = List.of("console", "exec", "explain", "import");
 
   /**
    * Parses the words after the name of the program.
@@ -55,7 +61,29 @@ record CommandLine(String command, List<String> arguments, Options options) {
       throw new WrongUse(
           "only the commands of a console take a URL: console, exec, status, import and the like");
     }
-    return new CommandLine(command, arguments, syntax.parse(arguments));
+    Options options = syntax.parse(arguments);
+    if (command.equals("exec")) {
+      requireWholeCommands(options.operands());
+    }
+    return new CommandLine(command, arguments, options);
+  }
+
+  /**
+   * A script goes on after an error. So {@code exec flushdb 3} and {@code exec help flushall} would
+   * delete keys, and {@code exec HOST:PORT ...} would write to the configured cluster.
+   */
+  private static void requireWholeCommands(List<String> lines) throws WrongUse {
+    String before = "";
+    for (String line : lines) {
+      if (line.matches("\\w+://\\S*|\\S+:\\d+(/\\d+)?")
+          && (before.isEmpty() || before.contains(" "))) {
+        throw new WrongUse("the address of the replicas follows --url");
+      } else if (line.matches("\\d+|\\S*:\\S*")
+          || (before.matches("(?i)help|\\?") && line.matches("\\S+"))) {
+        throw new WrongUse(QUOTES);
+      }
+      before = line;
+    }
   }
 
   private static CommandLine help(String topic, String program) throws WrongUse {
@@ -135,7 +163,8 @@ record CommandLine(String command, List<String> arguments, Options options) {
     }
     String synopsis = HelpTable.synopsis(command);
     String json = synopsis.contains(HelpTable.JSON) ? HelpTable.JSON : "";
-    String shared = json + (takesUrl(command) ? TARGET : "");
+    String database = IN_A_DATABASE.contains(command) ? " [-n DATABASE]" : "";
+    String shared = json + database + (takesUrl(command) ? TARGET : "");
     return new Syntax(program + " " + synopsis, "(" + HelpTable.parameters(command) + ")" + shared);
   }
 

@@ -57,10 +57,14 @@ record Consoles(Installation installation, ConsoleTarget target) {
     List<String> lines = options.operands();
     String json = options.flag(CommandLine.JSON) ? " " + CommandLine.JSON : "";
     List<String> complete =
-        lines.stream().map(line -> line.endsWith(json) ? line : line + json).toList();
-    int exitCode = session(options).run("exec", complete);
+        lines.stream().map(line -> line.strip().endsWith(json) ? line : line + json).toList();
+    ConsoleSession session = session(options);
+    if (Terminal.hasKeyboard()) {
+      session.requireConsent();
+    }
+    int exitCode = session.run("exec", complete);
     if (exitCode != 0 && lines.size() > 1 && !lines.get(0).contains(" ")) {
-      System.err.println("each argument of exec is a command; quote its words: exec 'put a 1'");
+      System.err.println(CommandLine.QUOTES);
     }
     return exitCode;
   }

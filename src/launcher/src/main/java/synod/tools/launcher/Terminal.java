@@ -20,6 +20,11 @@ import synod.tools.console.shell.Screen;
 final class Terminal {
   private Terminal() {}
 
+  /** Whether the standard input is a terminal, wherever the output goes. */
+  static boolean hasKeyboard() {
+    return System.getProperty("synod.input") != null || isComplete();
+  }
+
   static boolean isComplete() {
     return !Installation.isCalledByScript()
         ? isConsole()

@@ -52,6 +52,11 @@ final class CommandLineTest {
           -p 1 set a 1,             synod -p 1 exec 'set a 1'
           --endpoints=a:1 get a,    --url HOST:PORT exec
           -p 1 --scan,              exec 'keys PATTERN'
+          exec help flushall,       quote its words
+          exec flushdb 3,           quote its words
+          exec del user:1,          quote its words
+          exec db:7001 flushall,    follows --url
+          export file -n 3,         there is no option '-n'
           environment,              there is no command
           kill 1 2,                 an argument too many: '2'
           restart 1 --rolling,      --rolling does not go with
