@@ -73,6 +73,7 @@ class ArchitectureTest {
     "synod.waiting..",
     "synod.subscribers..",
     "synod.roles..",
+    "synod.client.core",
     "synod.tools.diagram..",
     "synod.tools.svg.."
   };
@@ -248,6 +249,11 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .belongToAnyOf(Replica.class)
         .check(CLASSES);
+  }
+
+  @Test
+  void thePackagesOfTheClientHaveAnOrder() {
+    inOrder("synod.client", ITSELF, "host", "core", "resp");
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 import synod.client.resp.RespReader;
 import synod.client.resp.RespWriter;
 import synod.tls.CertificateFileException;
@@ -79,13 +81,8 @@ public record Access(
    * @throws IOException with the reason, also if the replica refuses the client
    */
   public Socket admit(Socket socket, String host) throws IOException {
-    return admit(socket, host, HANDSHAKE_MS);
-  }
-
-  /** {@code silenceMs}: for how long the replica may say nothing. */
-  Socket admit(Socket socket, String host, int silenceMs) throws IOException {
     int timeout = socket.getSoTimeout();
-    socket.setSoTimeout(silenceMs);
+    socket.setSoTimeout(HANDSHAKE_MS);
     Socket admitted = isEncrypted ? encrypt(socket, host) : socket;
     if (!password.isEmpty()) {
       logIn(admitted);
@@ -109,9 +106,10 @@ public record Access(
       encrypted.startHandshake();
       return encrypted;
     } catch (CertificateFileException e) {
-      throw new RefusedException(e.getMessage(), e);
+      throw new RefusedException(e.getMessage(), e, true);
     } catch (SSLException e) {
-      throw new RefusedException("no TLS with it: " + e.getMessage(), e);
+      boolean isBroken = e.getCause() instanceof IOException;
+      throw new RefusedException("no TLS with it: " + e.getMessage(), e, !isBroken);
     }
   }
 
@@ -119,12 +117,16 @@ public record Access(
   public static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    RefusedException(String message, Throwable cause) {
+    private final boolean isPermanent;
+
+    RefusedException(String message, @Nullable Throwable cause, boolean isPermanent) {
       super(message, cause);
+      this.isPermanent = isPermanent;
     }
 
-    RefusedException(String message) {
-      super(message);
+    /** False if the replica may only be busy, or has just stopped. */
+    boolean isPermanent() {
+      return isPermanent;
     }
   }
 
@@ -136,8 +138,11 @@ public record Access(
     RespReader.Header reply = new RespReader(socket.getInputStream(), MAX_LINE).header();
     String line = (reply.type() + reply.text()).stripTrailing();
     if (!line.equals("+OK")) {
-      throw new RefusedException(
-          "it refuses the user " + user + ": " + line.replaceFirst("^-", ""));
+      String error = line.replaceFirst("^-", "");
+      boolean isPermanent =
+          List.of(ErrorCode.WRONGPASS, ErrorCode.DENIED, ErrorCode.ERR)
+              .contains(ErrorCode.of(error));
+      throw new RefusedException("it refuses the user " + user + ": " + error, null, isPermanent);
     }
   }
 

@@ -1,26 +1,36 @@
 package synod.client;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import synod.client.core.ClientCore;
 
 /**
  * The settings of a {@link SynodClient}.
  *
  * @param replicas their addresses for clients, each as {@code host:port} or as a URL ({@link
- *     Endpoint}); the client uses one at a time, and learns other addresses when the members of the
- *     cluster change. The login, database and TLS of a URL hold for all replicas
+ *     Endpoint}); the client uses one at a time, and learns the addresses of the other members. The
+ *     login, database and TLS of a URL hold for all replicas
  * @param timeout how long a request may take, elections included
  * @param silence a replica that leaves a request without an answer for so long is replaced by
  *     another one; a third of the timeout, if that is less
  * @param clockDrift how much faster one clock may be than another: 0.01 for 1 %. A lock counts as
  *     lost so much earlier
  * @param access for replicas that are not open to everybody; the login of a URL wins over it
+ * @param executor see {@link #withExecutor}
+ * @param releasesOnClose see {@link #withReleaseOnClose}
  */
 public record ClientSettings(
-    List<String> replicas, Duration timeout, Duration silence, double clockDrift, Access access) {
+    List<String> replicas,
+    Duration timeout,
+    Duration silence,
+    double clockDrift,
+    Access access,
+    Optional<Executor> executor,
+    boolean releasesOnClose) {
   public ClientSettings {
     replicas = List.copyOf(replicas);
     if (replicas.isEmpty()) {
@@ -36,6 +46,12 @@ public record ClientSettings(
     }
   }
 
+  /** Settings without an executor, whose locks outlive the client. */
+  public ClientSettings(
+      List<String> replicas, Duration timeout, Duration silence, double clockDrift, Access access) {
+    this(replicas, timeout, silence, clockDrift, access, Optional.empty(), false);
+  }
+
   /** Settings with a timeout of 30 s, a silence of 5 s and a clock drift of 1 %. */
   public static ClientSettings of(List<String> replicas) {
     return new ClientSettings(
@@ -44,15 +60,36 @@ public record ClientSettings(
 
   public ClientSettings withTimeout(Duration next) {
     Duration shorter = silence.compareTo(next) > 0 ? next : silence;
-    return new ClientSettings(replicas, next, shorter, clockDrift, access);
+    return new ClientSettings(
+        replicas, next, shorter, clockDrift, access, executor, releasesOnClose);
   }
 
   public ClientSettings withClockDrift(double next) {
-    return new ClientSettings(replicas, timeout, silence, next, access);
+    return new ClientSettings(replicas, timeout, silence, next, access, executor, releasesOnClose);
   }
 
   public ClientSettings withAccess(Access next) {
-    return new ClientSettings(replicas, timeout, silence, clockDrift, next);
+    return new ClientSettings(
+        replicas, timeout, silence, clockDrift, next, executor, releasesOnClose);
+  }
+
+  /**
+   * Runs the listeners of watches, elections and live maps on this executor. Each listener still
+   * keeps its order. Futures, {@code onLost} and the tasks of leaders stay on threads of the
+   * client, so a busy executor cannot delay them. A listener that the executor rejects runs there
+   * too.
+   */
+  public ClientSettings withExecutor(Executor next) {
+    return new ClientSettings(
+        replicas, timeout, silence, clockDrift, access, Optional.of(next), releasesOnClose);
+  }
+
+  /**
+   * Whether {@link SynodClient#close} releases the locks that are still held, once all their {@code
+   * onLost} tasks have ended. By default they expire, since a thread may still rely on one.
+   */
+  public ClientSettings withReleaseOnClose(boolean next) {
+    return new ClientSettings(replicas, timeout, silence, clockDrift, access, executor, next);
   }
 
   /** The replicas as {@code host:port}. Unlike {@link #replicas}, they hold no password. */
@@ -87,9 +124,7 @@ public record ClientSettings(
         accessInEffect());
   }
 
-  /** Parses host and port, without looking up the host. */
-  static InetSocketAddress address(String text) {
-    Endpoint endpoint = Endpoint.parse(text);
-    return InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
+  ClientCore.Settings ofCore() {
+    return new ClientCore.Settings(addresses(), database(), timeout.toNanos(), silence.toNanos());
   }
 }

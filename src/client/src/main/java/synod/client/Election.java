@@ -1,25 +1,43 @@
 package synod.client;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import synod.client.core.LockTerms;
+import synod.client.core.Request;
 
 /** An election: of all candidates, one leads at a time. */
 public final class Election {
-  private final SynodClient client;
-  private final Function<String, Lock> locks;
+  private final Context context;
   private final String name;
+  private final Function<String, LockTerms> terms;
 
-  Election(SynodClient client, String name, Function<String, Lock> locks) {
-    this.client = client;
+  Election(Context context, String name, Function<String, LockTerms> terms) {
+    this.context = context;
     this.name = name;
-    this.locks = locks;
+    this.terms = terms;
   }
 
   /**
-   * Waits until this candidate leads. Candidates lead in the order in which they came. To resign,
-   * release the result. To withdraw before, cancel the future.
+   * Runs a task whenever this candidate leads, until the result or the client is closed. This
+   * method returns at once, and the task gets a daemon thread.
+   *
+   * <p>If the leadership is lost, the thread is interrupted. The candidate campaigns again when the
+   * task has ended, so two of its runs never overlap. If the task returns or throws by itself, the
+   * candidate resigns, and campaigns again after a second.
+   *
+   * @param candidate any text without {@code #}; observers see it
+   * @throws NotDoneException if the client is closed
+   */
+  public Candidate whileLeading(String candidate, LeaderTask task) {
+    return new Candidate(context, termsOf(candidate), Objects.requireNonNull(task));
+  }
+
+  /**
+   * Waits until this candidate leads, like {@link Lock#acquire}. Candidates lead in the order in
+   * which they came. To resign, release the result. To withdraw before, cancel the future.
    *
    * @param candidate any text without {@code #}; observers see it
    */
@@ -29,50 +47,67 @@ public final class Election {
 
   /** The lock that makes a candidate the leader, for those who do not want to wait. */
   public Lock lock(String candidate) {
+    return new Lock(context, termsOf(candidate));
+  }
+
+  private LockTerms termsOf(String candidate) {
     if (candidate.contains("#")) {
       throw new IllegalArgumentException("a candidate's name must not contain #: " + candidate);
     }
-    return locks.apply(candidate);
+    return terms.apply(candidate);
   }
 
   /** The leader's name; empty while there is none. */
   public CompletableFuture<Optional<String>> leader() {
-    return client.get(name).thenApply(value -> value.map(Election::candidate));
+    return context.query(
+        Request.words("SYNOD", "VERSION", name),
+        reply -> Value.ofReply(reply).map(Value::text).map(Election::candidate));
   }
 
-  private static String candidate(Value value) {
-    return value.text().replaceAll("#.*", "");
+  private static String candidate(String owner) {
+    return owner.replaceAll("#.*", "");
   }
 
-  /** Tells the listener of each new leader, beginning with the next one, and of each end. */
+  /**
+   * Tells the listener of each new leader, beginning with the next one, and of each end. If the
+   * client has missed changes, the listener is told of the present leader.
+   */
   public Watch observe(Consumer<Optional<String>> listener) {
-    return client.watchKey(
-        name,
-        0,
-        new WatchListener() {
-          private Optional<String> last = Optional.empty();
+    return new Watch(context, listener, new Observer(listener), 0)
+        .begin((core, events) -> core.observe(name, events));
+  }
 
-          private void tell(Optional<String> owner) {
-            if (!owner.equals(last)) {
-              last = owner;
-              listener.accept(owner.map(text -> text.replaceAll("#.*", "")));
-            }
-          }
+  /** Drops the changes that are only renewals. */
+  private static final class Observer implements WatchListener {
+    private final Consumer<Optional<String>> listener;
+    private Optional<String> last = Optional.empty();
+    private boolean hasTold;
 
-          @Override
-          public void changed(String key, long version, Optional<Value> value) {
-            tell(value.map(Value::text));
-          }
+    Observer(Consumer<Optional<String>> listener) {
+      this.listener = listener;
+    }
 
-          @Override
-          public void deleted(String key, long version) {
-            tell(Optional.empty());
-          }
+    private void tell(Optional<String> owner) {
+      if (!hasTold || !owner.equals(last)) {
+        hasTold = true;
+        last = owner;
+        listener.accept(owner.map(Election::candidate));
+      }
+    }
 
-          @Override
-          public void allDeleted(long version) {
-            tell(Optional.empty());
-          }
-        });
+    @Override
+    public void changed(String key, long version, Optional<Value> value) {
+      tell(value.map(Value::text));
+    }
+
+    @Override
+    public void deleted(String key, long version) {
+      tell(Optional.empty());
+    }
+
+    @Override
+    public void allDeleted(long version) {
+      tell(Optional.empty());
+    }
   }
 }

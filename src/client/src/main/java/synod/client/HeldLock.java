@@ -1,13 +1,9 @@
 package synod.client;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import synod.client.core.Ownership;
+import synod.client.host.ClientFuture;
 
 /**
  * A lock in the hands of its owner. The client renews it until {@link #release}.
@@ -20,61 +16,36 @@ import org.jspecify.annotations.Nullable;
  * #token} to the resource that the lock protects, and let it refuse a token that is lower than one
  * it has seen.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
 public final class HeldLock implements AutoCloseable {
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long DOUBT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private final Context context;
+  private final Ownership ownership;
 
-  private final SynodClient client;
-  private final RequestSender sender;
-  private final ScheduledExecutorService timer;
-  private final Grant grant;
-  private final List<Runnable> listeners = new ArrayList<>();
-
-  /** The lock is surely held until this moment of {@link ElapsedTime}. */
-  private long heldUntil;
-
-  private boolean isReleased;
-  private boolean isLost;
-  private Future<?> renewal = CompletableFuture.completedFuture(null);
-
-  /** The first of them loses the lock. Only a renewal that is confirmed in time ends them. */
-  private final List<Future<?>> expiries = new ArrayList<>();
-
-  /** The answer to a successful request. */
-  record Grant(Lock.Settings settings, String owner, long token) {}
-
-  HeldLock(SynodClient client, RequestSender sender, ScheduledExecutorService timer, Grant grant) {
-    this.client = client;
-    this.sender = sender;
-    this.timer = timer;
-    this.grant = grant;
+  HeldLock(Context context, Ownership ownership) {
+    this.context = context;
+    this.ownership = ownership;
   }
 
   /** Greater than the tokens of all earlier owners, also after a restore from a backup. */
   public long token() {
-    return grant.token();
-  }
-
-  Duration timeToLive() {
-    return grant.settings().timeToLive();
+    return ownership.token();
   }
 
   /**
    * Whether the lock is certainly held at this moment. Sends nothing and never blocks. The time
    * counts from the sending of the last request that was confirmed.
    */
-  public synchronized boolean isHeld() {
-    return !isReleased && !isLost && client.elapsedTime() < heldUntil;
+  public boolean isHeld() {
+    return remaining() > 0;
   }
 
-  /** Runs a task once if the lock is lost before it is released; at once if it is lost already. */
-  public synchronized void onLost(Runnable task) {
-    if (isLost) {
-      client.callBack(task);
-    } else {
-      listeners.add(task);
-    }
+  /**
+   * Runs a task once if the lock is lost before it is released; at once if it is lost already. The
+   * lock also counts as lost when the client is closed. The task gets a thread of its own, so no
+   * other callback delays it.
+   */
+  public void onLost(Runnable task) {
+    Objects.requireNonNull(task);
+    context.host.run(core -> ownership.onLost(() -> context.reportLoss(task)));
   }
 
   /**
@@ -83,97 +54,31 @@ public final class HeldLock implements AutoCloseable {
    * @return whether this owner still had it
    */
   public CompletableFuture<Boolean> release() {
-    synchronized (this) {
-      isReleased = true;
-      stop();
-      client.holdsNoLonger(this);
-    }
-    PendingRequest request =
-        sender.urgent(
-            grant.settings().patience(), "SYNOD", "UNLOCK", grant.settings().name(), grant.owner());
-    return client.result(request.reply, reply -> reply.equals(1L));
+    return unlock();
   }
 
   /** Releases the lock without waiting for the answer. */
   @Override
   public void close() {
-    release();
+    context.host.run(core -> ownership.release(outcome -> {}));
   }
 
-  // ---------------------------------------------------------------- renewal
-
-  /** The client has got the lock with a request that was sent at this time. */
-  synchronized void begin(long sentAt) {
-    client.holds(this);
-    heldUntil = sentAt + grant.settings().certainNanos();
-    expiries.add(schedule(this::lose, heldUntil));
-    renewal = schedule(this::renew, sentAt + grant.settings().interval().toNanos());
+  ClientFuture<Boolean> unlock() {
+    return context.ask((core, listener) -> ownership.release(listener), reply -> reply.equals(1L));
   }
 
-  /** An answer that comes too late proves nothing, and decides nothing. */
-  private void renewed(long sentAt) {
-    heldUntil = Math.max(heldUntil, sentAt + grant.settings().certainNanos());
-    if (isHeld()) {
-      cancelExpiries();
-      expiries.add(schedule(this::lose, heldUntil));
-    }
-    renewal.cancel(false);
-    renewal = schedule(this::renew, sentAt + grant.settings().interval().toNanos());
+  /** Counts the lock as lost, and lets it expire. */
+  void abandon() {
+    context.host.run(core -> ownership.lose());
   }
 
-  private Future<?> schedule(Runnable step, long at) {
-    return timer.schedule(step, at - client.elapsedTime(), TimeUnit.NANOSECONDS);
+  /** How long the lock is certainly still held, in nanoseconds. */
+  long remaining() {
+    return ownership.remainingAt(context.host.now());
   }
 
-  private void stop() {
-    renewal.cancel(false);
-    cancelExpiries();
-  }
-
-  private void cancelExpiries() {
-    expiries.forEach(expiry -> expiry.cancel(false));
-    expiries.clear();
-  }
-
-  /** The machine has slept, or its clock was set forward. */
-  synchronized void doubt() {
-    if (!isReleased && !isLost) {
-      renewal.cancel(false);
-      expiries.add(schedule(this::lose, Math.max(heldUntil, client.elapsedTime() + DOUBT_NANOS)));
-      renew();
-    }
-  }
-
-  private void renew() {
-    Lock.Settings settings = grant.settings();
-    long ms = settings.timeToLive().toMillis();
-    PendingRequest request =
-        sender.urgent(
-            settings.patience(), "SYNOD", "RENEW", settings.name(), grant.owner(), "PX", ms);
-    request.reply.whenComplete((token, failure) -> answered(request.firstSent, token));
-  }
-
-  /** Without a reply the request has failed, which does not mean that the lock is lost. */
-  private synchronized void answered(long sentAt, @Nullable Object token) {
-    if (isReleased || isLost) {
-      return;
-    }
-    if (Long.valueOf(token()).equals(token)) {
-      renewed(sentAt);
-    } else if (token == null) {
-      renewal.cancel(false);
-      renewal = schedule(this::renew, client.elapsedTime() + RETRY_NANOS);
-    } else {
-      lose();
-    }
-  }
-
-  private synchronized void lose() {
-    if (!isLost && !isReleased) {
-      isLost = true;
-      stop();
-      client.holdsNoLonger(this);
-      listeners.forEach(client::callBack);
-    }
+  /** In nanoseconds. */
+  long timeToLive() {
+    return ownership.timeToLive();
   }
 }

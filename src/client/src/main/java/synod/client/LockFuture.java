@@ -1,141 +1,224 @@
 package synod.client;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import synod.client.core.Claim;
+import synod.client.core.LockTerms;
+import synod.client.core.Locks;
+import synod.client.core.Outcome;
+import synod.client.core.Ownership;
+import synod.client.host.ClientFuture;
 
 /**
- * A lock on its way to the application. That may give up at the moment when the lock arrives. So
- * until it has looked at the result, it can cancel this future, and the lock is released.
+ * A lock on its way to the application, which may give up at the moment when the lock arrives. So
+ * until it has collected the result, it can cancel this future, and the lock is released.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the lock is released in the background
-final class LockFuture<T> extends CompletableFuture<T> {
-  /** The step that completes {@link #end}. */
-  private static final int OWN_STEPS = 1;
+final class LockFuture<T> extends ClientFuture<T> {
+  private final Context context;
+  private final BiFunction<Locks, Claim.Listener, Claim> newClaim;
+  private final Function<HeldLock, T> withLock;
 
-  private final Function<T, Optional<HeldLock>> lock;
-  private final CompletableFuture<Void> end = new CompletableFuture<>();
-  private boolean isTaken;
-  private boolean isGivenUp;
-  private volatile boolean isImpatient;
-  private volatile Optional<Waiter> waiter = Optional.empty();
+  /** The result without the lock. A future that waits has none. */
+  private final Optional<T> withoutLock;
 
-  /** Asks the store until it has the lock. */
-  interface Waiter {
-    /** The future has ended, with or without the lock. This may be told twice. */
-    void end();
+  /** These two are used only inside a step. */
+  private Optional<Claim> claim = Optional.empty();
 
-    /** The machine has slept, or its clock was set forward. */
-    default void timeHasLeapt() {}
+  private boolean isStopped;
+
+  /** Guards the fields below. The application can hold the monitor of the future. */
+  private final Object guard = new Object();
+
+  private Optional<HeldLock> uncollected = Optional.empty();
+  private int waitingThreads;
+
+  /** A thread has stopped waiting, and may never come back. */
+  private boolean wasLeft;
+
+  private LockFuture(
+      Context context,
+      BiFunction<Locks, Claim.Listener, Claim> newClaim,
+      Function<HeldLock, T> withLock,
+      Optional<T> withoutLock) {
+    super(context.host);
+    this.context = context;
+    this.newClaim = newClaim;
+    this.withLock = withLock;
+    this.withoutLock = withoutLock;
+    claim();
   }
 
-  LockFuture(Function<T, Optional<HeldLock>> lock) {
-    this.lock = lock;
-    whenComplete((result, failure) -> end.complete(null));
-    onEnd(() -> waiter.ifPresent(Waiter::end));
-    isTaken = false;
+  static LockFuture<HeldLock> acquire(Context context, LockTerms lock) {
+    return new LockFuture<>(
+        context, (locks, listener) -> locks.acquire(lock, listener), it -> it, Optional.empty());
   }
 
-  /** Runs a task of the client when this future ends. That is no look at the result. */
-  void onEnd(Runnable task) {
-    end.thenRun(task);
+  static LockFuture<HeldLock> acquireAny(Context context, String prefix, List<LockTerms> any) {
+    return new LockFuture<>(
+        context,
+        (locks, listener) -> locks.acquireAny(prefix, any, listener),
+        it -> it,
+        Optional.empty());
   }
 
-  /** Replaces the waiter that gets the lock for this future. */
-  void setWaiter(Waiter next) {
-    waiter = Optional.of(next);
-    if (end.isDone()) {
-      next.end();
+  static LockFuture<Optional<HeldLock>> tryAcquire(Context context, List<LockTerms> any) {
+    return new LockFuture<>(
+        context,
+        (locks, listener) -> locks.tryAcquireAny(any, listener),
+        Optional::of,
+        Optional.of(Optional.empty()));
+  }
+
+  // ---------------------------------------------------------------- the claim
+
+  private void claim() {
+    context.host.run(
+        core -> {
+          if (!isStopped) {
+            claim = Optional.of(newClaim.apply(core.locks(), new Answers()));
+          }
+        });
+  }
+
+  /** Comes before the future ends, since a continuation could delay it afterwards. */
+  private void stopClaim() {
+    context.host.run(
+        core -> {
+          isStopped = true;
+          claim.ifPresent(Claim::giveUp);
+        });
+  }
+
+  private final class Answers implements Claim.Listener {
+    @Override
+    public void ended(Optional<Ownership> lock) {
+      deliver(() -> arrive(lock.map(granted -> new HeldLock(context, granted))));
+    }
+
+    @Override
+    public void failed(Outcome outcome) {
+      SynodException cause = SynodException.of(outcome);
+      Throwable failure = withoutLock.isPresent() ? new CompletionException(cause) : cause;
+      deliver(() -> completeExceptionally(failure));
     }
   }
 
-  /** See {@link Waiter#timeHasLeapt}. */
-  void doubt() {
-    waiter.ifPresent(Waiter::timeHasLeapt);
+  /** The lock may have ended on its way. */
+  private void arrive(Optional<HeldLock> lock) {
+    if (lock.isPresent() && lock.get().isHeld()) {
+      handOver(lock.get());
+    } else {
+      lock.ifPresent(HeldLock::close);
+      withoutLock.ifPresentOrElse(super::complete, this::claim);
+    }
   }
 
-  /** Whether the application has waited for it with a time limit, and in vain. */
-  boolean isImpatient() {
-    return isImpatient;
+  /** Only the number of dependents shows the stage that {@link CompletableFuture#anyOf} adds. */
+  private void handOver(HeldLock lock) {
+    synchronized (guard) {
+      boolean hasStage = hasContinuation() || getNumberOfDependents() > waitingThreads;
+      uncollected = hasStage ? Optional.empty() : Optional.of(lock);
+    }
+    if (super.complete(withLock.apply(lock))) {
+      withdrawLaterIfLeft();
+    } else {
+      lock.close();
+    }
   }
 
-  /** {@link CompletableFuture#anyOf} adds a step that nothing else here notices. */
+  // ---------------------------------------------------------------- giving up
+
+  @Override
+  public boolean cancel(boolean mayInterrupt) {
+    stopClaim();
+    return super.cancel(mayInterrupt) || withdraw(Optional.empty());
+  }
+
   @Override
   public boolean complete(T result) {
-    synchronized (this) {
-      isTaken |= getNumberOfDependents() > OWN_STEPS;
-    }
+    stopClaim();
     return super.complete(result);
   }
 
   @Override
-  public boolean cancel(boolean mayInterrupt) {
-    return super.cancel(mayInterrupt)
-        || (!isCompletedExceptionally()
-            && lock.apply(super.join()).isPresent()
-            && giveUp(() -> obtrudeException(new CancellationException())));
+  public boolean completeExceptionally(Throwable failure) {
+    stopClaim();
+    return super.completeExceptionally(failure);
   }
 
-  /** Gives the application this result instead, if it has not looked at the lock yet. */
-  void withdraw(T result) {
-    giveUp(() -> obtrudeValue(result));
+  private void withdrawLaterIfLeft() {
+    Optional<HeldLock> lock;
+    synchronized (guard) {
+      lock = uncollected.filter(any -> wasLeft);
+    }
+    if (lock.isPresent()) {
+      Runnable task = () -> context.host.workers().execute(() -> withdraw(withoutLock));
+      context.host.run(core -> core.after(lock.get().timeToLive(), task));
+    }
   }
 
-  private boolean giveUp(Runnable change) {
-    Optional<HeldLock> arrived;
-    synchronized (this) {
-      if (isTaken || isGivenUp) {
+  /** Releases an uncollected lock. The future gets this result instead, or counts as cancelled. */
+  private boolean withdraw(Optional<T> result) {
+    HeldLock lock;
+    synchronized (guard) {
+      if (uncollected.isEmpty() || isCompletedExceptionally()) {
         return false;
       }
-      isGivenUp = true;
-      arrived = lock.apply(super.join());
-      change.run();
+      lock = uncollected.get();
+      uncollected = Optional.empty();
+      result.ifPresentOrElse(
+          this::obtrudeValue,
+          () -> obtrudeException(new CancellationException("the lock was not collected")));
     }
-    arrived.ifPresent(HeldLock::release);
+    lock.abandon();
+    lock.close();
     return true;
   }
 
-  private synchronized T taken(T result) {
-    isTaken = true;
-    return isGivenUp ? super.join() : result;
-  }
+  // ---------------------------------------------------------------- collecting
 
   @Override
-  public T get() throws InterruptedException, ExecutionException {
-    return taken(super.get());
-  }
-
-  @Override
-  public T get(long timeout, TimeUnit unit)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  public boolean await(long nanos) throws InterruptedException {
+    synchronized (guard) {
+      waitingThreads++;
+    }
+    boolean isDone = false;
     try {
-      return taken(super.get(timeout, unit));
-    } catch (TimeoutException e) {
-      isImpatient = true;
-      throw e;
+      isDone = super.await(nanos);
+      return isDone;
+    } finally {
+      synchronized (guard) {
+        waitingThreads--;
+        wasLeft |= !isDone;
+      }
+      if (isDone) {
+        collect();
+      } else {
+        withdrawLaterIfLeft();
+      }
     }
   }
 
-  @Override
-  public T join() {
-    return taken(super.join());
+  private void collect() {
+    synchronized (guard) {
+      uncollected = Optional.empty();
+    }
   }
 
   @Override
   public T getNow(T valueIfAbsent) {
-    return isDone() ? taken(super.getNow(valueIfAbsent)) : valueIfAbsent;
+    return isDone() ? join() : valueIfAbsent;
   }
 
-  /** The application adds a step, which gets the result. */
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    synchronized (this) {
-      isTaken = true;
-    }
-    return new CompletableFuture<>();
+    CompletableFuture<U> stage = super.newIncompleteFuture();
+    collect();
+    return stage;
   }
 }

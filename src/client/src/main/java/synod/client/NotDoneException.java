@@ -6,14 +6,9 @@ public final class NotDoneException extends SynodException {
 
   private final ErrorCode code;
 
-  NotDoneException(String message) {
+  NotDoneException(String message, ErrorCode code) {
     super(message);
-    this.code = ErrorCode.OTHER;
-  }
-
-  NotDoneException(RespSocket.Failure refusal) {
-    super(refusal.text());
-    this.code = refusal.code();
+    this.code = code;
   }
 
   /** The code of the store's refusal; {@link ErrorCode#OTHER} if the client itself gave up. */

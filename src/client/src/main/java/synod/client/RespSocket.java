@@ -2,173 +2,174 @@ package synod.client;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
+import java.net.ConnectException;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import synod.client.resp.RespReader;
+import synod.client.core.Connection;
+import synod.client.host.ReplyReader;
 import synod.client.resp.RespWriter;
 
 /**
- * A connection that speaks RESP3. Replies are a {@link Long}, a {@code byte[]}, a {@code List}, a
- * {@link Failure}, a {@link Push}, or {@link #NIL}.
+ * A connection that speaks RESP3 on a socket of the JVM. It has no timeouts: the state machine
+ * closes a silent connection.
  *
- * <p>Another thread writes. A server may stop reading until its replies are read, so the thread
- * that reads them must never wait for a write. Only a short request to an idle connection is
- * written by its caller, which saves the wake-up of that thread.
+ * <p>One thread connects and reads, and another one writes. A server may stop reading until its
+ * replies are read, so the reader must never wait for a write. Only a short request to an idle
+ * connection is written by its caller, which saves the wake-up of the writer.
  */
-final class RespSocket implements ReplicaConnection {
-  static final Object NIL = Optional.empty();
-
-  private static final int CONNECT_MS = 1000;
-  private static final int MAX_LENGTH = 512 << 20;
-  private static final RespReader.Values<Object> VALUES =
-      new RespReader.Values<>(
-          bytes -> bytes, Failure::new, Long::valueOf, items -> items, Push::new, NIL);
-
-  /** The replies to renewals of locks wait behind the changes that fill this buffer. */
-  private static final int RECEIVE_BYTES = 1 << 17;
-
-  private static final int BATCH = 1 << 16;
-  private static final byte[] END = {};
+final class RespSocket implements Connection {
+  private static final int BUFFER = 1 << 16;
+  private static final List<byte[]> END = List.of();
 
   /** An empty send buffer takes so many bytes at once: the least on Linux has 4 KiB. */
   private static final int SHORT = 2048;
 
-  private final Socket socket;
-  private final InputStream in;
-  private final RespReader reader;
+  /** The header and the end of a short word. */
+  private static final int FRAMING = 9;
 
-  /** A reply that has begun must go on within this time. */
-  private final int silenceMs;
+  private final Executor threads;
+  private final Listener listener;
+  private final BlockingQueue<List<byte[]>> outbox = new LinkedBlockingQueue<>();
 
-  private final BlockingQueue<byte[]> outbox = new LinkedBlockingQueue<>();
+  /** The socket below TLS. Closing it ends each blocked call. */
+  private Optional<Socket> plain = Optional.empty();
+
+  private volatile Optional<Socket> admitted = Optional.empty();
+  private boolean isClosed;
 
   /** A server refuses an overlong request before it has read it, so its reply proves nothing. */
-  private volatile boolean wasLastShort = true;
+  private boolean wasLastShort = true;
 
-  /** An error reply. */
-  record Failure(ErrorCode code, String text) {
-    Failure(String text) {
-      this(ErrorCode.of(text), text);
-    }
-
-    boolean is(ErrorCode other) {
-      return code == other;
-    }
-
-    /** Whether the error is about this command. As in Redis, it stands in single quotes. */
-    boolean names(String command) {
-      return text.contains("'" + command + "'");
-    }
+  RespSocket(Executor threads, Listener listener) {
+    this.threads = threads;
+    this.listener = listener;
   }
 
-  /** A message without a request. */
-  record Push(List<Object> items) {}
-
-  RespSocket(InetSocketAddress address, Access access, int silenceMs) throws IOException {
-    this.silenceMs = silenceMs;
-    Socket plain = new Socket();
+  /** Connects, and reads until the connection ends. */
+  void run(Dialer dialer, String address) {
     try {
-      plain.setTcpNoDelay(true);
-      plain.setReceiveBufferSize(RECEIVE_BYTES);
-      plain.connect(
-          new InetSocketAddress(address.getHostString(), address.getPort()),
-          Math.min(CONNECT_MS, silenceMs));
-      this.socket = access.admit(plain, address.getHostString(), silenceMs);
-      this.in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
-    } catch (UnknownHostException e) {
-      plain.close();
-      throw new UnknownHostException("there is no host of this name");
+      Socket socket = dialer.dial(address, this::newSocket);
+      admitted = Optional.of(socket);
+      threads.execute(this::writeQueued);
+      listener.opened();
+      read(new Progress(socket.getInputStream()));
     } catch (IOException e) {
-      plain.close();
-      throw e;
-    }
-    this.reader = new RespReader(in, MAX_LENGTH);
-    Thread writer = new Thread(this::write, "synod-client-writer");
-    writer.setDaemon(true);
-    writer.start();
-  }
-
-  @Override
-  public void send(List<byte[]> arguments) {
-    queue(frameOf(arguments));
-  }
-
-  @Override
-  public void sendAlone(List<byte[]> arguments) {
-    byte[] frame = frameOf(arguments);
-    if (!wasLastShort || frame.length > SHORT) {
-      queue(frame);
-      return;
-    }
-    try {
-      socket.getOutputStream().write(frame);
-    } catch (IOException e) {
-      close(); // the reader finds the connection closed
+      listener.failed(faultOf(e), String.valueOf(e.getMessage()));
+    } catch (RuntimeException | OutOfMemoryError e) {
+      listener.failed(Fault.BROKEN, e.toString());
     }
   }
 
-  private static byte[] frameOf(List<byte[]> arguments) {
-    ByteArrayOutputStream frame = new ByteArrayOutputStream();
-    RespWriter.write(arguments, frame);
-    return frame.toByteArray();
+  private static Fault faultOf(IOException failure) {
+    if (failure instanceof Access.RefusedException refusal && refusal.isPermanent()) {
+      return Fault.REJECTED;
+    }
+    return failure instanceof ConnectException || failure instanceof UnknownHostException
+        ? Fault.UNREACHABLE
+        : Fault.BROKEN;
   }
 
-  private void queue(byte[] frame) {
-    wasLastShort = frame.length <= SHORT;
-    outbox.add(frame);
+  private synchronized Socket newSocket() throws IOException {
+    if (isClosed) {
+      throw new IOException("the attempt was given up");
+    }
+    plain = Optional.of(new Socket());
+    return plain.get();
   }
 
-  private void write() {
-    try {
-      byte[] frame = outbox.take();
-      while (frame != END) {
-        ByteArrayOutputStream batch = new ByteArrayOutputStream();
-        while (frame != null && frame != END) {
-          batch.writeBytes(frame);
-          frame = batch.size() < BATCH ? outbox.poll() : null;
-        }
-        socket.getOutputStream().write(batch.toByteArray());
-        frame = frame == null ? outbox.take() : frame;
+  // ---------------------------------------------------------------- reading
+
+  private void read(Progress stream) throws IOException {
+    ReplyReader replies = new ReplyReader(new BufferedInputStream(stream, BUFFER));
+    while (true) {
+      listener.received(replies.read());
+      stream.unreported = 0;
+    }
+  }
+
+  /** A replica that sends a long value over a slow network is not silent. */
+  private final class Progress extends FilterInputStream {
+    private long unreported;
+
+    Progress(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      if (unreported >= BUFFER) {
+        unreported = 0;
+        listener.receiving();
       }
-    } catch (IOException | InterruptedException e) {
-      // The reader finds the connection closed.
+      int count = in.read(buffer, offset, length);
+      unreported += count;
+      return count;
     }
-    closeSocket();
   }
 
+  // ---------------------------------------------------------------- writing
+
   @Override
-  public Object read(int ms) throws IOException {
-    socket.setSoTimeout(ms);
-    awaitFirstByte();
-    socket.setSoTimeout(silenceMs);
+  public void send(List<byte[]> words, boolean isAlone) {
+    long bytes = 0;
+    for (byte[] word : words) {
+      bytes += word.length + FRAMING;
+    }
+    boolean isShort = bytes <= SHORT;
+    if (isAlone && isShort && wasLastShort) {
+      ByteArrayOutputStream frame = new ByteArrayOutputStream((int) bytes);
+      RespWriter.write(words, frame);
+      write(frame);
+    } else {
+      outbox.add(words);
+    }
+    wasLastShort = isShort;
+  }
+
+  private void writeQueued() {
     try {
-      return reader.read(VALUES);
-    } catch (SocketTimeoutException e) {
-      throw new IOException("a reply was not finished in time", e);
+      ByteArrayOutputStream batch = new ByteArrayOutputStream();
+      for (List<byte[]> words = outbox.take(); !words.isEmpty(); words = outbox.take()) {
+        RespWriter.write(words, batch);
+        if (outbox.isEmpty() || batch.size() >= BUFFER) {
+          write(batch);
+          batch = new ByteArrayOutputStream();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      close();
     }
   }
 
-  private void awaitFirstByte() throws IOException {
-    in.mark(1);
-    in.read();
-    in.reset();
+  private void write(ByteArrayOutputStream bytes) {
+    try {
+      bytes.writeTo(admitted.orElseThrow().getOutputStream());
+    } catch (IOException e) {
+      close(); // the reader reports the end
+    }
   }
 
+  /** Another thread closes the socket, which may linger. */
   @Override
-  public void close() {
-    outbox.add(END);
-    closeSocket();
+  public synchronized void close() {
+    if (!isClosed) {
+      isClosed = true;
+      outbox.add(END);
+      plain.ifPresent(socket -> threads.execute(() -> closeQuietly(socket)));
+    }
   }
 
-  private void closeSocket() {
+  private static void closeQuietly(Socket socket) {
     try {
       socket.close();
     } catch (IOException ignored) {

@@ -1,5 +1,7 @@
 package synod.client;
 
+import synod.client.core.Outcome;
+
 /** A request without a result. Its subclasses say whether it had an effect. */
 public abstract sealed class SynodException extends RuntimeException
     permits NotDoneException, UnknownOutcomeException {
@@ -7,5 +9,14 @@ public abstract sealed class SynodException extends RuntimeException
 
   SynodException(String message) {
     super(message);
+  }
+
+  static SynodException of(Outcome failure) {
+    if (failure instanceof Outcome.Unknown) {
+      return new UnknownOutcomeException(failure.reason());
+    }
+    boolean isRefusal = failure instanceof Outcome.Refused;
+    return new NotDoneException(
+        failure.reason(), isRefusal ? ErrorCode.of(failure.reason()) : ErrorCode.OTHER);
   }
 }

@@ -1,27 +1,59 @@
 package synod.client;
 
-import java.io.IOException;
+import java.net.InetAddress;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import synod.client.core.Connection;
+import synod.client.host.Machine;
 
-/** The clocks, sockets and threads of the JVM. */
+/** The clocks, sockets and threads of the JVM. All threads are daemons. */
 final class ThisMachine implements Machine {
   private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long IDLE_SECONDS = 30;
+  private static final long IDLE_MS_AFTER_CLOSE = 10;
 
   private final Clock clock;
+  private final Dialer dialer;
+  private final RandomGenerator random = new SecureRandom();
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, daemons("synod-client-timer"));
+  private final ThreadPoolExecutor callbacks = pool("synod-client-callbacks");
+  private final ThreadPoolExecutor sockets = pool("synod-client-socket");
 
   /** {@code clock}: the wall clock. */
-  ThisMachine(Clock clock) {
+  ThisMachine(Clock clock, Access access) {
     this.clock = clock;
+    this.dialer = new Dialer(access, InetAddress::getAllByName);
+  }
+
+  private static ThreadPoolExecutor pool(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        daemons(name));
+  }
+
+  /** A thread takes nothing from the caller that happens to start it. */
+  private static ThreadFactory daemons(String name) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    return task -> {
+      Thread thread = new Thread(null, task, name, 0, false);
+      thread.setDaemon(true);
+      thread.setContextClassLoader(loader);
+      return thread;
+    };
   }
 
   @Override
@@ -36,60 +68,51 @@ final class ThisMachine implements Machine {
   }
 
   @Override
-  public Random random() {
-    return ThreadLocalRandom.current();
+  public RandomGenerator random() {
+    return random;
   }
 
   @Override
-  public ReplicaConnection connect(String replica, Access access, int silenceMs)
-      throws IOException {
-    return new RespSocket(ClientSettings.address(replica), access, silenceMs);
+  public Connection connect(String address, Connection.Listener listener) {
+    RespSocket socket = new RespSocket(sockets, listener);
+    sockets.execute(() -> socket.run(dialer, address));
+    return socket;
   }
 
   @Override
-  public Thread thread(Runnable task) {
-    return daemon("synod-client", task);
+  @SuppressWarnings("FutureReturnValueIgnored") // a failure is written to the log
+  public void after(long nanos, Runnable task) {
+    timer.schedule(() -> runLogged(task), nanos, TimeUnit.NANOSECONDS);
   }
 
-  @Override
-  public void pause(int ms) {
+  private void runLogged(Runnable task) {
     try {
-      Thread.sleep(ms);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      task.run();
+    } catch (RuntimeException | Error failure) {
+      start(() -> warn("A timer of the client has failed", failure));
     }
   }
 
   @Override
-  public ScheduledExecutorService timer() {
-    var timer =
-        new ScheduledThreadPoolExecutor(
-            1, daemons("synod-client-timer"), new ThreadPoolExecutor.DiscardPolicy());
-    // Otherwise a released lock stays in memory, and wakes the thread when its tasks were due.
-    timer.setRemoveOnCancelPolicy(true);
-    return timer;
+  public void start(Runnable task) {
+    callbacks.execute(task);
   }
 
-  /** After the end, continuations run on the thread that completes their future. */
   @Override
-  public ExecutorService callbacks() {
-    return new ThreadPoolExecutor(
-        1,
-        1,
-        0,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(),
-        daemons("synod-client-callbacks"),
-        (task, executor) -> task.run());
+  public void await(Wait wait, long nanos) throws InterruptedException {
+    wait.block(nanos);
   }
 
-  private static ThreadFactory daemons(String name) {
-    return task -> daemon(name, task);
+  @Override
+  public void warn(String text, @Nullable Throwable cause) {
+    System.getLogger("synod.client").log(System.Logger.Level.WARNING, text, cause);
   }
 
-  private static Thread daemon(String name, Runnable task) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
+  @Override
+  public void close() {
+    for (ThreadPoolExecutor pool : List.of(timer, callbacks, sockets)) {
+      pool.setKeepAliveTime(IDLE_MS_AFTER_CLOSE, TimeUnit.MILLISECONDS);
+      pool.allowCoreThreadTimeOut(true);
+    }
   }
 }

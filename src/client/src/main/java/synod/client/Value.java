@@ -3,6 +3,8 @@ package synod.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /** The value of a key, and its version. Each change of the key gives it a greater version. */
 public final class Value {
@@ -12,6 +14,18 @@ public final class Value {
   Value(long version, byte[] bytes) {
     this.version = version;
     this.bytes = bytes;
+  }
+
+  /** Reads the reply to {@code SYNOD VERSION}. */
+  static Optional<Value> ofReply(Object reply) {
+    List<?> items = (List<?>) reply;
+    return items.get(1) instanceof byte[] bytes
+        ? Optional.of(new Value((Long) items.get(0), bytes))
+        : Optional.empty();
+  }
+
+  boolean hasBytesOf(Value other) {
+    return Arrays.equals(bytes, other.bytes);
   }
 
   public long version() {
@@ -29,9 +43,7 @@ public final class Value {
 
   @Override
   public boolean equals(Object that) {
-    return that instanceof Value value
-        && value.version == version
-        && Arrays.equals(value.bytes, bytes);
+    return that instanceof Value value && value.version == version && hasBytesOf(value);
   }
 
   @Override

@@ -1,15 +1,56 @@
 package synod.client;
 
-/** A subscription to changes. It goes on over broken connections until it is closed. */
-public final class Watch implements AutoCloseable {
-  private final Watches.Entry entry;
-  private final RequestSender sender;
-  private final Watches watches;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import synod.client.core.ClientCore;
+import synod.client.core.Outcome;
+import synod.client.core.Subscription;
+import synod.client.core.WatchEvent;
+import synod.client.host.Mailbox;
 
-  Watch(RequestSender sender, Watches watches, Watches.Entry entry) {
-    this.sender = sender;
-    this.watches = watches;
-    this.entry = entry;
+/**
+ * A subscription to changes. It goes on over broken connections until it is closed.
+ *
+ * <p>At most about 8 MiB of changes wait for a slow listener. Further ones wait in the history of
+ * the replicas, and are {@linkplain WatchListener#lost lost} if they leave it.
+ */
+public final class Watch implements AutoCloseable {
+  private static final long MAX_QUEUED_BYTES = 8 << 20;
+
+  /** The objects of a queued change, without its key and value. */
+  private static final int EVENT_BYTES = 160;
+
+  /** A step must not wait for the monitor of this object, which the application can hold. */
+  private final Object guard = new Object();
+
+  private final Context context;
+  private final Object identity;
+  private final WatchListener listener;
+  private final Mailbox mailbox;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  /** Used only inside a step. */
+  private Optional<Subscription> subscription = Optional.empty();
+
+  private volatile long version;
+  private long queuedBytes;
+  private boolean isPaused;
+
+  /** {@code identity}: the object of the application that the listener calls. */
+  Watch(Context context, Object identity, WatchListener listener, long version) {
+    this.context = context;
+    this.identity = Objects.requireNonNull(identity);
+    this.listener = listener;
+    this.mailbox = context.listeners.add(identity);
+    this.version = version;
+  }
+
+  Watch begin(BiFunction<ClientCore, Consumer<WatchEvent>, Subscription> subscribe) {
+    context.host.run(core -> subscription = Optional.of(subscribe.apply(core, this::enqueue)));
+    return this;
   }
 
   /**
@@ -17,11 +58,75 @@ public final class Watch implements AutoCloseable {
    * watch can continue here.
    */
   public long version() {
-    return watches.version(entry);
+    return version;
   }
 
+  /** Drops the changes that still wait for the listener. A call that has begun goes on. */
   @Override
   public void close() {
-    sender.end(entry);
+    if (!isClosed.getAndSet(true)) {
+      context.host.run(core -> subscription.ifPresent(Subscription::close));
+      mailbox.execute(() -> context.listeners.remove(identity));
+    }
+  }
+
+  // ---------------------------------------------------------------- the queue
+
+  private void enqueue(WatchEvent event) {
+    synchronized (guard) {
+      if (event instanceof WatchEvent.Began) {
+        version = event.version();
+        return;
+      }
+      mailbox.execute(() -> deliver(event));
+      queuedBytes += size(event);
+      if (queuedBytes > MAX_QUEUED_BYTES) {
+        isPaused = true;
+        subscription.ifPresent(Subscription::pause);
+      }
+    }
+  }
+
+  /** Returns whether the subscription has to resume. */
+  private boolean dequeue(WatchEvent event) {
+    synchronized (guard) {
+      queuedBytes -= size(event);
+      boolean resumes = isPaused && queuedBytes <= MAX_QUEUED_BYTES / 2;
+      isPaused &= !resumes;
+      return resumes;
+    }
+  }
+
+  private static long size(WatchEvent event) {
+    if (event instanceof WatchEvent.Changed change) {
+      long value = change.value().map(bytes -> bytes.length).orElse(0);
+      return value + EVENT_BYTES + change.key().length();
+    }
+    return EVENT_BYTES + (event instanceof WatchEvent.Deleted gone ? gone.key().length() : 0L);
+  }
+
+  private void deliver(WatchEvent event) {
+    if (dequeue(event)) {
+      context.host.run(core -> subscription.ifPresent(Subscription::resume));
+    }
+    if (!isClosed.get()) {
+      version = event.version();
+      tell(event, event.version());
+    }
+  }
+
+  private void tell(WatchEvent event, long at) {
+    if (event instanceof WatchEvent.Changed change) {
+      listener.changed(change.key(), at, change.value().map(bytes -> new Value(at, bytes)));
+    } else if (event instanceof WatchEvent.Deleted deletion) {
+      listener.deleted(deletion.key(), at);
+    } else if (event instanceof WatchEvent.AllDeleted) {
+      listener.allDeleted(at);
+    } else if (event instanceof WatchEvent.Lost) {
+      listener.lost(at);
+    } else if (event instanceof WatchEvent.Refused refused) {
+      close();
+      listener.failed(SynodException.of(new Outcome.Refused(refused.failure())));
+    }
   }
 }

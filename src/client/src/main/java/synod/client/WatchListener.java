@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /**
  * Receives the changes of the keys that a {@link Watch} covers, in the order in which they took
- * effect. All methods are called on one thread of the client, which may wait.
+ * effect. The methods of one listener are called one at a time, also if it has several watches.
+ * They may block, and may wait for futures of the client. An exception is written to the log.
  */
 public interface WatchListener {
   /**

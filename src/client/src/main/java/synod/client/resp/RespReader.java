@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -110,12 +111,19 @@ public final class RespReader {
       case '-' -> values.error().apply(header.text());
       case ':' -> values.integer().apply(header.number());
       case '#' -> values.integer().apply(header.rest().equals("t") ? 1 : 0);
-      case '$', '=' -> values.string().apply(boundedString(header.length()));
+      case '$' -> values.string().apply(boundedString(header.length()));
+      case '=' -> values.string().apply(withoutFormat(boundedString(header.length())));
       case '*', '~' -> values.list().apply(items(header.length(), values));
       case '%' -> values.list().apply(items(2 * header.length(), values));
       case '>' -> values.push().apply(items(header.length(), values));
       default -> throw header.unexpected();
     };
+  }
+
+  /** A verbatim string begins with its format, such as {@code txt:}. */
+  private static byte[] withoutFormat(byte[] verbatim) {
+    return Arrays.copyOfRange(
+        verbatim, Math.min("txt:".length(), verbatim.length), verbatim.length);
   }
 
   private byte[] boundedString(long length) throws IOException {

@@ -47,7 +47,7 @@ final class RespReaderTest {
         "*3|$-1|*-1|_|; [nil, nil, nil]",
         "~4|#t|#f|,1.5|(12|; [1, 0, <1.5>, <12>]",
         "%1|+a|*0|; [<a>, []]",
-        ">1|=5|txt:a|; push [<txt:a>]"
+        ">1|=5|txt:a|; push [<a>]"
       })
   void readsAValueToItsEndAndNoticesEachCut(String wire, String value) throws IOException {
     ByteArrayInputStream in = new ByteArrayInputStream(bytes(wire + "x"));

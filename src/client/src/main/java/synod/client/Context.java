@@ -1,0 +1,141 @@
+package synod.client;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import synod.client.core.ClientCore;
+import synod.client.core.Outcome;
+import synod.client.core.Ownership;
+import synod.client.core.Request;
+import synod.client.host.ClientFuture;
+import synod.client.host.Host;
+import synod.client.host.Machine;
+
+/** The state that all objects of one {@link SynodClient} share, and the order in which it ends. */
+final class Context {
+  private static final long ON_LOST_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+
+  final Host host;
+  final Listeners listeners;
+  final Map<FencedLock.Holder, FencedLock.Hold> holds = new ConcurrentHashMap<>();
+
+  private final ClientSettings settings;
+  private final Set<Candidate> candidates = new LinkedHashSet<>();
+
+  /** The ends of the {@code onLost} tasks that are queued or running. */
+  private final Set<ClientFuture<Boolean>> lossTasks = new LinkedHashSet<>();
+
+  private boolean isClosed;
+
+  Context(ClientSettings settings, Machine machine) {
+    this.settings = settings;
+    this.host = new Host(settings.ofCore(), machine);
+    this.listeners = new Listeners(host.workers(), settings.executor());
+    host.wake();
+  }
+
+  long timeout() {
+    return settings.timeout().toNanos();
+  }
+
+  // ---------------------------------------------------------------- requests
+
+  <T> ClientFuture<T> query(List<byte[]> words, Function<Object, T> conversion) {
+    return ask((core, listener) -> core.submit(Request.query(words, listener)), conversion);
+  }
+
+  <T> ClientFuture<T> command(List<byte[]> words, Function<Object, T> conversion) {
+    return ask((core, listener) -> core.submit(Request.command(words, listener)), conversion);
+  }
+
+  <T> ClientFuture<T> ask(
+      BiConsumer<ClientCore, Consumer<Outcome>> request, Function<Object, T> conversion) {
+    ClientFuture<T> future = new ClientFuture<>(host);
+    Consumer<Outcome> listener =
+        outcome -> future.deliver(() -> complete(future, outcome, conversion));
+    host.run(core -> request.accept(core, listener));
+    return future;
+  }
+
+  /** A continuation gets the failure inside a {@link CompletionException}. */
+  private static <T> void complete(
+      ClientFuture<T> future, Outcome outcome, Function<Object, T> conversion) {
+    try {
+      if (!(outcome instanceof Outcome.Done done)) {
+        throw SynodException.of(outcome);
+      }
+      future.complete(conversion.apply(done.reply()));
+    } catch (RuntimeException failure) {
+      future.completeExceptionally(new CompletionException(failure));
+    }
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  synchronized void add(Candidate candidate) {
+    if (isClosed) {
+      throw SynodException.of(Outcome.CLOSED);
+    }
+    candidates.add(candidate);
+  }
+
+  synchronized void remove(Candidate candidate) {
+    candidates.remove(candidate);
+  }
+
+  /** No other callback can delay the task, not even one of the same lock. */
+  synchronized void reportLoss(Runnable task) {
+    ClientFuture<Boolean> end = new ClientFuture<>(host);
+    lossTasks.add(end);
+    host.workers().execute(() -> runLossTask(task, end));
+  }
+
+  private void runLossTask(Runnable task, ClientFuture<Boolean> end) {
+    try {
+      task.run();
+    } finally {
+      synchronized (this) {
+        lossTasks.remove(end);
+      }
+      end.complete(true);
+    }
+  }
+
+  /** See {@link SynodClient#close}. */
+  void close() {
+    synchronized (this) {
+      if (isClosed) {
+        return;
+      }
+      isClosed = true;
+    }
+    Candidate.close(copy(candidates), this);
+    List<Ownership> held = host.call(core -> core.locks().close());
+    // A lock whose owner has not stopped must not pass to the next one early.
+    if (awaitAll(copy(lossTasks), ON_LOST_TIMEOUT) && settings.releasesOnClose()) {
+      host.run(core -> held.forEach(lock -> lock.release(outcome -> {})));
+    }
+    ClientFuture<Boolean> closed = new ClientFuture<>(host);
+    host.run(core -> core.close(() -> closed.deliver(() -> closed.complete(true))));
+    closed.join();
+    host.machine().close();
+  }
+
+  private synchronized <T> List<T> copy(Set<T> guarded) {
+    return List.copyOf(guarded);
+  }
+
+  /** Returns whether all are done within one timeout. */
+  boolean awaitAll(List<ClientFuture<Boolean>> futures, long timeout) {
+    long begin = host.now().monotonic();
+    return futures.stream()
+        .allMatch(one -> one.awaitUninterruptibly(timeout - (host.now().monotonic() - begin)));
+  }
+}

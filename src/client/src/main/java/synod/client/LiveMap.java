@@ -1,0 +1,167 @@
+package synod.client;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import synod.client.core.Outcome;
+import synod.client.core.PrefixMirror;
+import synod.client.core.WatchEvent;
+import synod.client.host.ClientFuture;
+import synod.client.host.Mailbox;
+
+/**
+ * A local copy of the strings under a prefix, for settings and for lists of instances. Reading it
+ * sends nothing.
+ *
+ * <p>The copy is always a state that the store had at some moment, so it never shows a part of a
+ * transaction. It never goes back in time. It can lag behind the store, also behind this client's
+ * own writes. During an outage it keeps its last state, and afterwards it catches up by itself.
+ */
+public final class LiveMap implements AutoCloseable {
+  /** A step must not wait for the monitor of this object, which the application can hold. */
+  private final Object guard = new Object();
+
+  private final Context context;
+  private final SortedMap<String, Value> entries = new TreeMap<>();
+  private final List<Observer> observers = new ArrayList<>();
+
+  /** Empty until somebody asks for the present state. */
+  private Optional<SortedMap<String, Value>> snapshot = Optional.empty();
+
+  /** Used only inside a step. */
+  private Optional<PrefixMirror> mirror = Optional.empty();
+
+  private LiveMap(Context context) {
+    this.context = context;
+  }
+
+  static CompletableFuture<LiveMap> open(Context context, String prefix) {
+    LiveMap map = new LiveMap(context);
+    Updates updates = map.new Updates();
+    context.host.run(core -> map.mirror = Optional.of(core.mirror(prefix, updates)));
+    return updates.opened;
+  }
+
+  /** The value of a key, which includes the prefix. */
+  public Optional<Value> get(String key) {
+    synchronized (guard) {
+      return Optional.ofNullable(entries.get(key));
+    }
+  }
+
+  /** All keys and their values. The result never changes, so use it to read several keys. */
+  public SortedMap<String, Value> snapshot() {
+    synchronized (guard) {
+      if (snapshot.isEmpty()) {
+        snapshot = Optional.of(Collections.unmodifiableSortedMap(new TreeMap<>(entries)));
+      }
+      return snapshot.get();
+    }
+  }
+
+  /**
+   * Gives the listener the present {@link #snapshot}, and a new one whenever a key comes, goes or
+   * gets other bytes. A slow listener skips states, and always gets the last one.
+   */
+  public void onChange(Consumer<SortedMap<String, Value>> listener) {
+    synchronized (guard) {
+      Observer observer = new Observer(Objects.requireNonNull(listener));
+      observers.add(observer);
+      observer.wake();
+    }
+  }
+
+  /** Stops following the store. The map keeps its last state. */
+  @Override
+  public void close() {
+    context.host.run(core -> mirror.ifPresent(PrefixMirror::close));
+  }
+
+  private void apply(boolean isComplete, List<WatchEvent.Changed> changes) {
+    synchronized (guard) {
+      boolean differs = false;
+      if (isComplete) {
+        Set<String> named = new LinkedHashSet<>();
+        changes.forEach(change -> named.add(change.key()));
+        differs = entries.keySet().retainAll(named);
+      }
+      for (WatchEvent.Changed change : changes) {
+        differs |= apply(change);
+      }
+      snapshot = Optional.empty();
+      if (differs) {
+        observers.forEach(Observer::wake);
+      }
+    }
+  }
+
+  /** Returns false if only the version has changed, as when a lock is renewed. */
+  private boolean apply(WatchEvent.Changed change) {
+    if (change.value().isEmpty()) {
+      return entries.remove(change.key()) != null;
+    }
+    Value next = new Value(change.version(), change.value().get());
+    Value before = entries.put(change.key(), next);
+    return before == null || !before.hasBytesOf(next);
+  }
+
+  /** A listener. Its queue has one entry at most. */
+  private final class Observer {
+    private final Mailbox mailbox = context.listeners.newMailbox();
+    private final Consumer<SortedMap<String, Value>> listener;
+    private boolean isQueued;
+
+    Observer(Consumer<SortedMap<String, Value>> listener) {
+      this.listener = listener;
+    }
+
+    void wake() {
+      if (!isQueued) {
+        isQueued = true;
+        mailbox.execute(() -> listener.accept(take()));
+      }
+    }
+
+    private SortedMap<String, Value> take() {
+      synchronized (guard) {
+        isQueued = false;
+        return snapshot();
+      }
+    }
+  }
+
+  private final class Updates implements PrefixMirror.Listener {
+    private final ClientFuture<LiveMap> opened = new ClientFuture<>(context.host);
+    private boolean isLoaded;
+
+    @Override
+    public void update(boolean isComplete, List<WatchEvent.Changed> changes) {
+      apply(isComplete, changes);
+      if (!isLoaded) {
+        isLoaded = true;
+        opened.deliver(this::handOver);
+      }
+    }
+
+    private void handOver() {
+      if (!opened.complete(LiveMap.this)) {
+        close();
+      }
+    }
+
+    @Override
+    public void failed(Outcome outcome) {
+      opened.deliver(
+          () -> opened.completeExceptionally(new CompletionException(SynodException.of(outcome))));
+    }
+  }
+}

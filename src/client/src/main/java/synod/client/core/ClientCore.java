@@ -1,0 +1,157 @@
+package synod.client.core;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import synod.client.core.Replies.Push;
+
+/** The state machine of a client. All its methods and objects are used inside a {@link #step}. */
+public final class ClientCore {
+  /** So often it checks the deadlines of requests, and whether the time has leapt. */
+  private static final long TICK = 50 * Timers.MILLISECOND;
+
+  /** So long a closing client lets its last requests finish. */
+  private static final long CLOSE_TIMEOUT = Timers.SECOND;
+
+  private static final long WARNING_INTERVAL = 30 * Timers.SECOND;
+
+  final Timers timers = new Timers();
+  final RandomGenerator random;
+  final Requests requests;
+  final HandOvers handOvers;
+  final Locks locks;
+
+  private final Environment environment;
+  private final Link link;
+  private final Watches watches;
+  private Optional<Runnable> onClosed = Optional.empty();
+  private boolean isClosed;
+  private long nextWarning;
+
+  /**
+   * The part of the client's settings that its logic needs.
+   *
+   * @param addresses each as {@code host:port}
+   * @param timeout of a request
+   * @param silence the longest time that a replica may take for a reply
+   */
+  public record Settings(List<String> addresses, int database, long timeout, long silence) {}
+
+  /** The first step connects. Time begins at 0. */
+  public ClientCore(Settings settings, Environment environment) {
+    this.environment = environment;
+    this.random = environment.random();
+    this.link = new Link(settings, environment, timers, new LinkEvents());
+    this.requests = new Requests(link, timers, settings.timeout());
+    this.watches = new Watches(link);
+    this.handOvers = new HandOvers(link, timers, watches);
+    this.locks = new Locks(this, random);
+    timers.after(TICK, this::tick);
+  }
+
+  /** Handles an event, runs the timers that are due, and sends the requests that may leave. */
+  public <T> T step(Moment now, Function<ClientCore, T> event) {
+    if (timers.advanceTo(now)) {
+      locks.timeHasLeapt();
+    }
+    T result = event.apply(this);
+    timers.runDue();
+    requests.flush();
+    if (onClosed.isPresent() && requests.isEmpty()) {
+      requests.close(this::finishClosing);
+    }
+    if (isClosed) {
+      timers.stopAll();
+    }
+    return result;
+  }
+
+  /** The {@link Moment#monotonic} time at which it needs a step; the maximum once it is closed. */
+  public long nextStep() {
+    return timers.nextDue();
+  }
+
+  private void tick() {
+    timers.after(TICK, this::tick);
+    link.checkSilence(requests.maxSilence());
+    requests.expire();
+  }
+
+  // ---------------------------------------------------------------- the application
+
+  public void submit(Request request) {
+    if (onClosed.isPresent()) {
+      request.listener.accept(Outcome.CLOSED);
+    } else {
+      requests.submit(request);
+    }
+  }
+
+  public Locks locks() {
+    return locks;
+  }
+
+  public Subscription watch(Subscription.Target target, Consumer<WatchEvent> listener) {
+    return watches.subscribe(target, listener);
+  }
+
+  /** See {@link CurrentValue}. */
+  public Subscription observe(String key, Consumer<WatchEvent> listener) {
+    return new CurrentValue(this, key, listener).subscription();
+  }
+
+  public PrefixMirror mirror(String prefix, PrefixMirror.Listener listener) {
+    return new PrefixMirror(this, prefix, listener);
+  }
+
+  /** Runs a task in a later step, unless the client is closed by then. */
+  public void after(long delay, Runnable task) {
+    timers.after(delay, task);
+  }
+
+  /** Finishes the open requests and ends the session, as far as {@link #CLOSE_TIMEOUT} allows. */
+  public void close(Runnable then) {
+    onClosed = Optional.of(then);
+    timers.after(CLOSE_TIMEOUT, this::finishClosing);
+  }
+
+  private void finishClosing() {
+    if (!isClosed) {
+      isClosed = true;
+      link.close();
+      requests.close(() -> {});
+      onClosed.orElseThrow().run();
+    }
+  }
+
+  /** A wait that retries has no exception to show. All waits of a client share one warning. */
+  void warnOfRetry(String action, Outcome failure) {
+    if (timers.now() >= nextWarning && onClosed.isEmpty()) {
+      nextWarning = timers.now() + WARNING_INTERVAL;
+      environment.warn("The client cannot " + action + ", and retries: " + failure.reason());
+    }
+  }
+
+  private final class LinkEvents implements Link.Listener {
+    /** The watches go first, so that they see the writes that the application sent after them. */
+    @Override
+    public void connected() {
+      watches.connected();
+    }
+
+    @Override
+    public void disconnected() {
+      requests.disconnected();
+      handOvers.disconnected();
+    }
+
+    @Override
+    public void pushed(Push message) {
+      Optional<WatchEvent> event = Watches.eventOf(message);
+      event.ifPresent(handOvers::receive);
+      event.ifPresent(watches::receive);
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package synod.client.core;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import synod.client.core.Replies.Failure;
+
+/**
+ * Tells each waiter when its lock has come. A waiter watches only for its own name, so a hand-over
+ * wakes one of them. A waiter without a working watch learns of the lock at its next renewal.
+ */
+final class HandOvers {
+  /** A hand-over is two messages: the lock is deleted, and set again. */
+  private static final long SECOND_MESSAGE = 100 * Timers.MILLISECOND;
+
+  private final Link link;
+  private final Timers timers;
+  private final Watches watches;
+  private final Map<String, Waiters> byLock = new LinkedHashMap<>();
+
+  /** False if the present replica is older than version 0.5. There, a waiter watches the key. */
+  private boolean knowsOwners = true;
+
+  /** The waiters of one lock that have a watch on the present connection. */
+  private final class Waiters {
+    private final Map<String, Waiter> byOwner = new LinkedHashMap<>();
+
+    /** Runs out if the lock stays free: the entries of these waiters may have expired. */
+    private final Timers.Timer free = timers.timer(this::askAgain);
+
+    private void askAgain() {
+      List.copyOf(byOwner.values()).forEach(waiter -> waiter.claim.askAgain());
+    }
+  }
+
+  private static final class Waiter {
+    private final QueuedClaim claim;
+    private Optional<Subscription> ofKey = Optional.empty();
+    private boolean isConfirmed;
+    private boolean isRemoved;
+
+    Waiter(QueuedClaim claim) {
+      this.claim = claim;
+    }
+
+    String lock() {
+      return claim.owner().terms().name();
+    }
+
+    List<byte[]> words(String verb) {
+      return Request.words("SYNOD", verb, lock(), "OWNER", claim.owner().name());
+    }
+  }
+
+  HandOvers(Link link, Timers timers, Watches watches) {
+    this.link = link;
+    this.timers = timers;
+    this.watches = watches;
+  }
+
+  /** The present replica has just confirmed the entry of this claim, at this version. */
+  void watch(QueuedClaim claim, long version) {
+    Waiter waiter = new Waiter(claim);
+    Waiters waiters = byLock.computeIfAbsent(waiter.lock(), lock -> new Waiters());
+    if (waiters.byOwner.putIfAbsent(claim.owner().name(), waiter) == null) {
+      request(waiter, version);
+    }
+  }
+
+  private void request(Waiter waiter, long version) {
+    if (knowsOwners) {
+      List<byte[]> words = waiter.words("WATCH");
+      words.addAll(Request.words("FROM", version));
+      link.send(words, reply -> answered(waiter, version, reply));
+    } else {
+      var target = Subscription.Target.ofKey(waiter.lock(), version);
+      waiter.ofKey = Optional.of(watches.subscribe(target, event -> askAfterGap(waiter, event)));
+    }
+  }
+
+  private static void askAfterGap(Waiter waiter, WatchEvent event) {
+    if (event instanceof WatchEvent.Lost) {
+      waiter.claim.askAgain();
+    }
+  }
+
+  private void answered(Waiter waiter, long version, Object reply) {
+    if (!(reply instanceof Failure failure)) {
+      waiter.isConfirmed = true;
+      unwatchIfRemoved(waiter);
+    } else if (!waiter.isRemoved) {
+      refused(waiter, version, failure);
+    }
+  }
+
+  private void refused(Waiter waiter, long version, Failure failure) {
+    if (failure.is("TOOOLD")) {
+      link.send(waiter.words("WATCH"), reply -> answered(waiter, version, reply));
+      waiter.claim.askAgain();
+    } else if (failure.is("ERR")) {
+      knowsOwners = false;
+      request(waiter, version);
+    } else if (!failure.isPermanent()) {
+      remove(waiter.claim);
+    }
+  }
+
+  void remove(QueuedClaim claim) {
+    Waiters waiters = byLock.get(claim.owner().terms().name());
+    Waiter waiter = waiters == null ? null : waiters.byOwner.remove(claim.owner().name());
+    if (waiters == null || waiter == null) {
+      return;
+    }
+    waiter.isRemoved = true;
+    if (waiters.byOwner.isEmpty()) {
+      waiters.free.stop();
+      byLock.remove(waiter.lock());
+    }
+    waiter.ofKey.ifPresent(Subscription::close);
+    unwatchIfRemoved(waiter);
+  }
+
+  /** An old replica would ignore the owner, and end the application's watch of the key. */
+  private void unwatchIfRemoved(Waiter waiter) {
+    if (waiter.isRemoved && waiter.isConfirmed && link.isReady()) {
+      link.send(waiter.words("UNWATCH"), reply -> {});
+    }
+  }
+
+  /** Each waiter asks the next replica, and watches again after its answer. */
+  void disconnected() {
+    knowsOwners = true;
+    for (Waiters waiters : List.copyOf(byLock.values())) {
+      waiters.askAgain();
+      List.copyOf(waiters.byOwner.values()).forEach(waiter -> remove(waiter.claim));
+    }
+  }
+
+  // ---------------------------------------------------------------- messages
+
+  void receive(WatchEvent event) {
+    if (event instanceof WatchEvent.Changed change) {
+      waitersOf(change.key()).ifPresent(waiters -> changed(waiters, change));
+    } else if (event instanceof WatchEvent.Deleted deletion) {
+      waitersOf(deletion.key()).ifPresent(waiters -> waiters.free.start(SECOND_MESSAGE));
+    } else if (event instanceof WatchEvent.AllDeleted || event instanceof WatchEvent.Lost) {
+      List.copyOf(byLock.values()).forEach(Waiters::askAgain);
+    }
+  }
+
+  private Optional<Waiters> waitersOf(String lock) {
+    return Optional.ofNullable(byLock.get(lock));
+  }
+
+  private static void changed(Waiters waiters, WatchEvent.Changed change) {
+    waiters.free.stop();
+    change
+        .value()
+        .map(owner -> waiters.byOwner.get(Replies.text(owner)))
+        .ifPresent(waiter -> waiter.claim.named(change.version()));
+  }
+}

@@ -1,0 +1,260 @@
+package synod.client.core;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import synod.client.core.Replies.Failure;
+import synod.client.core.Replies.Push;
+
+/**
+ * Keeps one connection to some replica. It matches replies with requests, and moves to the next
+ * address when the replica fails, is silent or has left the cluster.
+ */
+final class Link {
+  private static final long RECONNECT_DELAY = 50 * Timers.MILLISECOND;
+
+  /** Members that leave may be switched off soon after the change. */
+  private static final long HEARTBEAT = Timers.SECOND;
+
+  /** Of the timeout, one silent replica may use up a third. */
+  private static final int PARTS_OF_TIMEOUT = 3;
+
+  private static final int MAX_DOUBLINGS = 10;
+  private static final String SILENCE = "it does not answer";
+
+  private final ClientCore.Settings settings;
+  private final Environment environment;
+  private final Timers timers;
+  private final Listener listener;
+  private final Addresses addresses;
+  private final Timers.Timer reconnect;
+  private final Timers.Timer heartbeat;
+
+  /** The receivers of the replies that are still to come, in order. */
+  private final Deque<Consumer<Object>> awaited = new ArrayDeque<>();
+
+  private Optional<Attempt> attempt = Optional.empty();
+  private String address = "";
+  private String problem = "no replica could be reached";
+  private boolean isReady;
+  private boolean wasReady;
+  private boolean wasRejected;
+
+  /** False for an old replica, and for a user without the right. */
+  private boolean tellsMembers;
+
+  /** Since then the replica owes a reply, and has sent none. */
+  private long silentSince;
+
+  /** The connections that have failed since a replica last served a request. */
+  private int failures;
+
+  private int unreachableInARow;
+
+  /** The events of all connections, one after the other. */
+  interface Listener {
+    void connected();
+
+    /** No reply to an earlier request will come. */
+    void disconnected();
+
+    void pushed(Push message);
+  }
+
+  Link(ClientCore.Settings settings, Environment environment, Timers timers, Listener listener) {
+    this.settings = settings;
+    this.environment = environment;
+    this.timers = timers;
+    this.listener = listener;
+    this.addresses = new Addresses(settings.addresses());
+    this.reconnect = timers.timer(this::connect);
+    this.heartbeat = timers.timer(this::sendHeartbeat);
+    addresses.beginAt(environment.random().nextInt(settings.addresses().size()));
+    reconnect.start(0);
+  }
+
+  boolean isReady() {
+    return isReady;
+  }
+
+  /** The receiver gets the reply, unless the connection ends before. */
+  void send(List<byte[]> words, Consumer<Object> receiver) {
+    boolean isAlone = awaited.isEmpty();
+    if (isAlone) {
+      silentSince = timers.now();
+    }
+    awaited.add(receiver);
+    attempt.orElseThrow().connection.send(words, isAlone);
+  }
+
+  // ---------------------------------------------------------------- connecting
+
+  private void connect() {
+    address = addresses.next();
+    silentSince = timers.now();
+    attempt = Optional.of(new Attempt());
+  }
+
+  private void greet() {
+    send(Request.words("HELLO", 3), reply -> require(reply, ""));
+    int database = settings.database();
+    if (database != 0) {
+      send(
+          Request.words("SELECT", database),
+          reply -> require(reply, "it refuses database " + database + ": "));
+    }
+    tellsMembers = true;
+    sendHeartbeat();
+  }
+
+  private void require(Object reply, String context) {
+    if (reply instanceof Failure failure) {
+      boolean isMistake = context.isEmpty() ? failure.deniesAccess() : failure.isPermanent();
+      drop(
+          isMistake ? Connection.Fault.REJECTED : Connection.Fault.BROKEN,
+          context + failure.text());
+    }
+  }
+
+  /** The heartbeat also finds a dead replica while the application only watches. */
+  private void sendHeartbeat() {
+    if (tellsMembers) {
+      send(Request.words("SYNOD", "MEMBERS"), this::learnMembers);
+    } else {
+      send(Request.words("HELLO", 3), reply -> heartbeat.start(HEARTBEAT));
+    }
+  }
+
+  private void learnMembers(Object reply) {
+    Optional<MemberList> members = MemberList.read(reply, address);
+    if (members.isPresent() && addresses.learn(members.get(), address, environment.random())) {
+      drop(Connection.Fault.BROKEN, "it is no member of the cluster any more");
+      return;
+    }
+    tellsMembers = !(reply instanceof Failure failure && failure.isPermanent());
+    heartbeat.start(HEARTBEAT);
+    if (!isReady) {
+      problem = wasReady ? problem : address + ": " + SILENCE;
+      isReady = true;
+      wasReady = true;
+      addresses.worked(address);
+      listener.connected();
+    }
+  }
+
+  private void receive(Object value) {
+    if (value instanceof Push message && !message.isConfirmation()) {
+      listener.pushed(message);
+    } else if (awaited.isEmpty()) {
+      drop(
+          Connection.Fault.BROKEN,
+          value instanceof Failure failure ? failure.text() : "a reply without a request");
+    } else {
+      silentSince = timers.now();
+      failures = isReady && !(value instanceof Failure) ? 0 : failures;
+      awaited.remove().accept(value);
+    }
+  }
+
+  /** One connection. Its events are ignored once it is dropped. */
+  private final class Attempt implements Connection.Listener {
+    private final Connection connection = environment.connect(address, this);
+
+    private boolean isCurrent() {
+      return equals(attempt.orElse(null));
+    }
+
+    @Override
+    public void opened() {
+      if (isCurrent()) {
+        greet();
+      }
+    }
+
+    @Override
+    public void receiving() {
+      if (isCurrent()) {
+        silentSince = timers.now();
+      }
+    }
+
+    @Override
+    public void received(Object value) {
+      if (isCurrent()) {
+        receive(value);
+      }
+    }
+
+    @Override
+    public void failed(Connection.Fault fault, String reason) {
+      if (isCurrent()) {
+        drop(fault, reason);
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- failures
+
+  /** Leaves a replica that has been silent for longer than the open requests allow. */
+  void checkSilence(long maxSilence) {
+    boolean owesReply = attempt.isPresent() && (!isReady || !awaited.isEmpty());
+    if (owesReply && timers.now() - silentSince > allowedSilence(maxSilence)) {
+      drop(Connection.Fault.SILENT, SILENCE);
+    }
+  }
+
+  /** If no replica has answered in time, all may be slow. So each pass doubles their time. */
+  long allowedSilence(long maxSilence) {
+    long first = Math.min(maxSilence, settings.timeout() / PARTS_OF_TIMEOUT);
+    int doublings = Math.min(failures / addresses.count(), MAX_DOUBLINGS);
+    return first > settings.silence() >> doublings ? settings.silence() : first << doublings;
+  }
+
+  /** Closes the connection, and soon tries the next address. */
+  void drop(Connection.Fault fault, String reason) {
+    note(reason);
+    failures++;
+    unreachableInARow = fault == Connection.Fault.UNREACHABLE ? unreachableInARow + 1 : 0;
+    wasRejected |= fault == Connection.Fault.REJECTED;
+    boolean wasInUse = isReady;
+    close();
+    reconnect.start(RECONNECT_DELAY);
+    if (wasInUse) {
+      if (fault == Connection.Fault.SILENT) {
+        addresses.skip();
+      }
+      listener.disconnected();
+    }
+  }
+
+  void close() {
+    attempt.ifPresent(current -> current.connection.close());
+    attempt = Optional.empty();
+    isReady = false;
+    awaited.clear();
+    heartbeat.stop();
+    reconnect.stop();
+  }
+
+  /** Remembers why the present replica does not serve. */
+  void note(String reason) {
+    problem = address + ": " + reason;
+  }
+
+  /** The last reason why a replica did not serve. */
+  String problem() {
+    return problem;
+  }
+
+  /** Probably the addresses are wrong. */
+  boolean wasNeverReachable() {
+    return !wasReady && unreachableInARow >= settings.addresses().size();
+  }
+
+  /** Probably the password, a certificate or the database is wrong. */
+  boolean wasNeverAdmitted() {
+    return !wasReady && wasRejected;
+  }
+}

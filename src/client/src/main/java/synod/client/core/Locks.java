@@ -1,0 +1,99 @@
+package synod.client.core;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/** The locks that a client holds or asks for. */
+public final class Locks {
+  /** The level of a cluster can rise while its clients stay connected. */
+  private static final long UPGRADE_CHECK = 10 * Timers.SECOND;
+
+  final Set<Ownership> held = new LinkedHashSet<>();
+  final Set<Claim> claims = new LinkedHashSet<>();
+
+  private final ClientCore core;
+  private final long clientId;
+  private long lastOwner;
+  private long lacksQueuesUntil;
+  private boolean isClosed;
+
+  Locks(ClientCore core, RandomGenerator random) {
+    this.core = core;
+    this.clientId = random.nextLong();
+    this.lastOwner = random.nextLong();
+  }
+
+  /** Waits for a lock in its queue. */
+  public Claim acquire(LockTerms lock, Claim.Listener listener) {
+    return begin(new QueuedClaim(core, newOwner(lock), listener));
+  }
+
+  /** Waits for any one of the locks, whose names begin with the prefix. */
+  public Claim acquireAny(String prefix, List<LockTerms> locks, Claim.Listener listener) {
+    return begin(new PollingClaim(core, locks, Optional.of(prefix), listener));
+  }
+
+  /** Takes one of the locks, if one is free. */
+  public Claim tryAcquireAny(List<LockTerms> locks, Claim.Listener listener) {
+    return begin(new PollingClaim(core, locks, Optional.empty(), listener));
+  }
+
+  private Claim begin(Claim claim) {
+    claims.add(claim);
+    if (isClosed) {
+      claim.fail(Outcome.CLOSED);
+    } else {
+      claim.askAgain();
+    }
+    return claim;
+  }
+
+  Owner newOwner(LockTerms terms) {
+    return new Owner(terms, terms.candidate() + "#" + new UUID(clientId, ++lastOwner));
+  }
+
+  /** Frees a lock that the owner may have got. It retries for as long as that lock can last. */
+  void undo(Owner owner) {
+    undo(owner, core.timers.now() + owner.terms().timeToLive());
+  }
+
+  private void undo(Owner owner, long until) {
+    core.requests.submit(
+        owner.unlock(
+            outcome -> {
+              boolean isOver = outcome instanceof Outcome.Done || outcome.isPermanent();
+              if (!isOver && core.timers.now() < until) {
+                core.timers.after(2 * Requests.RETRY, () -> undo(owner, until));
+              }
+            }));
+  }
+
+  /** False for a while after the store was found below level 10. */
+  boolean mayHaveQueues() {
+    return core.timers.now() >= lacksQueuesUntil;
+  }
+
+  void foundNoQueues() {
+    lacksQueuesUntil = core.timers.now() + UPGRADE_CHECK;
+  }
+
+  void timeHasLeapt() {
+    List.copyOf(held).forEach(Ownership::timeHasLeapt);
+    List.copyOf(claims).forEach(Claim::askAgain);
+  }
+
+  /**
+   * Fails all claims, and refuses later ones. Returns the locks that were held and are now lost.
+   */
+  public List<Ownership> close() {
+    isClosed = true;
+    List.copyOf(claims).forEach(claim -> claim.fail(Outcome.CLOSED));
+    List<Ownership> lost = List.copyOf(held);
+    lost.forEach(Ownership::lose);
+    return lost;
+  }
+}

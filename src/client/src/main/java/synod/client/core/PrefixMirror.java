@@ -1,0 +1,147 @@
+package synod.client.core;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Follows the strings under a prefix. It reads them all, and then watches from the version of that
+ * read. Changes are passed on only at a mark, so the listener never sees a part of a transaction.
+ * After a gap it reads again, while the watch goes on.
+ */
+public final class PrefixMirror {
+  private final ClientCore core;
+  private final String prefix;
+  private final Listener listener;
+  private final Timers.Timer retry;
+  private final Backoff backoff = new Backoff();
+
+  /** The last change of each key that the listener does not have yet. */
+  private final Map<String, WatchEvent.Changed> pending = new LinkedHashMap<>();
+
+  /** The version of a flush that precedes all pending changes, or 0. */
+  private long pendingFlush;
+
+  /** The version of the mark that follows all pending changes, or 0. */
+  private long mark;
+
+  /** The listener has all changes below this version. */
+  private long version;
+
+  private Optional<Subscription> subscription = Optional.empty();
+  private Optional<Request> read = Optional.empty();
+  private boolean hasBegun;
+
+  /** Keeps the copy. */
+  public interface Listener {
+    /**
+     * Takes the copy from one state of the store to a later one.
+     *
+     * @param isComplete whether all keys that the changes do not name are gone
+     * @param changes one for each key; without a value if the key is gone
+     */
+    void update(boolean isComplete, List<WatchEvent.Changed> changes);
+
+    /** The first read has failed, and the mirror has ended. Later reads are retried. */
+    void failed(Outcome outcome);
+  }
+
+  PrefixMirror(ClientCore core, String prefix, Listener listener) {
+    this.core = core;
+    this.prefix = prefix;
+    this.listener = listener;
+    this.retry = core.timers.timer(this::read);
+    read();
+  }
+
+  public void close() {
+    stopReading();
+    subscription.ifPresent(Subscription::close);
+  }
+
+  // ---------------------------------------------------------------- reading
+
+  private void stopReading() {
+    read.ifPresent(core.requests::withdraw);
+    retry.stop();
+  }
+
+  private void read() {
+    stopReading();
+    Request query = Request.query(Request.words("SYNOD", "ENTRIES", prefix), this::answered);
+    read = Optional.of(core.requests.submit(query));
+  }
+
+  private void answered(Outcome outcome) {
+    if (outcome instanceof Outcome.Done done) {
+      replace((List<?>) done.reply());
+    } else if (hasBegun) {
+      readLater(outcome);
+    } else {
+      listener.failed(outcome);
+    }
+  }
+
+  private void readLater(Outcome failure) {
+    core.warnOfRetry("follow the keys under " + prefix, failure);
+    retry.start(backoff.next());
+  }
+
+  private void replace(List<?> reply) {
+    read = Optional.empty();
+    hasBegun = true;
+    version = (Long) reply.get(0);
+    List<WatchEvent.Changed> entries = new ArrayList<>();
+    for (int i = 1; i < reply.size(); i += 3) {
+      Optional<byte[]> value = Optional.of((byte[]) reply.get(i + 2));
+      entries.add(
+          new WatchEvent.Changed(Replies.text(reply.get(i)), (Long) reply.get(i + 1), value));
+    }
+    listener.update(true, entries);
+    if (subscription.isEmpty()) {
+      var target = new Subscription.Target(prefix, true, version, true);
+      subscription = Optional.of(core.watch(target, this::receive));
+    }
+    publish();
+  }
+
+  // ---------------------------------------------------------------- changes
+
+  private void receive(WatchEvent event) {
+    mark = 0;
+    if (event instanceof WatchEvent.Changed change) {
+      pending.put(change.key(), change);
+    } else if (event instanceof WatchEvent.Deleted gone) {
+      pending.put(gone.key(), new WatchEvent.Changed(gone.key(), gone.version(), Optional.empty()));
+    } else if (event instanceof WatchEvent.AllDeleted) {
+      pending.clear();
+      pendingFlush = event.version();
+    } else if (event instanceof WatchEvent.Mark) {
+      mark = event.version();
+      backoff.reset();
+      publish();
+    } else if (event instanceof WatchEvent.Refused refused) {
+      subscription = Optional.empty();
+      readLater(new Outcome.Refused(refused.failure()));
+    } else {
+      read();
+    }
+  }
+
+  /** The last read may be ahead of the watch, and then includes some of the pending changes. */
+  private void publish() {
+    if (read.isPresent() || mark <= version) {
+      return;
+    }
+    boolean isFlushed = pendingFlush != 0 && pendingFlush >= version;
+    pending.values().removeIf(change -> change.version() < version);
+    if (isFlushed || !pending.isEmpty()) {
+      listener.update(isFlushed, List.copyOf(pending.values()));
+    }
+    pending.clear();
+    pendingFlush = 0;
+    version = mark;
+  }
+}

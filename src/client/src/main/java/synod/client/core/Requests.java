@@ -1,0 +1,225 @@
+package synod.client.core;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import synod.client.core.Replies.Failure;
+
+/**
+ * Gives each request one outcome within the timeout. Until then it sends the request again on each
+ * new connection, and after each {@code BUSY}.
+ *
+ * <p>Only a window of requests is in flight, and the others wait here. So a renewal, which ignores
+ * the window, never waits behind a long backlog in a socket.
+ */
+final class Requests {
+  static final long RETRY = 50 * Timers.MILLISECOND;
+
+  private static final int MAX_IN_FLIGHT = 1024;
+  private static final long MAX_BYTES_IN_FLIGHT = 2 << 20;
+
+  /** Time enough for replicas that start together with the application. */
+  private static final long UNREACHABLE_TIMEOUT = 5 * Timers.SECOND;
+
+  private final Link link;
+  private final Timers timers;
+  private final Session session;
+  private final long timeout;
+
+  /** In the order of their submission, and thus of their deadlines. */
+  private final Set<Request> open = new LinkedHashSet<>();
+
+  private final NavigableSet<Request> unsent = new TreeSet<>(Request.SENDING_ORDER);
+
+  /** How many open requests have each {@link Request#maxSilence}. */
+  private final NavigableMap<Long, Integer> silences = new TreeMap<>();
+
+  private long lastId;
+  private int inFlight;
+  private long bytesInFlight;
+  private long disconnects;
+  private boolean isClosed;
+
+  Requests(Link link, Timers timers, long timeout) {
+    this.link = link;
+    this.timers = timers;
+    this.timeout = timeout;
+    this.session = new Session(link, timers, this::denyCommands);
+  }
+
+  /** The request leaves at the end of this step, or later. */
+  Request submit(Request request) {
+    if (isClosed) {
+      request.listener.accept(Outcome.CLOSED);
+      return request;
+    }
+    request.id = ++lastId;
+    request.submittedAt = timers.now();
+    open.add(request);
+    unsent.add(request);
+    silences.merge(request.maxSilence, 1, Integer::sum);
+    return request;
+  }
+
+  /** Sends no further copy of a request, and drops its outcome. Returns whether it was open. */
+  boolean withdraw(Request request) {
+    if (!open.remove(request)) {
+      return false;
+    }
+    unsent.remove(request);
+    session.acknowledge(request);
+    silences.merge(request.maxSilence, -1, Integer::sum);
+    silences.remove(request.maxSilence, 0);
+    return true;
+  }
+
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
+  /** How long the most urgent request lets a replica be silent. */
+  long maxSilence() {
+    return silences.isEmpty() ? Long.MAX_VALUE : silences.firstKey();
+  }
+
+  // ---------------------------------------------------------------- sending
+
+  void flush() {
+    while (link.isReady() && !unsent.isEmpty()) {
+      Request next = unsent.first();
+      if (next.mayHaveEffect() && !session.has(next)) {
+        end(next, new Outcome.Unknown("the session has ended"));
+      } else if (fitsWindow(next) && (!next.kind.isNumbered || session.confirm())) {
+        send(next);
+      } else {
+        return;
+      }
+    }
+  }
+
+  private boolean fitsWindow(Request request) {
+    boolean lacksNumber = request.kind.isNumbered && !session.has(request) && session.isFull();
+    return request.kind.isRenewal()
+        || (inFlight < MAX_IN_FLIGHT && bytesInFlight < MAX_BYTES_IN_FLIGHT && !lacksNumber);
+  }
+
+  private void send(Request request) {
+    unsent.remove(request);
+    if (!request.mayHaveEffect()) {
+      request.sentAt = timers.elapsed();
+    }
+    request.copies++;
+    inFlight++;
+    bytesInFlight += request.bytes;
+    link.send(
+        request.kind.isNumbered ? session.numbered(request) : request.words,
+        reply -> answered(request, reply));
+  }
+
+  void disconnected() {
+    disconnects++;
+    inFlight = 0;
+    bytesInFlight = 0;
+    session.unconfirm();
+    for (Request request : open) {
+      request.busySince = Long.MAX_VALUE;
+      if (request.copies > 0) {
+        unsent.add(request);
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- replies
+
+  private void answered(Request request, Object reply) {
+    inFlight--;
+    bytesInFlight -= request.bytes;
+    if (!open.contains(request)) {
+      return;
+    }
+    if (reply instanceof Failure failure && failure.asksForRetry()) {
+      retryLater(request, failure);
+    } else if (reply instanceof Failure failure && failure.is("EXPIRED")) {
+      request.copies--;
+      session.expired(request.session);
+      unsent.add(request);
+    } else if (request.kind == Request.Kind.QUERY && hasOvertakenACommand(request)) {
+      unsent.add(request);
+    } else {
+      end(request, request.outcomeOf(reply));
+    }
+  }
+
+  /** A read must see the write before it, also if that one waits for a new session. */
+  private boolean hasOvertakenACommand(Request query) {
+    Request earlier = unsent.lower(query);
+    return earlier != null && !earlier.kind.isRenewal();
+  }
+
+  private void retryLater(Request request, Failure failure) {
+    request.busySince = Math.min(request.busySince, timers.now());
+    if (timers.now() - request.busySince > link.allowedSilence(request.maxSilence)) {
+      link.drop(Connection.Fault.SILENT, failure.text());
+      return;
+    }
+    link.note(failure.text());
+    long connection = disconnects;
+    timers.after(RETRY, () -> retry(request, connection));
+  }
+
+  private void retry(Request request, long connection) {
+    if (connection == disconnects && open.contains(request)) {
+      unsent.add(request);
+    }
+  }
+
+  // ---------------------------------------------------------------- outcomes
+
+  private void end(Request request, Outcome outcome) {
+    if (withdraw(request)) {
+      request.listener.accept(outcome);
+    }
+  }
+
+  private void giveUp(Request request, Outcome notDone) {
+    end(request, request.mayHaveEffect() ? new Outcome.Unknown(notDone.reason()) : notDone);
+  }
+
+  private void denyCommands(Failure denial) {
+    for (Request request : List.copyOf(unsent)) {
+      if (request.kind.isNumbered) {
+        giveUp(request, new Outcome.Refused(denial));
+      }
+    }
+  }
+
+  /**
+   * Ends the requests that have taken too long. If all addresses are wrong, that is soon. But a
+   * client that was connected before waits for the whole timeout.
+   */
+  void expire() {
+    boolean isUnreachable = link.wasNeverReachable();
+    long allowed = isUnreachable ? Math.min(timeout, UNREACHABLE_TIMEOUT) : timeout;
+    while (!open.isEmpty() && timers.now() - open.iterator().next().submittedAt >= allowed) {
+      String reason =
+          (isUnreachable ? "no replica can be reached within " : "no answer within ")
+              + allowed / Timers.MILLISECOND
+              + " ms; "
+              + link.problem();
+      giveUp(open.iterator().next(), new Outcome.NotDone(reason, link.wasNeverAdmitted()));
+    }
+  }
+
+  /** Ends the open requests and the session. {@code then} needs the answer of the replica. */
+  void close(Runnable then) {
+    if (!isClosed) {
+      isClosed = true;
+      List.copyOf(open).forEach(request -> giveUp(request, Outcome.CLOSED));
+      session.close(then);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package synod.client.core;
+
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import synod.client.core.Replies.Failure;
+
+/**
+ * Numbers the commands, so that each takes effect once (rule 17). The first command opens the
+ * session. An idle one may end in the store; the next command then opens another.
+ */
+final class Session {
+  /** By default a session keeps about 470 short answers. A repeat needs its answer. */
+  private static final int MAX_UNACKNOWLEDGED = 384;
+
+  /** A session ends after an hour without a write. Commands should not be the first to notice. */
+  private static final long CONFIRMATION_TIME = 300 * Timers.SECOND;
+
+  private final Link link;
+  private final Consumer<Failure> onDenied;
+  private final Timers.Timer askAgain;
+  private final NavigableSet<Long> unacknowledged = new TreeSet<>();
+  private State state = State.UNCONFIRMED;
+  private long id;
+  private long lastNumber;
+
+  private enum State {
+    /** The present replica may lack a quorum. A command sent to it could only end as unknown. */
+    UNCONFIRMED,
+    /** The request to open or resume the session is in flight, or waits for its retry. */
+    ASKING,
+    CONFIRMED
+  }
+
+  /** {@code onDenied} is called if the user may not have a session. */
+  Session(Link link, Timers timers, Consumer<Failure> onDenied) {
+    this.link = link;
+    this.onDenied = onDenied;
+    this.askAgain = timers.timer(this::unconfirm);
+  }
+
+  /** Whether commands can be sent now. If not, it asks the replica for the session. */
+  boolean confirm() {
+    if (state == State.UNCONFIRMED) {
+      state = State.ASKING;
+      link.send(
+          id == 0
+              ? Request.words("SYNOD", "SESSION", "OPEN")
+              : Request.words("SYNOD", "SESSION", "RESUME", id),
+          this::answered);
+    }
+    return state == State.CONFIRMED;
+  }
+
+  private void answered(Object reply) {
+    if (!(reply instanceof Failure failure)) {
+      id = id == 0 ? (Long) reply : id;
+      state = State.CONFIRMED;
+      askAgain.start(CONFIRMATION_TIME);
+    } else if (failure.is("EXPIRED")) {
+      expired(id);
+    } else if (failure.deniesAccess() || failure.is("NOPERM")) {
+      unconfirm();
+      onDenied.accept(failure);
+    } else if (failure.asksForRetry()) {
+      link.drop(Connection.Fault.SILENT, "no session: " + failure.text());
+    } else {
+      link.note("no session: " + failure.text());
+      askAgain.start(Timers.SECOND / 4);
+    }
+  }
+
+  void unconfirm() {
+    askAgain.stop();
+    state = State.UNCONFIRMED;
+  }
+
+  /** The store no longer has this session. */
+  void expired(long session) {
+    if (session == id) {
+      id = 0;
+      lastNumber = 0;
+      unacknowledged.clear();
+      unconfirm();
+    }
+  }
+
+  /** Whether the command has its number in the present session. */
+  boolean has(Request command) {
+    return id != 0 && command.session == id;
+  }
+
+  boolean isFull() {
+    return !unacknowledged.isEmpty()
+        && lastNumber + 1 - unacknowledged.first() >= MAX_UNACKNOWLEDGED;
+  }
+
+  /** The words that carry a command. It keeps its number in each copy. */
+  List<byte[]> numbered(Request command) {
+    if (!has(command)) {
+      command.session = id;
+      command.number = ++lastNumber;
+      unacknowledged.add(command.number);
+    }
+    List<byte[]> words =
+        Request.words("SYNOD", "DO", id, command.number, "ACKED", unacknowledged.first());
+    words.addAll(command.words);
+    return words;
+  }
+
+  /** The request will not be sent again. */
+  void acknowledge(Request request) {
+    if (has(request)) {
+      unacknowledged.remove(request.number);
+    }
+  }
+
+  /** Frees the session in the store, if a replica is connected. */
+  void close(Runnable then) {
+    if (id != 0 && link.isReady()) {
+      link.send(Request.words("SYNOD", "SESSION", "CLOSE", id), reply -> then.run());
+    } else {
+      then.run();
+    }
+  }
+}

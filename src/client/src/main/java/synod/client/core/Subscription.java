@@ -1,0 +1,174 @@
+package synod.client.core;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import synod.client.core.Replies.Failure;
+import synod.client.core.Replies.Push;
+
+/**
+ * One watch. It knows the last version that it has seen, and continues there on the next connection
+ * or after a pause. The replica then sends the changes of that version again, which are dropped
+ * here.
+ */
+public final class Subscription {
+  private final Watches watches;
+  private final Link link;
+  private final Target target;
+  private final Consumer<WatchEvent> listener;
+
+  /** The keys whose change of {@link #version} has arrived. */
+  private final Set<String> seen = new LinkedHashSet<>();
+
+  private boolean hasSeenFlush;
+
+  /** 0 until the store has told where "now" is. */
+  private long version;
+
+  /** Changes since the version are missing. The next confirmation tells where to go on. */
+  private boolean hasGap;
+
+  /**
+   * The replica has confirmed the last request. Messages before that belong to other watches; the
+   * changes that this one has missed come later.
+   */
+  private boolean isConfirmed;
+
+  /** Tells the answer to the last request from those to earlier ones. */
+  private long generation;
+
+  private boolean isClosed;
+
+  /** The keys of a watch, and the first version that it reports: 0 for now. */
+  public record Target(String key, boolean isPrefix, long from, boolean wantsMarks) {
+    public static Target ofKey(String key, long from) {
+      return new Target(key, false, from, false);
+    }
+
+    public static Target ofPrefix(String prefix, long from) {
+      return new Target(prefix, true, from, false);
+    }
+
+    List<byte[]> words(String verb) {
+      return isPrefix
+          ? Request.words("SYNOD", verb, "PREFIX", key)
+          : Request.words("SYNOD", verb, key);
+    }
+  }
+
+  Subscription(Watches watches, Link link, Target target, Consumer<WatchEvent> listener) {
+    this.watches = watches;
+    this.link = link;
+    this.target = target;
+    this.listener = listener;
+    this.version = target.from();
+  }
+
+  Target target() {
+    return target;
+  }
+
+  /** Backpressure: further changes wait in the history of the replica. */
+  public void pause() {
+    generation++;
+    isConfirmed = false;
+    watches.remove(this);
+  }
+
+  public void resume() {
+    if (!isClosed && watches.add(this) && link.isReady()) {
+      request();
+    }
+  }
+
+  public void close() {
+    isClosed = true;
+    pause();
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  // ---------------------------------------------------------------- requests
+
+  void request() {
+    // The first confirmation got lost, but later writes of the application may have been done.
+    hasGap |= version == 0 && generation > 0;
+    List<byte[]> words = target.words("WATCH");
+    if (version > 0 && !hasGap) {
+      words.addAll(Request.words("FROM", version));
+    }
+    if (target.wantsMarks()) {
+      words.addAll(Request.words("MARKS"));
+    }
+    isConfirmed = false;
+    long asked = ++generation;
+    link.send(words, reply -> answered(asked, reply));
+  }
+
+  private void answered(long asked, Object reply) {
+    if (asked != generation) {
+      return;
+    }
+    if (!(reply instanceof Failure failure)) {
+      confirmed(((Push) reply).number(2));
+    } else if (failure.is("TOOOLD")) {
+      hasGap = true;
+      request();
+    } else if (failure.isPermanent()) {
+      close();
+      listener.accept(new WatchEvent.Refused(version, failure));
+    } else {
+      link.drop(Connection.Fault.SILENT, "cannot watch: " + failure.text());
+    }
+  }
+
+  private void confirmed(long next) {
+    isConfirmed = true;
+    if (hasGap) {
+      hasGap = false;
+      goOnAt(next);
+      listener.accept(new WatchEvent.Lost(next));
+    } else if (version == 0) {
+      goOnAt(next);
+      listener.accept(new WatchEvent.Began(next));
+    }
+  }
+
+  // ---------------------------------------------------------------- events
+
+  void receive(WatchEvent event) {
+    if (isConfirmed && event.version() >= version && isNew(event)) {
+      listener.accept(event);
+    }
+  }
+
+  private boolean isNew(WatchEvent event) {
+    boolean isLater = event.version() > version;
+    if (event instanceof WatchEvent.Mark) {
+      return isLater && target.wantsMarks();
+    }
+    if (isLater) {
+      goOnAt(event.version());
+    }
+    if (event instanceof WatchEvent.Changed change) {
+      return seen.add(change.key());
+    }
+    if (event instanceof WatchEvent.Deleted deletion) {
+      return seen.add(deletion.key());
+    }
+    if (event instanceof WatchEvent.AllDeleted && !hasSeenFlush) {
+      hasSeenFlush = true;
+      return true;
+    }
+    return isLater;
+  }
+
+  private void goOnAt(long next) {
+    version = next;
+    seen.clear();
+    hasSeenFlush = false;
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * The logic of the Java client, as one state machine (rule 39). It is pure like a role: time is an
+ * argument of {@link synod.client.core.ClientCore#step}, and the network is an interface. It is no
+ * API; only {@code synod.client} and the simulator use it.
+ *
+ * <pre>
+ *   Ownership   QueuedClaim   PollingClaim      CurrentValue   PrefixMirror
+ *       |         |     |       |      |             |              |
+ *       |         | HandOvers   |      +--------- Watches ----------+
+ *       |         |     |       |                    |
+ *       +----- Requests, Session --------- Link -----+          Timers
+ * </pre>
+ *
+ * <ol>
+ *   <li>One step runs at a time, and never blocks.
+ *   <li>A listener that is passed to this package runs inside a step. It belongs to the client, and
+ *       only queues the code of the application.
+ *   <li>Each timeout and retry is a timer, so none depends on traffic.
+ * </ol>
+ *
+ * <p>Times and durations are in nanoseconds, unless a name ends in {@code Ms}.
+ */
+@NullMarked
+package synod.client.core;
+
+import org.jspecify.annotations.NullMarked;

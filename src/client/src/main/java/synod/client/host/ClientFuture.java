@@ -1,0 +1,129 @@
+package synod.client.host;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A future that the application gets. It tells {@link Completions} when a thread waits for it, or
+ * for a stage that depends on it.
+ */
+public class ClientFuture<T> extends CompletableFuture<T> {
+  private final Host host;
+
+  /** The future of the request, if this one is a dependent stage. */
+  private final @Nullable ClientFuture<?> source;
+
+  private volatile boolean hasContinuation;
+
+  public ClientFuture(Host host) {
+    this(host, null);
+  }
+
+  private ClientFuture(Host host, @Nullable ClientFuture<?> source) {
+    this.host = host;
+    this.source = source;
+  }
+
+  /** Queues the task that completes this future. It can be called inside a step. */
+  public final void deliver(Runnable completion) {
+    host.completions().add(this, completion);
+  }
+
+  /** Whether the application has added a dependent stage. */
+  public final boolean hasContinuation() {
+    return hasContinuation;
+  }
+
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    hasContinuation = true;
+    return new ClientFuture<>(host, source());
+  }
+
+  private ClientFuture<?> source() {
+    return source == null ? this : source;
+  }
+
+  // ---------------------------------------------------------------- waiting
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    await(Long.MAX_VALUE);
+    return super.get();
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    if (!await(unit.toNanos(timeout))) {
+      throw new TimeoutException();
+    }
+    return super.get();
+  }
+
+  @Override
+  public T join() {
+    awaitUninterruptibly(Long.MAX_VALUE);
+    return super.join();
+  }
+
+  /**
+   * Each wait passes here. Returns whether the future is done. {@link Long#MAX_VALUE} stands for no
+   * limit.
+   */
+  public boolean await(long nanos) throws InterruptedException {
+    if (!isDone() && nanos > 0) {
+      host.completions().beginWait(source());
+      try {
+        host.machine().await(new UntilDone(), nanos);
+      } finally {
+        host.completions().endWait(source());
+      }
+    }
+    return isDone();
+  }
+
+  /** The same, but an interrupt only stays set. */
+  public final boolean awaitUninterruptibly(long nanos) {
+    long begin = host.machine().monotonicTime();
+    boolean wasInterrupted = false;
+    try {
+      while (true) {
+        long passed = nanos == Long.MAX_VALUE ? 0 : host.machine().monotonicTime() - begin;
+        try {
+          return await(nanos - passed);
+        } catch (InterruptedException e) {
+          wasInterrupted = true;
+        }
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private final class UntilDone implements Machine.Wait {
+    @Override
+    public boolean isOver() {
+      return isDone();
+    }
+
+    @Override
+    public void block(long nanos) throws InterruptedException {
+      try {
+        if (nanos == Long.MAX_VALUE) {
+          ClientFuture.super.get();
+        } else {
+          ClientFuture.super.get(nanos, TimeUnit.NANOSECONDS);
+        }
+      } catch (ExecutionException | CancellationException | TimeoutException e) {
+        // The caller reads the outcome from the future.
+      }
+    }
+  }
+}
