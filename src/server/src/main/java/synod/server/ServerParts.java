@@ -30,6 +30,7 @@ import synod.server.data.BlockedClients;
 import synod.server.data.CacheReads;
 import synod.server.data.DatabaseSelection;
 import synod.server.data.DoCommand;
+import synod.server.data.NumberedTransactions;
 import synod.server.data.SessionCommands;
 import synod.server.data.StoreAccess;
 import synod.server.data.StoreRead;
@@ -240,9 +241,11 @@ final class ServerParts implements AutoCloseable {
     commands.addBelow("synod", new MemberCommands(replica).specs());
     commands.addBelow("synod", new EpochCommands(replica, replica).specs());
     commands.addBelow("synod", new ExplainCommands(replica, replica, locks, connections).specs());
+    var numbered = new NumberedTransactions(replica, store, events, commands, audit);
     commands.addBelow(
         "synod",
-        new SessionCommands(replica, new DoCommand(replica, access, commands, audit)).specs());
+        new SessionCommands(replica, new DoCommand(replica, access, commands, audit, numbered))
+            .specs());
     commands.addBelow("synod", store.specsBelow("synod"));
     commands.addBelow("synod", subscriptions.watchSpecs());
     return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);

@@ -19,7 +19,6 @@ import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
-import synod.server.call.Transaction;
 import synod.transport.Clock;
 
 /**
@@ -49,7 +48,7 @@ public final class AuditLog implements AutoCloseable {
     }
     CommandSpec spec = call.spec().get();
     if (call.has(Trait.RUNS_QUEUED)) {
-      watchTransaction(call);
+      watchTransaction(call, call.client().transaction().all());
     } else if (call.has(Trait.RUNS_SCRIPT)) {
       Author author = author(call.client());
       observe(call, reply -> logScripts(author, call.clearings()));
@@ -70,9 +69,10 @@ public final class AuditLog implements AutoCloseable {
     return new Author(client.user().orElseThrow().name(), client.address(), client.name());
   }
 
-  private void watchTransaction(Call exec) {
+  /** Follows a call that runs these commands as a transaction. */
+  public void watchTransaction(Call exec, List<List<Bytes>> all) {
     Author author = author(exec.client());
-    List<Queued> acts = queuedActs(exec.client().transaction(), exec.database());
+    List<Queued> acts = queuedActs(all, exec.database());
     observe(
         exec,
         reply -> {
@@ -96,14 +96,7 @@ public final class AuditLog implements AutoCloseable {
     return ofExec instanceof Reply.Failure ? ofExec : WATCH_FAILED;
   }
 
-  private List<Queued> queuedActs(Transaction transaction, int firstDatabase) {
-    List<List<Bytes>> all = transaction.calls();
-    if (!transaction.ofServer().isEmpty()) {
-      all = new ArrayList<>(all);
-      for (Transaction.OfServer local : transaction.ofServer()) {
-        all.add(local.place(), local.request().arguments());
-      }
-    }
+  private List<Queued> queuedActs(List<List<Bytes>> all, int firstDatabase) {
     List<Queued> acts = new ArrayList<>(0);
     int database = firstDatabase;
     for (int i = 0; i < all.size(); i++) {

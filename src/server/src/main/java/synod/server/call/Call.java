@@ -67,6 +67,7 @@ public final class Call {
   private Optional<Command> written = Optional.empty();
 
   private List<Clearing> clearings = List.of();
+  private List<Call> carried = List.of();
   private String note = "";
   private long cost;
   private long commandBytes;
@@ -100,6 +101,25 @@ public final class Call {
     part.database = database;
     part.continueWith(then);
     return part;
+  }
+
+  /** The reply will be an array with one item for each of these parts. */
+  public void carry(List<Call> parts) {
+    carried = parts;
+  }
+
+  /** The commands of a {@code SYNOD CALL}, for {@code MONITOR} and the statistics. */
+  public List<Call> carried() {
+    return carried;
+  }
+
+  /** Lazy items are left out, since each would be read once more. */
+  private void shareWithCarried(Reply answer) {
+    if (answer instanceof Reply.Array array && !(array.items() instanceof Reply.LazyItems)) {
+      for (int i = 0; i < carried.size(); i++) {
+        carried.get(i).reply = array.items().get(i);
+      }
+    }
   }
 
   /** The session and number that the client gave to this command, if any. */
@@ -241,6 +261,7 @@ public final class Call {
 
   /** A read of the state for this call has given this reply. */
   public void hasRead(Reply answer, long nanos) {
+    shareWithCarried(answer);
     readNanos += nanos;
     readFailure = answer instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
   }
@@ -362,6 +383,7 @@ public final class Call {
       next.step().accept(answer);
     } else if (reply == null) {
       reply = answer;
+      shareWithCarried(answer);
       if (commandBytes > 0) {
         countAsCommand(0);
       }

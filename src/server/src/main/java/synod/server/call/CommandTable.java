@@ -19,7 +19,9 @@ import synod.commands.usage.Usage;
 /** Commands by name. Names are case-insensitive. */
 public final class CommandTable {
   private static final int MAX_ARGUMENT_BYTES = 128;
-  private static final int MAX_ARGUMENTS = 32;
+
+  /** {@link #truncate} keeps at most so many. */
+  public static final int MAX_ARGUMENTS = 32;
 
   private final TreeMap<String, CommandSpec> specs = new TreeMap<>();
 

@@ -46,7 +46,7 @@ public final class Transaction {
   /** A {@code WATCH} was refused. A client that has not waited for its reply relies on it. */
   private boolean lacksWatch;
 
-  private boolean hasFailed;
+  private int refusals;
   private boolean needsLog;
   private OptionalInt selected = OptionalInt.empty();
 
@@ -105,11 +105,16 @@ public final class Transaction {
 
   /** A command was refused. If a transaction is open, it will be refused too. */
   public void fail() {
-    hasFailed = isOpen();
+    refusals += isOpen() ? 1 : 0;
+  }
+
+  /** So many commands were refused since {@code MULTI}. */
+  public int refusals() {
+    return refusals;
   }
 
   public boolean hasFailed() {
-    return hasFailed || lacksWatch;
+    return refusals > 0 || lacksWatch;
   }
 
   /**
@@ -170,12 +175,26 @@ public final class Transaction {
     return calls;
   }
 
+  /** The arguments of all queued commands, in their order. */
+  public List<List<Bytes>> all() {
+    if (ofServer.isEmpty()) {
+      return calls;
+    }
+    List<List<Bytes>> all = new ArrayList<>(calls);
+    ofServer.forEach(local -> all.add(local.place(), local.request().arguments()));
+    return all;
+  }
+
   public Command.Transaction command(CallLimits limits) {
+    return new Command.Transaction(watched(), calls, limits);
+  }
+
+  public List<Command.Transaction.Watched> watched() {
     List<Command.Transaction.Watched> keys = new ArrayList<>();
     watched.forEach(
         (key, version) ->
             keys.add(new Command.Transaction.Watched(key.database(), key.name(), version)));
-    return new Command.Transaction(keys, calls, limits);
+    return keys;
   }
 
   /** Whether {@code EXEC} will change nothing that the later requests of the client depend on. */
@@ -203,7 +222,7 @@ public final class Transaction {
     ofServer = new ArrayList<>();
     bytes = 0;
     arguments = 0;
-    hasFailed = false;
+    refusals = 0;
     needsLog = false;
     selected = OptionalInt.empty();
     size = NOT_OPEN;

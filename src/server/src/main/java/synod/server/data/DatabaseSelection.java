@@ -43,6 +43,7 @@ public final class DatabaseSelection {
 
   public CommandSpec spec() {
     return CommandSpec.local(SELECT.name(), SELECT.arity(), SELECT.summary(), this::select)
+        .with(Trait.OF_CONNECTION)
         .uses(SELECT.rights().databases())
         .in(Category.FAST, Category.CONNECTION);
   }

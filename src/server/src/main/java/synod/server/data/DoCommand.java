@@ -10,6 +10,7 @@ import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
+import synod.commands.usage.Trait;
 import synod.replica.api.ReplicatedStore;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
@@ -42,54 +43,49 @@ public final class DoCommand {
   private final AccessControl access;
   private final CommandTable commands;
   private final AuditLog audit;
+  private final NumberedTransactions transactions;
 
   public DoCommand(
-      ReplicatedStore replica, AccessControl access, CommandTable commands, AuditLog audit) {
+      ReplicatedStore replica,
+      AccessControl access,
+      CommandTable commands,
+      AuditLog audit,
+      NumberedTransactions transactions) {
+    this.transactions = transactions;
     this.audit = audit;
     this.replica = replica;
     this.access = access;
     this.commands = commands;
   }
 
-  /** The request without its own arguments. */
-  private record Numbered(CommandId id, List<Bytes> arguments) {
-    static Numbered of(Call call) {
-      boolean named = Decimal.parse(call.argument(FIRST_ARGUMENT + 1)).isPresent();
-      long session = named ? nonNegative(call.argument(FIRST_ARGUMENT)) : call.client().session();
-      if (session == 0) {
-        throw CommandError.of("no session on this connection: SYNOD SESSION OPEN, or name one");
-      }
-      int at = FIRST_ARGUMENT + (named ? 1 : 0);
-      boolean acked = call.size() > at + 3 && call.is(at + 1, "ACKED");
-      long number = number(call.argument(at));
-      long below = acked ? nonNegative(call.argument(at + 2)) : 0;
-      if (below > number) {
-        throw CommandError.of("a number that is not answered yet cannot be acknowledged");
-      }
-      return new Numbered(new CommandId(session, number, below), call.from(at + (acked ? 3 : 1)));
+  void execute(Call call) {
+    if (carriesExec(call)) {
+      transactions.exec(call);
+    } else if (carriesCall(call)) {
+      transactions.call(call);
+    } else {
+      executeSingle(call, id(call), carried(call));
     }
   }
 
   /** Runs the handler of the carried command, in a call that has the id. */
-  void execute(Call call) {
-    Numbered numbered = Numbered.of(call);
-    List<Bytes> arguments = numbered.arguments();
+  private void executeSingle(Call call, CommandId id, List<Bytes> arguments) {
     CommandSpec spec = spec(arguments);
     Request request = new Request(arguments, call.request().bytes(), Optional.empty());
     Call carried = call.part(request, Optional.of(spec), call::answer);
-    carried.useCommandId(numbered.id());
+    carried.useCommandId(id);
     audit.watch(carried);
     Optional<Outcome.NotDone> unread = call.request().refusal();
     Optional<Reply> denial = access.refusal(call, spec, arguments);
     if (unread.isPresent()) {
-      send(carried, SessionRequest.Refuse.ofUnread(numbered.id(), unread.get().error()), false);
+      numbered(carried).refuseUnread(unread.get().error());
     } else if (denial.isPresent()) {
-      refuse(carried, numbered.id(), (Reply.Failure) denial.get(), false);
+      refuse(carried, (Reply.Failure) denial.get(), false);
     } else {
       try {
         spec.handler().accept(carried);
       } catch (CommandError error) {
-        refuse(carried, numbered.id(), new Reply.Failure(error.text()), true);
+        refuse(carried, new Reply.Failure(error.text()), true);
       }
     }
   }
@@ -113,19 +109,17 @@ public final class DoCommand {
 
   // ---------------------------------------------------------------- refusals
 
-  private void refuse(Call call, CommandId id, Reply.Failure refusal, boolean isPermitted) {
+  private void refuse(Call call, Reply.Failure refusal, boolean isPermitted) {
     if (RedisCommands.find(new Arguments(call.arguments())).isEmpty()) {
       call.answer(refusal);
       return;
     }
     Command command = new Command.Call(call.arguments(), CallLimits.NONE.in(call.database()));
-    Command.Numbered numbered = new Command.Numbered(id, command);
-    send(call, SessionRequest.Refuse.of(numbered, refusal.text()), isPermitted);
+    numbered(call).refuse(command, refusal.text(), isPermitted);
   }
 
-  /** Has the log refuse the command, unless an earlier copy was done. */
-  private void send(Call call, SessionRequest.Refuse refusal, boolean isPermitted) {
-    new NumberedCommand(replica, access, call, reply -> reply).send(refusal, isPermitted);
+  private NumberedCommand numbered(Call call) {
+    return new NumberedCommand(replica, access, call, reply -> reply);
   }
 
   /**
@@ -152,7 +146,7 @@ public final class DoCommand {
 
   private static Outcome unknown(Call call, Outcome.NotDone refusal) {
     try {
-      CommandId id = Numbered.of(call).id();
+      CommandId id = id(call);
       return new Outcome.Unknown(id.session(), id.number(), refusal.reason());
     } catch (CommandError mistake) {
       return refusal;
@@ -167,10 +161,55 @@ public final class DoCommand {
   }
 
   private static boolean isNumbered(Call call) {
-    return call.size() > FIRST_ARGUMENT + 1 && call.is(0, "synod") && call.is(1, "do");
+    return call.has(Trait.CARRIES_COMMANDS) && call.size() > FIRST_ARGUMENT + 1 && call.is(1, "do");
   }
 
   // ---------------------------------------------------------------- arguments
+
+  /** Whether the request is {@code SYNOD DO ... EXEC}, also with wrong numbers. */
+  public static boolean carriesExec(Call call) {
+    List<Bytes> carried = carried(call);
+    return carried.size() == 1 && new Arguments(carried).is(0, "EXEC");
+  }
+
+  static boolean carriesCall(Call call) {
+    List<Bytes> carried = carried(call);
+    return carried.size() > 1
+        && new Arguments(carried).is(0, "SYNOD")
+        && new Arguments(carried).is(1, "CALL");
+  }
+
+  /** The request without its own arguments; empty if it is no {@code SYNOD DO}. */
+  static List<Bytes> carried(Call call) {
+    if (!isNumbered(call)) {
+      return List.of();
+    }
+    int at = placeOfNumber(call);
+    return call.from(at + (isAcked(call, at) ? 3 : 1));
+  }
+
+  static CommandId id(Call call) {
+    int at = placeOfNumber(call);
+    long session =
+        at > FIRST_ARGUMENT ? nonNegative(call.argument(FIRST_ARGUMENT)) : call.client().session();
+    if (session == 0) {
+      throw CommandError.of("no session on this connection: SYNOD SESSION OPEN, or name one");
+    }
+    long number = number(call.argument(at));
+    long below = isAcked(call, at) ? nonNegative(call.argument(at + 2)) : 0;
+    if (below > number) {
+      throw CommandError.of("a number that is not answered yet cannot be acknowledged");
+    }
+    return new CommandId(session, number, below);
+  }
+
+  private static int placeOfNumber(Call call) {
+    return FIRST_ARGUMENT + (Decimal.parse(call.argument(FIRST_ARGUMENT + 1)).isPresent() ? 1 : 0);
+  }
+
+  private static boolean isAcked(Call call, int placeOfNumber) {
+    return call.size() > placeOfNumber + 3 && call.is(placeOfNumber + 1, "ACKED");
+  }
 
   static long nonNegative(Bytes argument) {
     long value = Arguments.integer(argument);

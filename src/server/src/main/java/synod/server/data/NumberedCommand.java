@@ -6,13 +6,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.Reply;
-import synod.gateway.Riders;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.Outcomes;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
 import synod.store.log.Outcome;
@@ -25,6 +25,11 @@ import synod.store.log.Outcome;
  * {@code SYNOD OUTCOME} can read all answers. A user that may not do so gets an answer only if it
  * may run the command now, and if the command is proven to be the one that was answered. Otherwise
  * it learns no more than that the number was done.
+ *
+ * <p>The log hashes a transaction with its limits and watched versions, which may differ between
+ * copies. It then takes a repeat for another command. So that refusal leads to two questions: was
+ * this transaction refused before, and if not, which answer has the number? Neither changes
+ * anything, because the number has its outcome already.
  */
 final class NumberedCommand {
   private static final List<Bytes> QUESTION =
@@ -32,6 +37,12 @@ final class NumberedCommand {
 
   private static final Reply WITHHELD =
       new Reply.Failure("ANSWERLOST it was done before; this user may not read its answer");
+
+  private static final Reply REFUSED_BEFORE =
+      new Reply.Failure("NOTDONE an earlier copy was refused; this user may not read the reason");
+
+  private static final Answer OTHER = new SessionAnswer.Refusal(SessionAnswer.Reason.OTHER_COMMAND);
+  private static final Answer SEALED = new SessionAnswer.Refusal(SessionAnswer.Reason.SEALED);
 
   private final ReplicatedStore replica;
   private final AccessControl access;
@@ -49,12 +60,89 @@ final class NumberedCommand {
     this.reply = reply;
   }
 
-  /** {@code isPermitted}: whether the user may run the command. */
-  void send(SessionRequest request, boolean isPermitted) {
-    Consumer<Outcome> then = Outcomes.toAny(call, answer -> ofFirstAnswer(answer, isPermitted));
-    Riders riders = call.connection().pipeline().riders();
-    replica.write(request, riders, outcome -> then.accept(withIdOfClient(outcome)));
+  void execute(Command command) {
+    write(new SessionRequest.Execute(numbered(command)), thenOf(command, true));
   }
+
+  /**
+   * Has the log refuse the command, unless an earlier copy was done.
+   *
+   * @param isPermitted whether the user may run the command
+   */
+  void refuse(Command command, String reason, boolean isPermitted) {
+    write(SessionRequest.Refuse.of(numbered(command), reason), thenOf(command, isPermitted));
+  }
+
+  /** The same for a command of which this replica has only a part. */
+  void refuseUnread(String reason) {
+    CommandId id = call.commandId().orElseThrow();
+    write(SessionRequest.Refuse.ofUnread(id, reason), thenAnswer(answer -> answer, false));
+  }
+
+  private Command.Numbered numbered(Command command) {
+    return new Command.Numbered(call.commandId().orElseThrow(), command);
+  }
+
+  private void write(SessionRequest request, Consumer<Outcome> then) {
+    replica.write(request, call.connection().pipeline().riders(), then);
+  }
+
+  private Consumer<Outcome> thenAnswer(UnaryOperator<Answer> told, boolean isPermitted) {
+    Consumer<Outcome> then =
+        Outcomes.toAny(call, answer -> ofFirstAnswer(told.apply(answer), isPermitted));
+    return outcome -> then.accept(withIdOfClient(outcome));
+  }
+
+  // ---------------------------------------------------------------- repeats of transactions
+
+  private Consumer<Outcome> thenOf(Command command, boolean isPermitted) {
+    if (!(command instanceof Command.Transaction transaction)) {
+      return thenAnswer(answer -> answer, isPermitted);
+    }
+    Consumer<Outcome> end = thenAnswer(first -> ifItFits(first, transaction), isPermitted);
+    return ifOther(() -> askForRefusal(transaction, end), end);
+  }
+
+  private Consumer<Outcome> ifOther(Runnable question, Consumer<Outcome> otherwise) {
+    return outcome -> {
+      if (outcome instanceof Outcome.Done done && done.answer().equals(OTHER)) {
+        call.run(question);
+      } else {
+        otherwise.accept(outcome);
+      }
+    };
+  }
+
+  private void askForRefusal(Command.Transaction transaction, Consumer<Outcome> end) {
+    replica.write(
+        SessionRequest.Refuse.of(numbered(transaction), "ERR a repeat"),
+        ifOther(() -> askForAnswer(transaction), end));
+  }
+
+  /** If the number was refused, that was the refusal of another command. */
+  private void askForAnswer(Command.Transaction transaction) {
+    CommandId id = call.commandId().orElseThrow();
+    replica.write(
+        new SessionRequest.GetOutcome(id.session(), id.number()),
+        thenAnswer(first -> first.equals(SEALED) ? OTHER : ifItFits(first, transaction), false));
+  }
+
+  private Answer ifItFits(Answer first, Command.Transaction transaction) {
+    boolean isOfOther =
+        first instanceof SessionAnswer.Applied was
+            && was.answer() instanceof Answer.Replied replied
+            && !fits(replied.reply(), transaction.calls().size(), call);
+    return isOfOther ? OTHER : first;
+  }
+
+  /** Whether a transaction of so many commands can have this reply. Only EXEC watches keys. */
+  static boolean fits(Reply reply, int commands, Call call) {
+    return reply instanceof Reply.Array replies
+        ? replies.items().size() == commands
+        : reply.equals(Reply.NIL) && DoCommand.carriesExec(call);
+  }
+
+  // ---------------------------------------------------------------- answers
 
   /**
    * The client can ask about its own session and number, not about the gateway's. If this copy of
@@ -76,7 +164,9 @@ final class NumberedCommand {
     boolean isRefusal = answer instanceof Answer.Refused || answer instanceof SessionAnswer.Refusal;
     boolean isProven = !(answer instanceof SessionAnswer.Applied);
     if (!isRefusal && !(isProven && isPermitted) && !access.mayRun(call.client(), QUESTION)) {
-      return WITHHELD;
+      return answer instanceof SessionAnswer.Applied was && was.answer() instanceof Answer.Refused
+          ? REFUSED_BEFORE
+          : WITHHELD;
     }
     return Outcomes.ofAnswer(
         answer instanceof SessionAnswer.Applied was ? was.answer() : answer, reply);

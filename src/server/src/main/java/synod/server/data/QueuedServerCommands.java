@@ -50,7 +50,9 @@ final class QueuedServerCommands {
             next.request(),
             next.spec(),
             reply -> events.post(() -> exec.run(() -> answered(next.place(), reply))));
-    call.useDatabase(exec.client().database());
+    if (exec.commandId().isEmpty()) { // a numbered one has no SELECT, but may overlap a later one
+      call.useDatabase(exec.client().database());
+    }
     call.run(
         () ->
             access

@@ -8,6 +8,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
+import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.ReplicatedStore;
@@ -37,13 +38,23 @@ public final class SessionCommands {
 
   public List<CommandSpec> specs() {
     return List.of(
-        spec("session", -3, Kind.EXCLUSIVE, "OPEN | RESUME id | CLOSE id", this::session),
+        spec("session", -3, Kind.EXCLUSIVE, "OPEN | RESUME id | CLOSE id", this::session)
+            .with(Trait.OF_CONNECTION),
         spec(
-            "do",
-            -4,
-            Kind.REMOVE,
-            "[session] number [ACKED below] command...: does it once under this number",
-            numbered::execute),
+                "do",
+                -4,
+                Kind.REMOVE,
+                "[session] number [ACKED below] command...: does it once under this number",
+                numbered::execute)
+            .with(Trait.CARRIES_COMMANDS),
+        spec(
+                "call",
+                -4,
+                Kind.REMOVE,
+                CommandList.SYNOPSIS + ": a transaction in one request, after SYNOD DO",
+                call ->
+                    call.answer(Reply.error("SYNOD CALL needs SYNOD DO and a number before it")))
+            .with(Trait.CARRIES_COMMANDS),
         spec(
             "outcome", 4, Kind.REMOVE, "session number: done, not-done or expired", this::outcome));
   }

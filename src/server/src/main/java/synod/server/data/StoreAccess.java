@@ -33,7 +33,6 @@ import synod.server.call.Subcommands;
 import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.log.ReplyCodec;
 
@@ -211,9 +210,7 @@ public final class StoreAccess {
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     if (call.commandId().isPresent()) {
-      var request =
-          new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command));
-      new NumberedCommand(replica, access, call, held).send(request, true);
+      new NumberedCommand(replica, access, call, held).execute(command);
     } else {
       replica.write(command, call.connection().pipeline().riders(), Outcomes.to(call, held));
     }

@@ -97,13 +97,20 @@ public final class StoreRead {
     if (reply instanceof Reply.NeedsSlot) {
       call.withdrawAnswer();
       shared.replica.readAfterSlot(read.again());
-    } else if (reply instanceof Reply.Array values
-        && call.spec().orElseThrow().usage().keys() == Keys.ALL) {
+    } else {
+      countKeys(call, reply);
+      call.carried().forEach(part -> part.reply().ifPresent(own -> countKeys(part, own)));
+    }
+    return reply;
+  }
+
+  private void countKeys(Call command, Reply reply) {
+    if (reply instanceof Reply.Array values
+        && command.spec().orElseThrow().usage().keys() == Keys.ALL) {
       values.items().forEach(this::count);
     } else {
       count(reply);
     }
-    return reply;
   }
 
   private boolean needsHeapOfCaches(Reply reply) {

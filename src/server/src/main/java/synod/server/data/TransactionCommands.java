@@ -42,6 +42,8 @@ import synod.store.log.Outcome;
  * A transaction that {@linkplain Transaction#onlyReads only reads} is a {@link StoreRead} instead.
  */
 public final class TransactionCommands {
+  static final String ABORTED = "EXECABORT Transaction discarded because of previous errors.";
+
   private static final Reply QUEUED = new Reply.Simple("QUEUED");
 
   /** The commands of the log run first, so they would not get the new user or mode. */
@@ -88,6 +90,13 @@ public final class TransactionCommands {
             .in(Category.FAST, Category.TRANSACTION));
   }
 
+  /** Whether the request waits for {@code EXEC}. */
+  public static boolean isQueued(Call call) {
+    return call.client().transaction().isOpen()
+        && !call.has(Trait.NOT_QUEUED)
+        && !DoCommand.carriesExec(call);
+  }
+
   /** Adds a command to the open transaction, and returns its reply. */
   public Reply queue(Call call) {
     Transaction transaction = call.client().transaction();
@@ -107,7 +116,8 @@ public final class TransactionCommands {
   /** Returns the reply to a refused command. A refused {@code EXEC} ends its transaction. */
   public Reply refused(Call call, Reply refusal) {
     Transaction transaction = call.client().transaction();
-    if (!call.has(Trait.RUNS_QUEUED) || !transaction.isOpen()) {
+    boolean isExec = call.has(Trait.RUNS_QUEUED) || DoCommand.carriesExec(call);
+    if (!isExec || !transaction.isOpen()) {
       transaction.fail();
       return refusal;
     }
@@ -160,7 +170,7 @@ public final class TransactionCommands {
     call.afterAnswer(transaction.takeMemory());
     transaction.end();
     if (hasFailed) {
-      throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
+      throw new CommandError(ABORTED);
     }
     if (onlyReads) {
       store.read(call, Query.ofTransaction(calls), command.limits());

@@ -13,6 +13,7 @@ import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.commands.usage.Trait;
 import synod.diagnostics.Contact;
 import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
@@ -101,7 +102,9 @@ public final class ClusterCommands {
   }
 
   private static CommandSpec ofConnection(String name, String summary, Consumer<Call> handler) {
-    return CommandSpec.local(name, 1, summary, handler).in(Category.CONNECTION, Category.FAST);
+    return CommandSpec.local(name, 1, summary, handler)
+        .in(Category.CONNECTION, Category.FAST)
+        .with(Trait.OF_CONNECTION);
   }
 
   /** Every replica serves reads and writes, with or without it. */

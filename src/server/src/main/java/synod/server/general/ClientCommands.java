@@ -44,14 +44,17 @@ public final class ClientCommands {
         new ArrayList<>(
             List.of(
                 basic("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
-                    .with(Trait.NOT_IN_TRANSACTION),
-                ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict),
-                basic("no-touch", 3, "ON or OFF: its reads keep no key in a cache", this::noTouch),
+                    .with(Trait.OF_CONNECTION, Trait.NOT_IN_TRANSACTION),
+                ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict)
+                    .with(Trait.OF_CONNECTION),
+                basic("no-touch", 3, "ON or OFF: its reads keep no key in a cache", this::noTouch)
+                    .with(Trait.OF_CONNECTION),
                 basic(
-                    "capa",
-                    -3,
-                    "redirect: no client is ever redirected",
-                    call -> call.answer(Reply.OK)),
+                        "capa",
+                        -3,
+                        "redirect: no client is ever redirected",
+                        call -> call.answer(Reply.OK))
+                    .with(Trait.OF_CONNECTION),
                 ofAll("list", -2, "[filters]: connections", this::list),
                 ofAll("kill", -3, "address, or filters: closes connections", this::kill)
                     .with(Trait.AUDITED),
@@ -69,11 +72,15 @@ public final class ClientCommands {
   /** Those that describe the connection itself. */
   static List<CommandSpec> ownSpecs() {
     return List.of(
-        basic("id", 2, "The id of this connection", ClientCommands::id),
-        basic("info", 2, "Describes this connection", ClientCommands::info),
-        basic("getname", 2, "The name of this connection", ClientCommands::getName),
-        basic("setname", 3, "Names this connection", ClientCommands::setName),
-        basic("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo));
+        basic("id", 2, "The id of this connection", ClientCommands::id).with(Trait.OF_CONNECTION),
+        basic("info", 2, "Describes this connection", ClientCommands::info)
+            .with(Trait.OF_CONNECTION),
+        basic("getname", 2, "The name of this connection", ClientCommands::getName)
+            .with(Trait.OF_CONNECTION),
+        basic("setname", 3, "Names this connection", ClientCommands::setName)
+            .with(Trait.OF_CONNECTION),
+        basic("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo)
+            .with(Trait.OF_CONNECTION));
   }
 
   private static CommandSpec ofAll(String name, int arity, String summary, Consumer<Call> handler) {

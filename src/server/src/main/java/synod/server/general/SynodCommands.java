@@ -96,8 +96,10 @@ public final class SynodCommands {
             -2,
             "[count]: the clients, commands and keys that cost the most in the last minute",
             this::costs),
-        CommandSpec.admin("events", -2, "[FIELDS]: streams every event", this::events),
-        CommandSpec.admin("trace", -2, "[FIELDS]: streams every message", this::trace),
+        CommandSpec.admin("events", -2, "[FIELDS]: streams every event", this::events)
+            .with(Trait.OF_CONNECTION),
+        CommandSpec.admin("trace", -2, "[FIELDS]: streams every message", this::trace)
+            .with(Trait.OF_CONNECTION),
         new CommandSpec(
             new Usage(
                     "stale",

@@ -126,15 +126,22 @@ public final class CommandMonitor implements StoreEvents.Listener {
 
   /**
    * So many arguments hold no password. A client may wrap a login in {@code SYNOD DO} by mistake.
+   * The counts of a {@code SYNOD CALL} may be wrong, so there any word may begin a command.
    */
   private int openArguments(Call call) {
-    int at = DoCommand.nameOfCarried(call, commands).orElse(0);
-    List<Bytes> arguments = call.from(at);
-    return commands
-        .find(arguments.get(0))
-        .filter(spec -> spec.has(Trait.HAS_SECRETS, arguments))
-        .map(spec -> at + (spec.subcommands().isPresent() ? 2 : 1))
-        .orElse(call.size());
+    int first = DoCommand.nameOfCarried(call, commands).orElse(0);
+    int end = commandAt(call, first, Trait.CARRIES_COMMANDS).isPresent() ? call.size() : first + 1;
+    for (int at = first; at < Math.min(end, CommandTable.MAX_ARGUMENTS); at++) {
+      Optional<CommandSpec> secret = commandAt(call, at, Trait.HAS_SECRETS);
+      if (secret.isPresent()) {
+        return at + (secret.get().subcommands().isPresent() ? 2 : 1);
+      }
+    }
+    return call.size();
+  }
+
+  private Optional<CommandSpec> commandAt(Call call, int at, Trait trait) {
+    return commands.find(call.argument(at)).filter(spec -> spec.has(trait, call.from(at)));
   }
 
   private static String quoted(Bytes argument) {
@@ -168,8 +175,20 @@ public final class CommandMonitor implements StoreEvents.Listener {
     long nanos = clock.now() - call.workBegan();
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
     stats.recordCall(micros, call.failure().isEmpty());
+    call.carried().forEach(part -> countCarried(call, part, micros));
     if (nanos >= slowNanos) {
       addSlow(call, micros);
+    }
+  }
+
+  /** Each command of a {@code SYNOD CALL} has the latency of the whole request. */
+  private void countCarried(Call whole, Call part, long micros) {
+    CommandStats stats = part.spec().orElseThrow().resolve(part.arguments()).stats();
+    part.failure().ifPresent(failure -> totals.recordError(failure.text()));
+    if (whole.failure().isPresent()) {
+      stats.recordRejection();
+    } else {
+      stats.recordCall(micros, part.failure().isEmpty());
     }
   }
 

@@ -169,7 +169,8 @@ public final class Costs implements KvStateMachine.Meter {
     if (call.spec().isEmpty()) {
       return;
     }
-    CommandSpec spec = call.spec().get();
+    Call named = call.carried().isEmpty() ? call : call.carried().get(0);
+    CommandSpec spec = named.spec().orElseThrow();
     long nanos = call.readNanos();
     if (call.written().isPresent()) {
       boolean mayBeLong = call.arrivedAt() - lastLongAt <= 0;
@@ -179,7 +180,7 @@ public final class Costs implements KvStateMachine.Meter {
     if (isSample && ThreadLocalRandom.current().nextInt(CALLS_PER_SAMPLE) > 0) {
       return;
     }
-    add(subjects(call, spec), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
+    add(subjects(named, spec), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
   }
 
   private static List<Subject> subjects(Call call, CommandSpec spec) {

@@ -54,7 +54,7 @@ public final class MonitoringCommands {
     return List.of(
         latency().spec("The latency of commands and syncs"),
         CommandSpec.admin("monitor", 1, "Streams every command, if allowed", this::monitor)
-            .with(Trait.AUDITED, Trait.NOT_IN_TRANSACTION));
+            .with(Trait.OF_CONNECTION, Trait.AUDITED, Trait.NOT_IN_TRANSACTION));
   }
 
   private Subcommands latency() {

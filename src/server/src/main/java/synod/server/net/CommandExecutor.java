@@ -2,7 +2,6 @@ package synod.server.net;
 
 import java.util.Optional;
 import synod.commands.Reply;
-import synod.commands.usage.Trait;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -68,11 +67,12 @@ public final class CommandExecutor implements Dispatcher {
     if (refusal.isPresent()) {
       audit.watch(call);
       call.reject(transactions.refused(call, refusal.get()));
-    } else if (call.client().transaction().isOpen() && !call.has(Trait.NOT_QUEUED)) {
+    } else if (TransactionCommands.isQueued(call)) {
       call.answer(transactions.queue(call));
     } else {
       audit.watch(call);
       call.spec().orElseThrow().handler().accept(call);
+      call.carried().forEach(monitor::started);
     }
   }
 

@@ -1,13 +1,18 @@
 package synod.server.net;
 
 import java.util.List;
+import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.server.call.Call;
+import synod.server.call.CommandTable;
 import synod.server.call.Transaction;
+import synod.server.data.CommandList;
+import synod.server.data.DoCommand;
+import synod.server.data.TransactionCommands;
 
 /**
  * What a request asks of its connection while it is in progress. It depends on the requests before
@@ -49,16 +54,45 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     return order == Order.WRITE || order == Order.READ || order == Order.RIDING_READ;
   }
 
-  static Demand of(Call call) {
+  static Demand of(Call call, CommandTable table) {
     Transaction open = call.client().transaction();
     if (call.has(Trait.RUNS_QUEUED) && open.concernsOnlyTheStore()) {
       return of(open);
     }
-    boolean isQueued = open.isOpen() && !call.has(Trait.NOT_QUEUED);
+    if (open.isOpen() && DoCommand.carriesExec(call)) {
+      return open.concernsOnlyTheStore()
+          ? ofWrite(open.calls(), open.bytes(), open.arguments() + 1)
+          : plain(Order.EXCLUSIVE, call);
+    }
+    boolean isQueued = TransactionCommands.isQueued(call);
+    Optional<CommandList> carried = isQueued ? Optional.empty() : CommandList.find(call, table);
+    if (carried.isPresent()) {
+      return ofCarried(call, carried.get());
+    }
     Order order = isQueued || call.has(Trait.PREPARES_TRANSACTION) ? Order.LOCAL : orderOf(call);
     Effort effort = order == Order.WRITE ? effortOf(call) : Effort.PLAIN;
     int kind = effort == Effort.PLAIN ? 0 : kindOfLong(call.arguments());
     return new Demand(order, call.request().bytes(), call.size(), effort, kind);
+  }
+
+  private static Demand ofCarried(Call call, CommandList commands) {
+    if (commands.onlyReads()) {
+      return plain(Order.RIDING_READ, call);
+    }
+    if (commands.readsAfterSlot()) {
+      return plain(Order.EXCLUSIVE, call);
+    }
+    return commands.all().stream().allMatch(Demand::isPlainWrite)
+        ? plain(Order.WRITE, call)
+        : ofWrite(commands.ofStore(), call.request().bytes(), call.size());
+  }
+
+  private static boolean isPlainWrite(Call call) {
+    return call.kind().isWrite() && effortOf(call) == Effort.PLAIN;
+  }
+
+  private static Demand plain(Order order, Call call) {
+    return new Demand(order, call.request().bytes(), call.size(), Effort.PLAIN, 0);
   }
 
   private static Effort effortOf(Call call) {
@@ -77,21 +111,25 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     };
   }
 
-  /** Transactions of the same commands are of one kind. */
   private static Demand of(Transaction queued) {
     if (queued.onlyReads()) {
       return new Demand(Order.RIDING_READ, queued.bytes(), queued.arguments() + 1, Effort.PLAIN, 0);
     }
+    return ofWrite(queued.calls(), queued.bytes(), queued.arguments() + 1);
+  }
+
+  /** Transactions of the same commands are of one kind. */
+  private static Demand ofWrite(List<List<Bytes>> calls, long bytes, long arguments) {
     Effort effort = Effort.TRANSACTION;
     int kind = 0;
-    for (List<Bytes> call : queued.calls()) {
+    for (List<Bytes> call : calls) {
       RedisCommand command = RedisCommands.find(new Arguments(call)).orElseThrow();
       boolean isScript = command.usage().has(Trait.RUNS_SCRIPT);
       boolean mayTakeLong = isScript || command.usage().has(Trait.MAY_TAKE_LONG);
       kind = 31 * kind + (mayTakeLong ? kindOfLong(call) : call.get(0).hashCode());
       effort = mayTakeLong ? Effort.LONG : effort;
     }
-    return new Demand(Order.WRITE, queued.bytes(), queued.arguments() + 1, effort, kind);
+    return new Demand(Order.WRITE, bytes, arguments, effort, kind);
   }
 
   /** The first argument is the script, the function or the key. */

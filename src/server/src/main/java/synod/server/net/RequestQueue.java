@@ -13,6 +13,7 @@ import synod.gateway.Pipeline;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
+import synod.server.call.CommandTable;
 import synod.server.call.Hold;
 import synod.server.call.ServerSettings;
 import synod.server.net.Demand.Effort;
@@ -41,6 +42,7 @@ final class RequestQueue {
   private static final int SMALL_REQUEST = 2048;
 
   private final Dispatcher executor;
+  private final CommandTable commands;
   private final Hold holds;
   private final ClientMemory memory;
   private final ServerSettings.Limits limits;
@@ -72,6 +74,7 @@ final class RequestQueue {
     this.source = source;
     this.clock = shared.events().loop();
     this.executor = shared.executor();
+    this.commands = shared.commands();
     this.holds = shared.holds();
     this.memory = memory;
     this.limits = shared.settings().limits();
@@ -91,7 +94,7 @@ final class RequestQueue {
   /** Starts the requests that may start now. */
   void start() {
     for (Call call = peek(); call != null; call = peek()) {
-      Demand next = demand == null ? Demand.of(call) : demand;
+      Demand next = demand == null ? Demand.of(call, commands) : demand;
       demand = next;
       long answer = call.answered() || isOverdue() ? 0 : longCommands.expectedAnswer(call, next);
       if (!fits(call, next) || !holds.admits(call)) {

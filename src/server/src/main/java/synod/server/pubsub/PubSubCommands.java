@@ -83,8 +83,9 @@ public final class PubSubCommands {
   /** The subcommands of {@code SYNOD}. */
   public List<CommandSpec> watchSpecs() {
     return List.of(
-        new CommandSpec(WATCH.named("watch"), this::watch),
+        new CommandSpec(WATCH.named("watch"), this::watch).with(Trait.OF_CONNECTION),
         CommandSpec.exclusive("unwatch", -3, "[PREFIX] key: ends a watch", PubSubCommands::unwatch)
+            .with(Trait.OF_CONNECTION)
             .in(Category.PUBSUB));
   }
 

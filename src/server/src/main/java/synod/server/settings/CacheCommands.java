@@ -12,6 +12,7 @@ import synod.commands.CommandError;
 import synod.commands.Databases;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.commands.usage.Trait;
 import synod.config.LiveSettings;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
@@ -49,6 +50,7 @@ public final class CacheCommands {
   public List<CommandSpec> belowSynod() {
     return List.of(
         CommandSpec.exclusive("caches", 2, "The caches, and how full they are", this::list)
+            .with(Trait.ONLY_ASKS)
             .in(Category.ADMIN),
         CommandSpec.exclusive(
                 "cache",

@@ -40,17 +40,20 @@ public final class TrackingCommands {
                 "ON|OFF [REDIRECT id] [BCAST] [PREFIX prefix...] [OPTIN|OPTOUT] [NOLOOP]:"
                     + " messages when cached keys change",
                 this::tracking)
+            .with(Trait.OF_CONNECTION)
             .in(Category.CONNECTION)
             .with(Trait.NOT_IN_TRANSACTION),
         CommandSpec.basic(
                 "caching", 3, "YES or NO: whether the next command is tracked", this::caching)
-            .with(Trait.NOT_IN_TRANSACTION),
+            .with(Trait.OF_CONNECTION, Trait.NOT_IN_TRANSACTION),
         CommandSpec.basic(
-            "getredir",
-            2,
-            "The connection that gets the messages of tracking",
-            call -> call.answer(new Reply.Int(call.client().redirect()))),
-        CommandSpec.basic("trackinginfo", 2, "The options of tracking", this::info));
+                "getredir",
+                2,
+                "The connection that gets the messages of tracking",
+                call -> call.answer(new Reply.Int(call.client().redirect())))
+            .with(Trait.OF_CONNECTION),
+        CommandSpec.basic("trackinginfo", 2, "The options of tracking", this::info)
+            .with(Trait.OF_CONNECTION));
   }
 
   private void tracking(Call call) {

@@ -30,6 +30,12 @@ public enum Trait {
    * A transaction refuses it: it would change the replies or the meaning of the commands after it.
    */
   NOT_IN_TRANSACTION,
+  /** Its arguments hold other commands. */
+  CARRIES_COMMANDS,
+  /** It reads or changes the state of its connection, so a repeat on another one would differ. */
+  OF_CONNECTION,
+  /** It changes nothing, although its kind is {@code EXCLUSIVE}. */
+  ONLY_ASKS,
   /** It works without a user. */
   NEEDS_NO_LOGIN,
   /** A subscriber may use it in RESP2, where other replies could be taken for messages. */

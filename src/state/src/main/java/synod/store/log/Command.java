@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.base.Rules;
 import synod.commands.CommandLimits;
 import synod.commands.Databases;
 import synod.commands.HeldPops;
@@ -289,7 +288,7 @@ public sealed interface Command {
       }
 
       public static Refuse of(Command.Numbered refused, String reason) {
-        return new Refuse(refused.id(), Fingerprint.of(refused.command(), Rules.NEWEST), reason);
+        return new Refuse(refused.id(), Fingerprint.ofRefused(refused.command()), reason);
       }
 
       public static Refuse ofUnread(CommandId id, String reason) {

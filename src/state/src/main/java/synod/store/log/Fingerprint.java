@@ -30,6 +30,17 @@ public final class Fingerprint {
     return ofAll(withNameInLowerCase(unlimited));
   }
 
+  /**
+   * The hash that a replica sends with a refusal. The log hashes a transaction that it applies with
+   * its limits and watched versions. A refusal leaves them out, so every repeat can find it.
+   */
+  static long ofRefused(Command command) {
+    return command instanceof Command.Transaction all
+        ? ofAll(
+            new Command.Transaction(List.of(), all.calls(), NO_LIMITS.in(all.limits().database())))
+        : of(command, Rules.NEWEST);
+  }
+
   /** Hashes the command and all its fields. */
   public static long ofAll(Command command) {
     return Hash64.mix(0, CommandCodec.encode(new CommandId(0, 1, 0), command));
