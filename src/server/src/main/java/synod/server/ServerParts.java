@@ -67,6 +67,7 @@ import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
 import synod.server.pubsub.SubscriberCounts;
+import synod.server.pubsub.WatchCommands;
 import synod.server.settings.CacheCommands;
 import synod.server.settings.ConfigCommands;
 import synod.server.settings.Host;
@@ -247,7 +248,7 @@ final class ServerParts implements AutoCloseable {
         new SessionCommands(replica, new DoCommand(replica, access, commands, audit, numbered))
             .specs());
     commands.addBelow("synod", store.specsBelow("synod"));
-    commands.addBelow("synod", subscriptions.watchSpecs());
+    commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());
     return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
   }
 

@@ -2,7 +2,6 @@ package synod.server.call;
 
 import java.util.List;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.Topic;
 
@@ -25,10 +24,13 @@ public interface ClientSubscriptions {
    */
   void confirm(Call call, List<Reply> confirmations);
 
-  /** Returns false if some changes since that version are no longer known. */
-  boolean watch(DatabaseKey key, boolean isPrefix, long from);
+  /**
+   * Begins a watch, whose messages follow the reply to the call. Returns false if some changes
+   * since its first version are no longer known.
+   */
+  boolean watch(Call call, Watch watch, Watch.Options options);
 
-  void unwatch(Bytes key, boolean isPrefix);
+  void unwatch(Watch watch);
 
   /** Ends all subscriptions and drops all messages. */
   void close();

@@ -193,6 +193,11 @@ public final class StoreAccess {
 
   // ---------------------------------------------------------------- reads and writes
 
+  /** Answers the call with a linearizable read. */
+  public void read(Call call, Query query) {
+    read(call, query, limitsOfRead(call));
+  }
+
   void read(Call call, Query query, CallLimits limits) {
     databases.requireLevel(call.database());
     reads.begin(call, query, limits);

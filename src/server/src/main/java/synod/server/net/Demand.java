@@ -13,6 +13,7 @@ import synod.server.call.Transaction;
 import synod.server.data.CommandList;
 import synod.server.data.DoCommand;
 import synod.server.data.TransactionCommands;
+import synod.server.pubsub.WatchCommands;
 
 /**
  * What a request asks of its connection while it is in progress. It depends on the requests before
@@ -106,9 +107,17 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     return switch (call.kind()) {
       case READ -> call.has(Trait.RIDES) ? Order.RIDING_READ : Order.READ;
       case ADD, REMOVE -> Order.WRITE;
-      case EXCLUSIVE -> call.has(Trait.SUBSCRIBES) ? Order.SUBSCRIPTION : Order.EXCLUSIVE;
+      case EXCLUSIVE -> orderOfExclusive(call);
       case LOCAL -> Order.LOCAL;
     };
+  }
+
+  /** Many waiters for locks may share a connection, and mix their watches with their writes. */
+  private static Order orderOfExclusive(Call call) {
+    if (WatchCommands.isOfOwner(call)) {
+      return Order.LOCAL;
+    }
+    return call.has(Trait.SUBSCRIBES) ? Order.SUBSCRIPTION : Order.EXCLUSIVE;
   }
 
   private static Demand of(Transaction queued) {

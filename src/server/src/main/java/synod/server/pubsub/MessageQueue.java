@@ -53,6 +53,17 @@ final class MessageQueue {
     memory.join(message.bytes());
   }
 
+  Message last() {
+    return waiting.getLast();
+  }
+
+  Message removeLast() {
+    Message message = waiting.removeLast();
+    bytes -= message.bytes().size();
+    memory.leave(message.bytes());
+    return message;
+  }
+
   Reply take() {
     taken.add(waiting.remove());
     if (hasGrown && waiting.isEmpty()) {

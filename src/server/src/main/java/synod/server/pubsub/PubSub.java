@@ -3,26 +3,27 @@ package synod.server.pubsub;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.heap.SharedBytes;
+import synod.server.call.Call;
 import synod.server.call.StoreEvents;
+import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
 import synod.store.keys.ChangeHistory;
+import synod.store.keys.InterimDeletions;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.keys.SlotEvents.Notification;
+import synod.store.tables.StoredValue;
 
 /**
  * Passes messages and changes of keys to the subscribers at this replica. They come from the slots
@@ -39,8 +40,7 @@ public final class PubSub implements StoreEvents.Listener {
   private final Counter counter;
   private final Supplier<Optional<EventClasses>> setting;
   private final Topics topics = new Topics();
-  private final Map<Bytes, Set<WatchStream>> watchers = new LinkedHashMap<>();
-  private final Set<WatchStream> prefixWatchers = new LinkedHashSet<>();
+  private final WatchIndex<Set<WatchStream>> watchers = new WatchIndex<>();
 
   /** The changes before this version have been passed to the clients that watch. */
   private long passed;
@@ -111,33 +111,23 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   private boolean hasWatchers() {
-    return !watchers.isEmpty() || !prefixWatchers.isEmpty();
+    return !watchers.all().isEmpty();
   }
 
-  /**
-   * Begins a watch of a key or a prefix.
-   *
-   * @param from earlier versions do not concern the client
-   * @return false, and begins nothing, if some changes since then are no longer known
-   */
-  boolean watch(WatchStream client, DatabaseKey key, boolean isPrefix, long from) {
-    boolean begins = client.begin(key, isPrefix, from, passed);
-    if (begins && isPrefix) {
-      prefixWatchers.add(client);
-    } else if (begins) {
-      watchers.computeIfAbsent(key.name(), unseen -> new LinkedHashSet<>()).add(client);
+  /** Returns false, and begins nothing, if some of the changes are no longer known. */
+  boolean watch(WatchStream client, Call call, Watch watch, Watch.Options options) {
+    boolean begins = client.begin(call, watch, options, passed);
+    if (begins) {
+      watchers.all().computeIfAbsent(watch, unseen -> new LinkedHashSet<>(2)).add(client);
     }
     return begins;
   }
 
-  void unwatch(WatchStream client, Bytes key, boolean isPrefix) {
-    client.end(key, isPrefix);
-    if (client.all(true).isEmpty()) {
-      prefixWatchers.remove(client);
-    }
-    Set<WatchStream> ofKey = watchers.get(key);
-    if (!isPrefix && ofKey != null && ofKey.remove(client) && ofKey.isEmpty()) {
-      watchers.remove(key);
+  void unwatch(WatchStream client, Watch watch) {
+    client.end(watch);
+    Set<WatchStream> clients = watchers.all().get(watch);
+    if (clients != null && clients.remove(client) && clients.isEmpty()) {
+      watchers.all().remove(watch);
     }
   }
 
@@ -171,8 +161,8 @@ public final class PubSub implements StoreEvents.Listener {
   @Override
   public void applied(SlotEvents events) {
     publishAll(events);
-    if (hasWatchers()) {
-      ChangeHistory.lastOfEachCommand(events.changes()).forEach(this::passToWatchers);
+    if (hasWatchers() && !events.changes().isEmpty()) {
+      passToWatchers(events.changes());
     }
     advancePassed(events);
   }
@@ -273,19 +263,26 @@ public final class PubSub implements StoreEvents.Listener {
     return new Message(new Reply.Message(items), bytes.within(MessageQueue.OVERHEAD), 0);
   }
 
-  private void passToWatchers(KeyChange change) {
-    Message reply = WatchStream.message(change);
-    prefixWatchers.forEach(client -> client.changed(change, reply));
-    Collection<WatchStream> others =
-        change.isOfAllKeys() ? allWatchers() : watchers.getOrDefault(change.key(), Set.of());
-    others.stream()
-        .filter(client -> !prefixWatchers.contains(client))
-        .forEach(client -> client.changed(change, reply));
+  private void passToWatchers(List<KeyChange> ofSlot) {
+    InterimDeletions interim = InterimDeletions.of(ofSlot);
+    Set<WatchStream> concerned = new LinkedHashSet<>();
+    for (KeyChange change : ChangeHistory.lastOfEachCommand(ofSlot)) {
+      Set<WatchStream> clients = new LinkedHashSet<>();
+      watchers.forEachCovering(change, interim, clients::addAll);
+      if (!clients.isEmpty()) {
+        Message message = WatchMessages.of(change);
+        clients.forEach(client -> client.changed(change, interim, message));
+        concerned.addAll(clients);
+      }
+    }
+    // The expiries of a slot have the version just before its first command.
+    long slot = StoredValue.slotOf(ofSlot.get(ofSlot.size() - 1).version() + 1);
+    concerned.forEach(client -> client.slotEnded(StoredValue.versionBefore(slot + 1)));
   }
 
   private Set<WatchStream> allWatchers() {
-    Set<WatchStream> all = new LinkedHashSet<>(prefixWatchers);
-    watchers.values().forEach(all::addAll);
+    Set<WatchStream> all = new LinkedHashSet<>();
+    watchers.all().values().forEach(all::addAll);
     return all;
   }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.MemoryLimit;
@@ -18,11 +17,9 @@ import synod.commands.Topic;
 import synod.commands.table.MessageCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
-import synod.commands.usage.Keys;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Channels;
-import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
 import synod.server.call.CommandSpec;
@@ -31,23 +28,15 @@ import synod.server.data.StoreAccess;
 import synod.store.log.Command;
 
 /**
- * {@code SUBSCRIBE}, {@code PUBLISH}, {@code PUBSUB} and {@code SYNOD WATCH}. A subscription starts
- * once the earlier reads and writes of its connection are answered. Its first message follows its
- * reply.
+ * {@code SUBSCRIBE}, {@code PUBLISH} and {@code PUBSUB}. A subscription starts once the earlier
+ * reads and writes of its connection are answered. Its first message follows its reply.
  */
 public final class PubSubCommands {
-  static final Usage WATCH =
-      new Usage(
-              "synod watch",
-              -3,
-              Kind.EXCLUSIVE,
-              Keys.WATCHED,
-              "[PREFIX] key [FROM version]: streams all changes, also those since a version")
-          .in(Category.PUBSUB);
+  static final String NO_MEMORY =
+      "OOM subscriptions take all memory that they may (clients.max-memory)";
 
   private static final String ONLY_FOR_SUBSCRIBERS =
       "only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
-  private static final String WATCH_USAGE = "SYNOD WATCH [PREFIX] key [FROM version]";
 
   private final PubSub pubSub;
   private final SubscriberCounts counts;
@@ -80,15 +69,6 @@ public final class PubSubCommands {
         new Subcommands("pubsub", Category.SLOW, questions).spec("About subscribers"));
   }
 
-  /** The subcommands of {@code SYNOD}. */
-  public List<CommandSpec> watchSpecs() {
-    return List.of(
-        new CommandSpec(WATCH.named("watch"), this::watch).with(Trait.OF_CONNECTION),
-        CommandSpec.exclusive("unwatch", -3, "[PREFIX] key: ends a watch", PubSubCommands::unwatch)
-            .with(Trait.OF_CONNECTION)
-            .in(Category.PUBSUB));
-  }
-
   /** The error for a command that a subscriber cannot use in RESP2. */
   public static Optional<Reply> refusal(Call call) {
     if (!call.connection().isSubscriber()
@@ -118,8 +98,7 @@ public final class PubSubCommands {
   private static void subscribe(Call call, String command, Topic.Kind kind) {
     ClientSubscriptions client = call.connection().subscriptions();
     if (!client.hasRoomFor(call.from(1))) {
-      throw new CommandError(
-          "OOM subscriptions take all memory that they may (clients.max-memory)");
+      throw new CommandError(NO_MEMORY);
     }
     List<Reply> replies = new ArrayList<>();
     for (Bytes name : call.from(1)) {
@@ -183,45 +162,5 @@ public final class PubSubCommands {
   private static void answerFrom(Topic.Subscribers subscribers, Call call) {
     Arguments arguments = new Arguments(call.arguments());
     call.answer(MessageCommands.pubSub(arguments, subscribers, MemoryLimit.none()));
-  }
-
-  // ---------------------------------------------------------------- SYNOD WATCH
-
-  /** Answers the version from which the client would have to watch in order to miss nothing. */
-  private void watch(Call call) {
-    boolean isPrefix = isPrefix(call);
-    int options = isPrefix ? 4 : 3;
-    boolean hasStart = call.size() == options + 2 && call.is(options, "FROM");
-    if (call.size() != options && !hasStart) {
-      throw CommandError.of(WATCH_USAGE);
-    }
-    long next = pubSub.history().next();
-    long from = hasStart ? call.integer(options + 1) : next;
-    Bytes key = call.argument(options - 1);
-    if (!call.connection()
-        .subscriptions()
-        .watch(new DatabaseKey(call.database(), key), isPrefix, from)) {
-      throw new CommandError(
-          String.format(
-              Locale.ROOT,
-              "TOOOLD not all changes since version %d are known: watch from %d, then read the keys",
-              from,
-              next));
-    }
-    call.answer(
-        new Reply.Message(
-            List.of(
-                Reply.text("watch"), new Reply.Bulk(key), new Reply.Int(Math.max(from, next)))));
-  }
-
-  private static boolean isPrefix(Call call) {
-    return call.size() > 3 && call.is(2, "PREFIX");
-  }
-
-  private static void unwatch(Call call) {
-    boolean isPrefix = isPrefix(call);
-    Bytes key = call.argument(isPrefix ? 3 : 2);
-    call.connection().subscriptions().unwatch(key, isPrefix);
-    call.answer(new Reply.Message(List.of(Reply.text("unwatch"), new Reply.Bulk(key))));
   }
 }

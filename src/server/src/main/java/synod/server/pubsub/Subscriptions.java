@@ -7,7 +7,6 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
@@ -17,6 +16,7 @@ import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
+import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
 
 /**
@@ -174,21 +174,20 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
   }
 
   @Override
-  public boolean watch(DatabaseKey key, boolean isPrefix, long from) {
-    return pubSub.watch(watches, key, isPrefix, from);
+  public boolean watch(Call call, Watch watch, Watch.Options options) {
+    return pubSub.watch(watches, call, watch, options);
   }
 
   @Override
-  public void unwatch(Bytes key, boolean isPrefix) {
-    pubSub.unwatch(watches, key, isPrefix);
+  public void unwatch(Watch watch) {
+    pubSub.unwatch(watches, watch);
   }
 
   @Override
   public void close() {
     List.copyOf(topics).forEach(this::unsubscribe);
     pubSub.counter().report();
-    watches.all(false).forEach(key -> unwatch(key, false));
-    watches.all(true).forEach(prefix -> unwatch(prefix, true));
+    watches.all().forEach(this::unwatch);
     watches.close();
     messages.clear();
   }

@@ -1,22 +1,23 @@
 package synod.server.pubsub;
 
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
-import synod.heap.SharedBytes;
+import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
+import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
 import synod.store.keys.ChangeHistory;
 import synod.store.keys.ChangeHistory.Page;
 import synod.store.keys.ChangeHistory.Place;
+import synod.store.keys.InterimDeletions;
 import synod.store.keys.SlotEvents.KeyChange;
 
 /**
@@ -27,8 +28,13 @@ import synod.store.keys.SlotEvents.KeyChange;
  * each slot brings its own. A client that then reads too slowly goes back to the history, so the
  * memory for it is bounded, and it is never disconnected for that.
  *
- * <p>Invariant: a change that {@link #changed} drops while the client is behind stands in the
- * history after the place where the client reads.
+ * <ol>
+ *   <li>A change that {@link #changed} drops while the client is behind stands in the history after
+ *       the place where the client reads.
+ *   <li>The changes of a command become ready together.
+ *   <li>A mark stands between two slots, since a large slot leaves out some of its changes. It is
+ *       above all versions that were sent, also after a new watch has gone back in the history.
+ * </ol>
  */
 final class WatchStream implements Feed {
   /** A client for which more than this is ready reads the rest from the history. */
@@ -38,11 +44,11 @@ final class WatchStream implements Feed {
   private final ClientMemory memory;
   private final Connection connection;
 
-  /** Watched keys and prefixes, each with the first version that concerns the client. */
-  private final Map<Bytes, Long> keys = new TreeMap<>();
-
-  private final Map<Bytes, Long> prefixes = new TreeMap<>();
+  private final ClientWatches watches;
   private final MessageQueue ready;
+
+  /** How many watches begin at each version, of those whose confirmations are not written yet. */
+  private final NavigableMap<Long, Integer> unconfirmed = new TreeMap<>();
 
   private int database;
 
@@ -52,9 +58,16 @@ final class WatchStream implements Feed {
   /** Earlier changes were read from the history. */
   private long next;
 
+  private long lastSent = WatchMessages.NO_VERSION;
+  private long highestSent = WatchMessages.NO_VERSION;
+
+  /** A watch with marks has had a change since the last mark. */
+  private boolean needsMark;
+
   WatchStream(ChangeHistory history, Connection connection) {
     this.history = history;
     this.memory = connection.client().memory();
+    this.watches = new ClientWatches(memory);
     this.ready = new MessageQueue(memory);
     this.connection = connection;
   }
@@ -62,15 +75,11 @@ final class WatchStream implements Feed {
   // ---------------------------------------------------------------- watches
 
   int count() {
-    return keys.size() + prefixes.size();
+    return watches.count();
   }
 
-  private Map<Bytes, Long> watched(boolean arePrefixes) {
-    return arePrefixes ? prefixes : keys;
-  }
-
-  List<Bytes> all(boolean arePrefixes) {
-    return List.copyOf(watched(arePrefixes).keySet());
+  List<Watch> all() {
+    return watches.all();
   }
 
   /**
@@ -80,57 +89,71 @@ final class WatchStream implements Feed {
    * @param passed all changes before this version have gone through {@link #changed}
    * @return false, and begins nothing, if some of the changes are no longer known
    */
-  boolean begin(DatabaseKey key, boolean isPrefix, long from, long passed) {
-    if (count() > 0 && key.database() != database) {
+  boolean begin(Call call, Watch watch, Watch.Options options, long passed) {
+    long from = options.from();
+    if (count() > 0 && call.database() != database) {
       throw CommandError.formatted(
           "this connection watches keys of database %d: use another connection for database %d",
-          database, key.database());
+          database, call.database());
     }
     if (!history.isKnown(from)) {
       return false;
     }
-    database = key.database();
-    long reached = count() == 0 ? from : reached(passed);
-    keys.replaceAll((other, first) -> Math.max(first, reached));
-    prefixes.replaceAll((other, first) -> Math.max(first, reached));
-    watched(isPrefix).merge(key.name(), from, Math::min);
-    ready.clear();
-    behind = Optional.of(Place.of(Math.min(from, reached)));
+    watches.requireMemoryFor(watch);
+    database = call.database();
+    long reached = behind.map(Place::version).orElse(Math.max(next, passed));
+    if (count() == 0) {
+      dropFrom(WatchMessages.NO_VERSION);
+      needsMark = false;
+      behind = Optional.of(Place.of(from));
+    } else if (from < reached) {
+      // Only a watch of an owner tolerates that the rest of a command precedes earlier changes.
+      boolean keepsRest =
+          watch.kind() == Watch.Kind.OWNER
+              && !ready.isEmpty()
+              && ready.first().version() == lastSent;
+      long dropped = dropFrom(keepsRest ? Math.max(from, lastSent + 1) : from);
+      watches.advanceTo(Math.min(reached, dropped));
+      behind = Optional.of(Place.of(from));
+    }
+    watches.add(watch, options);
+    holdUntilAnswered(call, from);
     connection.wake();
     return true;
   }
 
-  /** The first version that the client has not been sent. */
-  private long reached(long passed) {
-    return ready.isEmpty()
-        ? behind.map(Place::version).orElse(Math.max(next, passed))
-        : ready.first().version();
+  private void holdUntilAnswered(Call call, long from) {
+    unconfirmed.merge(from, 1, Integer::sum);
+    call.afterAnswer(
+        () ->
+            unconfirmed.computeIfPresent(from, (version, count) -> count == 1 ? null : count - 1));
+  }
+
+  /** Takes back the ready messages from a version on. Returns the lowest version among them. */
+  private long dropFrom(long version) {
+    long lowest = Long.MAX_VALUE;
+    while (!ready.isEmpty() && ready.last().version() >= version) {
+      Message dropped = ready.removeLast();
+      needsMark |= watches.haveMarks() && WatchMessages.isMark(dropped);
+      lowest = dropped.version();
+    }
+    return lowest;
   }
 
   /** Ends a watch, if there is one. */
-  void end(Bytes key, boolean isPrefix) {
-    watched(isPrefix).remove(key);
+  void end(Watch watch) {
+    watches.remove(watch);
+    needsMark &= watches.haveMarks();
   }
 
-  private boolean wants(KeyChange change) {
-    long version = change.version();
-    if (!change.concerns(database)) {
-      return false;
-    }
-    if (change.isOfAllKeys()) {
-      return keys.values().stream().anyMatch(first -> first <= version)
-          || prefixes.values().stream().anyMatch(first -> first <= version);
-    }
-    return wants(change.key(), version)
-        && connection
-            .client()
-            .has(rights -> rights.allowRead(database, change.key(), PubSubCommands.WATCH));
+  private boolean wants(KeyChange change, InterimDeletions interim) {
+    return change.concerns(database)
+        && watches.want(change, interim)
+        && (change.isOfAllKeys() || mayRead(change.key()));
   }
 
-  private boolean wants(Bytes key, long version) {
-    return keys.getOrDefault(key, Long.MAX_VALUE) <= version
-        || prefixes.entrySet().stream()
-            .anyMatch(watch -> watch.getValue() <= version && key.startsWith(watch.getKey()));
+  private boolean mayRead(Bytes key) {
+    return connection.client().has(rights -> rights.allowRead(database, key, WatchCommands.WATCH));
   }
 
   // ---------------------------------------------------------------- changes
@@ -140,23 +163,39 @@ final class WatchStream implements Feed {
    *
    * @param message what a client is told of this change
    */
-  void changed(KeyChange change, Message message) {
-    if (behind.isPresent() || change.version() < next || !wants(change)) {
+  void changed(KeyChange change, InterimDeletions interim, Message message) {
+    if (behind.isPresent() || change.version() < next || !wants(change, interim)) {
       return;
     }
     if (ready.bytes() < MAX_READY_BYTES
         && memory.accounts().hasCapacity(Account.MESSAGES, message.bytes().size())) {
-      ready.add(message);
+      add(change, interim, message);
     } else {
+      dropFrom(change.version());
       behind = Optional.of(Place.of(change.version()));
     }
     connection.wake();
   }
 
-  static Message message(KeyChange change) {
-    long bytes = (long) change.key().size() + change.record().size();
-    return new Message(
-        reply(change), new SharedBytes(MessageQueue.OVERHEAD + bytes), change.version());
+  private void add(KeyChange change, InterimDeletions interim, Message message) {
+    ready.add(message);
+    needsMark =
+        !change.event().equals(KeyChange.SWAPPED)
+            && (needsMark || watches.wantMarkAfter(change, interim));
+  }
+
+  /** All changes of a slot have gone through {@link #changed}. They are before this version. */
+  void slotEnded(long version) {
+    if (behind.isEmpty()) {
+      mark(version);
+    }
+  }
+
+  private void mark(long version) {
+    if (needsMark && version > highestSent) {
+      ready.add(WatchMessages.mark(version));
+      needsMark = false;
+    }
   }
 
   /** The changes from the version {@code passed} on come from the history. */
@@ -174,16 +213,24 @@ final class WatchStream implements Feed {
   }
 
   private void readHistory(Place from) {
-    Optional<Page> found = history.read(from, key -> wants(key, Long.MAX_VALUE - 1));
+    Optional<Page> found = history.read(from, watches::concern);
     if (found.isEmpty()) {
       long version = history.next();
-      ready.add(new Message(lost(version), new SharedBytes(MessageQueue.OVERHEAD), version));
+      ready.add(WatchMessages.lost(version));
+      needsMark = false;
       behind = Optional.of(Place.of(version));
       return;
     }
     Page page = found.get();
-    page.changes().stream().filter(this::wants).forEach(change -> ready.add(message(change)));
+    for (KeyChange change : page.changes()) {
+      if (wants(change, page.interim())) {
+        add(change, page.interim(), WatchMessages.of(change));
+      }
+    }
     next = page.next().version();
+    if (page.end() != Page.End.COMMAND) {
+      mark(next);
+    }
     behind = Optional.of(page.next()).filter(place -> !page.isLast());
   }
 
@@ -197,11 +244,19 @@ final class WatchStream implements Feed {
         && memory.admitOrQueue(Account.MESSAGES, MAX_READY_BYTES)) {
       readHistory(behind.get());
     }
-    return !ready.isEmpty();
+    return !ready.isEmpty() && !awaitsConfirmation(ready.first());
+  }
+
+  private boolean awaitsConfirmation(Message message) {
+    return !unconfirmed.isEmpty()
+        && (message.version() == WatchMessages.NO_VERSION
+            || message.version() >= unconfirmed.firstKey());
   }
 
   @Override
   public Reply next() {
+    lastSent = ready.first().version();
+    highestSent = Math.max(highestSent, lastSent);
     return ready.take();
   }
 
@@ -212,34 +267,8 @@ final class WatchStream implements Feed {
 
   @Override
   public void close() {
-    keys.clear();
-    prefixes.clear();
+    all().forEach(this::end);
     behind = Optional.empty();
     ready.clear();
-  }
-
-  /**
-   * Messages about changes: {@code set key version value}, {@code gone key version}, or {@code
-   * all-gone version}. The value is nil unless it is a string. A swap of the database is {@code
-   * lost}.
-   */
-  private static Reply reply(KeyChange change) {
-    if (change.event().equals(KeyChange.SWAPPED)) {
-      return lost(change.version() + 1);
-    }
-    Reply version = new Reply.Int(change.version());
-    if (change.isOfAllKeys()) {
-      return new Reply.Message(List.of(Reply.text("all-gone"), version));
-    }
-    Reply key = new Reply.Bulk(change.key());
-    return new Reply.Message(
-        change.record().isPresent()
-            ? List.of(Reply.text("set"), key, version, Reply.of(change.value()))
-            : List.of(Reply.text("gone"), key, version));
-  }
-
-  /** The watches go on, but the client has to read its keys again. */
-  private static Reply lost(long next) {
-    return new Reply.Message(List.of(Reply.text("lost"), new Reply.Int(next)));
   }
 }

@@ -151,6 +151,11 @@ final class CallRights {
     return isUnlimited() || user().rights().allowRead(database(), key);
   }
 
+  /** Whether this command may show the value of the key. */
+  boolean mayRead(Bytes key, Usage command) {
+    return isUnlimited() || user().rights().allowRead(database(), key, command);
+  }
+
   boolean mayReadAll() {
     return limits.user().size() == 0
         || (running != null && user().rights().allowReadOfAll(database(), running));

@@ -28,7 +28,7 @@ import synod.store.tables.LongValue;
  * several times by the garbage collector before it goes.
  *
  * <pre>
- *   version (8 bytes), event, database plus 1 (varint), key,
+ *   version (8 bytes), flags (1 byte), event, database plus 1 (varint), key,
  *   the head of the record, which is empty if the key is gone,
  *   the number of its tail in the segment (varint), or 0
  * </pre>
@@ -40,6 +40,12 @@ public final class ChangeHistory {
 
   /** One read goes through about so many bytes, and thus holds up the writer only for a moment. */
   private static final int PAGE_BYTES = 256 << 10;
+
+  /** A read finds its first change after at most about so many bytes of a segment. */
+  private static final int INDEX_STEP = 2 << 10;
+
+  private static final int BEGINS_SLOT = 1;
+  private static final int INTERIM_DELETION = 2;
 
   private final Deque<Segment> segments = new ArrayDeque<>();
   private long bytes;
@@ -59,6 +65,11 @@ public final class ChangeHistory {
 
   private static final class Segment {
     private final List<LongValue> tails = new ArrayList<>(0);
+
+    /** The offsets of some changes, in ascending order. */
+    private final int[] index = new int[SEGMENT_BYTES / INDEX_STEP + 1];
+
+    private int lastIndexed;
     private byte[] array;
     private int end;
     private long tailBytes;
@@ -66,6 +77,21 @@ public final class ChangeHistory {
 
     Segment(byte[] array) {
       this.array = array;
+    }
+
+    void indexNextChange() {
+      if (end - index[lastIndexed] >= INDEX_STEP) {
+        index[++lastIndexed] = end;
+      }
+    }
+
+    /** No change before this offset has the version or a later one. */
+    int offsetBefore(long version) {
+      int i = lastIndexed;
+      while (i > 0 && ByteReader.of(array, index[i], end).readLong() >= version) {
+        i--;
+      }
+      return index[i];
     }
 
     long bytes() {
@@ -88,9 +114,21 @@ public final class ChangeHistory {
   /**
    * Some changes.
    *
-   * @param isLast no later change has happened yet
+   * @param interim those of the changes that are interim deletions
    */
-  public record Page(List<KeyChange> changes, Place next, boolean isLast) {}
+  public record Page(List<KeyChange> changes, InterimDeletions interim, Place next, End end) {
+    /** What ends with a page. The end of the history is also that of a slot. */
+    public enum End {
+      COMMAND,
+      SLOT,
+      HISTORY
+    }
+
+    /** No later change has happened yet. */
+    public boolean isLast() {
+      return end == End.HISTORY;
+    }
+  }
 
   /** {@code next} is the least version that the next slot can have. */
   public ChangeHistory(long next) {
@@ -113,18 +151,21 @@ public final class ChangeHistory {
 
   /** Adds the changes of a slot. */
   public synchronized void add(List<KeyChange> changes, long nextVersion) {
+    InterimDeletions interim = InterimDeletions.of(changes);
+    int position = BEGINS_SLOT;
     for (int i = 0; i < changes.size(); i++) {
       KeyChange change = changes.get(i);
       if (change.isSuperseded()) {
         continue;
       }
       Bytes event = events.computeIfAbsent(change.event(), Bytes::utf8);
-      add(change, event);
+      add(change, event, position | (interim.contains(change) ? INTERIM_DELETION : 0));
+      position = 0;
     }
     next = nextVersion;
   }
 
-  private void add(KeyChange change, Bytes event) {
+  private void add(KeyChange change, Bytes event, int flags) {
     LongValue tail = change.record().tail();
     int tailBytes = tail == null ? 0 : tail.length();
     int size = sizeOf(change, event);
@@ -134,8 +175,9 @@ public final class ChangeHistory {
       segment.tailBytes += tailBytes;
       bytes += tailBytes;
     }
+    segment.indexNextChange();
     ByteWriter to = new ByteWriter(segment.array, segment.end);
-    encode(change, event, to.putLong(change.version()));
+    encode(change, event, to.putLong(change.version()).varint(flags));
     to.varint(tail == null ? 0 : segment.tails.size());
     segment.end += size;
     segment.lastVersion = change.version();
@@ -186,37 +228,45 @@ public final class ChangeHistory {
   /**
    * Returns the next changes of these keys, or empty if some of them are no longer known. If a
    * command has changed a key several times, its last change counts. A page has all changes of a
-   * command or none.
+   * command or none, and it ends with a slot unless that is large.
    */
   public synchronized Optional<Page> read(Place from, Predicate<Bytes> isWanted) {
     if (from.version() < knownFrom) {
       return Optional.empty();
     }
     List<KeyChange> found = new ArrayList<>();
+    InterimDeletions interim = new InterimDeletions();
     long version = from.version();
     long read = 0;
     long number = forgotten;
     for (Segment segment : segments) {
-      int start = number == from.segment() ? from.offset() : 0;
       if (number >= from.segment() && segment.lastVersion >= from.version()) {
+        int start = number == from.segment() ? from.offset() : segment.offsetBefore(from.version());
         ByteReader reader = ByteReader.of(segment.array, start, segment.end);
         while (!reader.atEnd()) {
           int offset = segment.end - reader.remaining();
           long next = reader.readLong();
-          if (read + offset - start > PAGE_BYTES && next > version) {
+          long flags = reader.readVarint();
+          Page.End end = (flags & BEGINS_SLOT) != 0 ? Page.End.SLOT : Page.End.COMMAND;
+          int limit = end == Page.End.SLOT ? PAGE_BYTES / 2 : PAGE_BYTES;
+          if (read + offset - start > limit && next > version) {
             Place rest = new Place(next, number, offset);
-            return Optional.of(new Page(lastOfEachCommand(found), rest, false));
+            return Optional.of(new Page(lastOfEachCommand(found), interim, rest, end));
           }
           version = Math.max(version, next);
-          decode(next, reader, segment.tails, isWanted)
-              .filter(change -> next >= from.version())
-              .ifPresent(found::add);
+          Optional<KeyChange> change =
+              decode(next, reader, segment.tails, isWanted).filter(each -> next >= from.version());
+          change.ifPresent(found::add);
+          if ((flags & INTERIM_DELETION) != 0) {
+            change.ifPresent(interim::add);
+          }
         }
         read += segment.end - start + segment.tailBytes;
       }
       number++;
     }
-    return Optional.of(new Page(lastOfEachCommand(found), Place.of(next), true));
+    return Optional.of(
+        new Page(lastOfEachCommand(found), interim, Place.of(next), Page.End.HISTORY));
   }
 
   /**
@@ -243,6 +293,7 @@ public final class ChangeHistory {
 
   private static int sizeOf(KeyChange change, Bytes event) {
     return Long.BYTES
+        + 1 // the flags
         + ByteWriter.bytesSize(event)
         + ByteWriter.varintSize(change.database() + 1L)
         + ByteWriter.bytesSize(change.key())

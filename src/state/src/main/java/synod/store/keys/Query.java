@@ -9,7 +9,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 
 /** A request that reads one state outside the log: a command, or a transaction of such commands. */
-public sealed interface Query {
+public sealed interface Query permits Query.Single, Query.Transaction, PrefixEntries {
   static Query of(List<Bytes> arguments) {
     return new Single(new Arguments(arguments));
   }

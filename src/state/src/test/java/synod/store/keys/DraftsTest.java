@@ -241,7 +241,9 @@ final class DraftsTest {
 
   private static List<KeyChange> changes(StateMachineFixture of, long from) {
     List<KeyChange> all = new ArrayList<>();
-    ChangeHistory.Page page = new ChangeHistory.Page(all, ChangeHistory.Place.of(from), false);
+    ChangeHistory.Page page =
+        new ChangeHistory.Page(
+            all, new InterimDeletions(), ChangeHistory.Place.of(from), ChangeHistory.Page.End.SLOT);
     while (!page.isLast()) {
       page = of.machine().changes().read(page.next(), key -> true).orElseThrow();
       all.addAll(page.changes());

@@ -1,0 +1,46 @@
+package synod.server.call;
+
+import java.util.Comparator;
+import synod.base.Bytes;
+
+/**
+ * What one {@code SYNOD WATCH} covers. The watches of a kind are in the order of their keys.
+ *
+ * @param owner empty unless the kind is {@link Kind#OWNER}
+ */
+public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Watch> {
+  private static final Comparator<Watch> ORDER =
+      Comparator.comparing(Watch::kind).thenComparing(Watch::key).thenComparing(Watch::owner);
+
+  public enum Kind {
+    KEY,
+    PREFIX,
+    /** The changes that give a lock to one owner, or leave it free. */
+    OWNER
+  }
+
+  /**
+   * How a watch begins.
+   *
+   * @param from earlier versions do not concern the client
+   * @param hasMarks whether a {@code mark} follows its changes
+   */
+  public record Options(long from, boolean hasMarks) {}
+
+  public static Watch ofKey(Bytes key) {
+    return new Watch(Kind.KEY, key, Bytes.EMPTY);
+  }
+
+  public static Watch ofPrefix(Bytes prefix) {
+    return new Watch(Kind.PREFIX, prefix, Bytes.EMPTY);
+  }
+
+  public static Watch ofOwner(Bytes key, Bytes owner) {
+    return new Watch(Kind.OWNER, key, owner);
+  }
+
+  @Override
+  public int compareTo(Watch other) {
+    return ORDER.compare(this, other);
+  }
+}

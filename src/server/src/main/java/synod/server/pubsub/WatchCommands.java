@@ -1,0 +1,143 @@
+package synod.server.pubsub;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.usage.Category;
+import synod.commands.usage.Keys;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.commands.usage.Usage.Kind;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Watch;
+import synod.server.data.StoreAccess;
+import synod.store.keys.PrefixEntries;
+
+/**
+ * {@code SYNOD WATCH}, {@code SYNOD UNWATCH} and {@code SYNOD ENTRIES}. A watch of a key or a
+ * prefix starts once the earlier reads and writes of its connection are answered, and one of an
+ * owner at once. The first message of a watch follows its reply.
+ */
+public final class WatchCommands {
+  static final Usage WATCH =
+      new Usage(
+              "synod watch",
+              -3,
+              Kind.EXCLUSIVE,
+              Keys.WATCHED,
+              "[PREFIX] key [OWNER owner] [FROM version] [MARKS]: streams changes, also past ones")
+          .in(Category.PUBSUB);
+
+  private static final Usage ENTRIES =
+      new Usage(
+              "entries",
+              3,
+              Kind.READ,
+              Keys.NONE,
+              "prefix: a version to watch from, then key, version and value of each string")
+          .in(Category.PUBSUB)
+          .with(Trait.NOT_IN_TRANSACTION);
+
+  private static final String WATCH_USAGE =
+      "SYNOD WATCH key [OWNER owner] [FROM version] | PREFIX prefix [FROM version] [MARKS]";
+
+  private final PubSub pubSub;
+  private final StoreAccess store;
+  private final AccessControl access;
+
+  public WatchCommands(PubSub pubSub, StoreAccess store, AccessControl access) {
+    this.pubSub = pubSub;
+    this.store = store;
+    this.access = access;
+  }
+
+  /** The subcommands of {@code SYNOD}. */
+  public List<CommandSpec> specs() {
+    return List.of(
+        new CommandSpec(WATCH.named("watch"), this::watch),
+        CommandSpec.exclusive(
+                "unwatch", -3, "[PREFIX] key [OWNER owner]: ends a watch", WatchCommands::unwatch)
+            .in(Category.PUBSUB),
+        new CommandSpec(ENTRIES, this::entries));
+  }
+
+  /**
+   * Whether a request begins or ends the watch of an owner. The key may be named {@code PREFIX},
+   * but {@code PREFIX OWNER MARKS} watches a prefix.
+   */
+  public static boolean isOfOwner(Call call) {
+    return (call.size() == 5 || call.size() == 7)
+        && call.is(0, "SYNOD")
+        && (call.is(1, "WATCH") || call.is(1, "UNWATCH"))
+        && call.is(3, "OWNER")
+        && !(call.is(1, "WATCH") && call.is(2, "PREFIX") && call.is(call.size() - 1, "MARKS"));
+  }
+
+  private static Watch watchOf(Call call) {
+    if (isOfOwner(call)) {
+      return Watch.ofOwner(call.argument(2), call.argument(4));
+    }
+    return call.size() > 3 && call.is(2, "PREFIX")
+        ? Watch.ofPrefix(call.argument(3))
+        : Watch.ofKey(call.argument(2));
+  }
+
+  private static Watch.Options optionsOf(Call call, Watch.Kind kind, long next) {
+    int first =
+        switch (kind) {
+          case KEY -> 3;
+          case PREFIX -> 4;
+          case OWNER -> 5;
+        };
+    boolean hasMarks =
+        kind == Watch.Kind.PREFIX && call.size() > first && call.is(call.size() - 1, "MARKS");
+    int end = call.size() - (hasMarks ? 1 : 0);
+    boolean hasStart = end == first + 2 && call.is(first, "FROM");
+    if (end != first && !hasStart) {
+      throw CommandError.of(WATCH_USAGE);
+    }
+    return new Watch.Options(hasStart ? call.integer(first + 1) : next, hasMarks);
+  }
+
+  /** Answers the version from which the client would have to watch in order to miss nothing. */
+  private void watch(Call call) {
+    Watch watch = watchOf(call);
+    long next = pubSub.history().next();
+    Watch.Options options = optionsOf(call, watch.kind(), next);
+    if (!call.connection().subscriptions().watch(call, watch, options)) {
+      throw new CommandError(
+          String.format(
+              Locale.ROOT,
+              "TOOOLD not all changes since version %d are known: watch from %d, then read the keys",
+              options.from(),
+              next));
+    }
+    Reply version = new Reply.Int(Math.max(options.from(), next));
+    call.answer(
+        new Reply.Message(List.of(Reply.text("watch"), new Reply.Bulk(watch.key()), version)));
+  }
+
+  private static void unwatch(Call call) {
+    Watch watch = watchOf(call);
+    call.connection().subscriptions().unwatch(watch);
+    call.answer(new Reply.Message(List.of(Reply.text("unwatch"), new Reply.Bulk(watch.key()))));
+  }
+
+  /** It shows what a watch of the prefix would show, so it needs the right to that watch. */
+  private void entries(Call call) {
+    Bytes prefix = call.argument(2);
+    List<Bytes> watch =
+        List.of(call.argument(0), Bytes.utf8("watch"), Bytes.utf8("prefix"), prefix);
+    Optional<Reply> denial = access.refusal(call, call.spec().orElseThrow(), watch);
+    if (denial.isPresent()) {
+      call.reject(denial.get());
+    } else {
+      store.read(call, new PrefixEntries(prefix, WATCH));
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package synod.server.pubsub;
+
+import java.util.List;
+import synod.commands.Reply;
+import synod.heap.SharedBytes;
+import synod.server.pubsub.MessageQueue.Message;
+import synod.store.keys.SlotEvents.KeyChange;
+
+/** The messages of {@code SYNOD WATCH}. */
+final class WatchMessages {
+  /** The version of a message that the history cannot give again. */
+  static final long NO_VERSION = Long.MIN_VALUE;
+
+  private static final Reply LOST = Reply.text("lost");
+  private static final Reply MARK = Reply.text("mark");
+
+  private WatchMessages() {}
+
+  static Message of(KeyChange change) {
+    long bytes = (long) change.key().size() + change.record().size();
+    return new Message(
+        reply(change), new SharedBytes(MessageQueue.OVERHEAD + bytes), change.version());
+  }
+
+  /** The watches go on, but the client has to read its keys again. */
+  static Message lost(long next) {
+    return new Message(notice(LOST, next), new SharedBytes(MessageQueue.OVERHEAD), NO_VERSION);
+  }
+
+  /** It stands after all changes before this version, and before all others. */
+  static Message mark(long next) {
+    return new Message(notice(MARK, next), new SharedBytes(MessageQueue.OVERHEAD), next - 1);
+  }
+
+  static boolean isMark(Message message) {
+    return message.reply().equals(notice(MARK, message.version() + 1));
+  }
+
+  /**
+   * Messages about changes: {@code set key version value}, {@code gone key version}, or {@code
+   * all-gone version}. The value is nil unless it is a string. A swap of the database is {@code
+   * lost}.
+   */
+  private static Reply reply(KeyChange change) {
+    if (change.event().equals(KeyChange.SWAPPED)) {
+      return notice(LOST, change.version() + 1);
+    }
+    Reply version = new Reply.Int(change.version());
+    if (change.isOfAllKeys()) {
+      return new Reply.Message(List.of(Reply.text("all-gone"), version));
+    }
+    Reply key = new Reply.Bulk(change.key());
+    return new Reply.Message(
+        change.record().isPresent()
+            ? List.of(Reply.text("set"), key, version, Reply.of(change.value()))
+            : List.of(Reply.text("gone"), key, version));
+  }
+
+  private static Reply notice(Reply kind, long version) {
+    return new Reply.Message(List.of(kind, new Reply.Int(version)));
+  }
+}
