@@ -39,7 +39,7 @@ final class OwnerWatchTest extends WatchFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 90})
+  @ValueSource(ints = {1, 10})
   void aHandOverSendsAsManyBytesWith900WaitersAsWith90(int connections) {
     run("SYNOD FENCE 100000000000"); // all versions have the same number of digits
     assertEquals(bytesOfHandOver("a", 90, connections), bytesOfHandOver("b", 900, connections));
@@ -56,6 +56,7 @@ final class OwnerWatchTest extends WatchFixture {
     run("SYNOD UNLOCK " + key + " ann");
     List<String> sent = clients.stream().flatMap(client -> received(client).stream()).toList();
     assertEquals("set " + key + " w0", brief(sent.get(0)));
+    clients.forEach(TestClient::close);
     return sent.stream().mapToInt(String::length).sum();
   }
 

@@ -37,7 +37,7 @@ abstract class WatchFixture extends SimulatedFixture {
   }
 
   static String brief(String reply) {
-    return reply.replaceAll(" :\\d+|[\\[\\]>,]", "");
+    return reply.replaceAll("^push| :\\d+|[\\[\\],]", "");
   }
 
   List<String> received(TestClient client) {

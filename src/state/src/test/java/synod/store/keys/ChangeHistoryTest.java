@@ -45,6 +45,37 @@ class ChangeHistoryTest {
   }
 
   @Test
+  void aReadFindsItsFirstChangeWithoutVisitingAllBefore() {
+    for (int i = 0; i < 200; i++) {
+      state.apply(put("a", "x".repeat(500)));
+    }
+    long version = state.machine().changes().next();
+    state.apply(put("b", "1"));
+    List<Object> visited = new ArrayList<>();
+
+    Page page = state.machine().changes().read(Place.of(version), visited::add).orElseThrow();
+
+    assertEquals(1, page.changes().size());
+    assertTrue(visited.size() < 20, visited.size() + " visits");
+  }
+
+  @Test
+  void aPageTellsWhetherItEndsWithinASlot() {
+    String large = "x".repeat(150_000);
+    state.apply(put("a", large), put("b", large), put("c", large), put("d", large));
+    state.apply(put("e", "1"));
+    List<Page.End> ends = new ArrayList<>();
+
+    for (Place place = Place.of(start); !ends.contains(Page.End.HISTORY); ) {
+      Page page = state.machine().changes().read(place, key -> true).orElseThrow();
+      ends.add(page.end());
+      place = page.next();
+    }
+
+    assertEquals(List.of(Page.End.COMMAND, Page.End.SLOT, Page.End.HISTORY), ends);
+  }
+
+  @Test
   void everyChangeIsThereInTheOrderOfTheLog() {
     List<KeyChange> heard = new ArrayList<>();
     state
