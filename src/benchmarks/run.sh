@@ -18,7 +18,8 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   zones                the same with a delay between the servers; also needs root and ip
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
-  locks                beside Curator and Redisson; needs redis-server
+  locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
+  waiters              the hand-over of a lock among 30 and among 3,000 waiters
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
 
@@ -92,6 +93,10 @@ case $benchmark in
   locks)
     build locks
     launch locks "${client[@]}" synod.benchmarks.locks.LockBenchmark "${@:2}"
+    ;;
+  waiters)
+    build locks
+    launch locks "${client[@]}" synod.benchmarks.locks.WaitersBenchmark "${@:2}"
     ;;
   jmh)
     build jmh

@@ -1,6 +1,7 @@
 package synod.benchmarks.locks;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
@@ -81,19 +82,33 @@ final class LockBenchmark implements Benchmark {
     new LockBenchmark().runAndExit(List.of(arguments));
   }
 
+  private static Library start(String name, Workspace workspace) throws Exception {
+    return switch (name) {
+      case "synod" -> {
+        Servers synod = new SynodStore(workspace);
+        synod.start();
+        yield new Library("Java client, five replicas", i -> LockClient.synod(synod.port(i)));
+      }
+      case "curator" -> {
+        ZooKeeperStore zooKeeper = new ZooKeeperStore(workspace);
+        zooKeeper.cluster().start();
+        yield new Library("Curator, five ZooKeepers", i -> LockClient.curator(zooKeeper.port(i)));
+      }
+      case "redisson" -> {
+        Servers redis = RedisServers.redisInMemory(workspace);
+        redis.start();
+        yield new Library("Redisson, a single Redis", i -> LockClient.redisson(redis.port(0)));
+      }
+      default -> throw new Options.Invalid("unknown library " + name + ": see 'run.sh help'");
+    };
+  }
+
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
-    Servers synod = new SynodStore(workspace);
-    ZooKeeperStore zooKeeper = new ZooKeeperStore(workspace);
-    Servers redis = RedisServers.redisInMemory(workspace);
-    redis.start();
-    zooKeeper.cluster().start();
-    synod.start();
-    List<Library> libraries =
-        List.of(
-            new Library("Java client, five replicas", i -> LockClient.synod(synod.port(i))),
-            new Library("Curator, five ZooKeepers", i -> LockClient.curator(zooKeeper.port(i))),
-            new Library("Redisson, a single Redis", i -> LockClient.redisson(redis.port(0))));
+    List<Library> libraries = new ArrayList<>();
+    for (String name : options.names("synod", "curator", "redisson")) {
+      libraries.add(start(name, workspace));
+    }
     MarkdownTable table =
         MarkdownTable.print(
             "ms",
