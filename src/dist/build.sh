@@ -6,6 +6,11 @@ set -eu
 umask 022
 export LC_ALL=C
 
+for tool in tar date; do
+  $tool --version 2>/dev/null | grep -qE 'GNU|coreutils' ||
+    { echo "${0##*/}: a release needs GNU $tool: put it first in PATH" >&2 && exit 1; }
+done
+
 here=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$here"
 version=$1
@@ -79,7 +84,8 @@ archive() {
   [ -n "$jars" ] || { echo "${0##*/}: target/synod.jar names no libraries: build it with Maven" >&2 && exit 1; }
   for library in $jars; do cp "target/$library" "$root/lib"; done
   repack target/lib/sim/synod-sim.jar "$root/lib/sim"
-  cp -R conf docs src/dist/monitoring LICENSE README.md "$root"
+  cp -R conf src/dist/monitoring "$root"
+  src/dist/manual.sh "$root"
   cp src/dist/chart/synod-alarms.yml "$root/monitoring"
   printf 'VERSION=%s\nCOMMIT=%s\n' "$version" "$commit" >"$root/release"
 
@@ -125,6 +131,7 @@ package() {
   mkdir "$home/defaults"
   mv "$tree/etc/synod/synod.conf" "$home/defaults"
   cp src/dist/debian/default "$home/defaults/synod"
+  sed -i 's/](LICENSE)/](copyright)/' "$home/README.md"
   mv "$home/docs" "$home/README.md" "$tree/usr/share/doc/synod"
   mv "$home/share/man" "$home/share/bash-completion" "$tree/usr/share"
   mv "$home/share/zsh/site-functions" "$tree/usr/share/zsh/vendor-completions"

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import synod.fixtures.Shell;
 
 /** The manual names classes, files and tests. They have to exist. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -128,8 +130,27 @@ class DocumentationTest {
 
   @Test
   void linksLeadToFilesAndHeadings() {
+    assertEquals(Set.of(), brokenLinks(pages()));
+  }
+
+  @Test
+  void theManualOfAReleaseNeedsNoSources(@TempDir Path release)
+      throws IOException, InterruptedException {
+    assertEquals(new Shell(0, ""), Shell.run("src/dist/manual.sh '" + release + "'"));
+
+    List<Path> copies =
+        pages().stream().filter(page -> !page.startsWith("src")).map(release::resolve).toList();
+    assertEquals(Set.of(), brokenLinks(copies));
+    assertEquals(
+        text(Path.of("docs/README.md"))
+            .replace(
+                "[The modules](../src/README.md)", "The modules (`src/README.md` in the sources)"),
+        text(release.resolve("docs/README.md")));
+  }
+
+  private static Set<String> brokenLinks(List<Path> pages) {
     Set<String> broken = new TreeSet<>();
-    for (Path page : pages()) {
+    for (Path page : pages) {
       Matcher link = LINK.matcher(text(page));
       while (link.find()) {
         Path to = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize();
@@ -139,7 +160,7 @@ class DocumentationTest {
         }
       }
     }
-    assertEquals(Set.of(), broken);
+    return broken;
   }
 
   @Test
