@@ -62,7 +62,7 @@
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <errorprone.options/>
 
-    <!-- "mvn verify" runs the tests without one of these tags: docs/internals/contributing.md. -->
+    <!-- "mvn verify" runs the tests without one of these tags: docs/CONTRIBUTING.md. -->
     <groups/>
     <excludedGroups>slow,full,model,soak,variant</excludedGroups>
     <!-- So many test classes run beside each other, each in a process of its own. -->
@@ -584,7 +584,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Mutation testing, in place of the tests: docs/internals/contributing.md. -->
+      <!-- Mutation testing, in place of the tests: docs/CONTRIBUTING.md. -->
       <id>pit</id>
       <properties>
         <pit.classes>synod.paxos.*,synod.ring.*,synod.gateway.*,synod.store.*</pit.classes>

@@ -60,7 +60,7 @@ class LaterReleasesTest {
   void unpack() throws IOException {
     InputStream file =
         getClass().getResourceAsStream("/released/" + release.shortCommit() + "-all-types.zip");
-    assertNotNull(file, release + " has no data yet: see 'Cut a release' in contributing.md");
+    assertNotNull(file, release + " has no data yet: see 'Cut a release' in CONTRIBUTING.md");
     try (ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path to = home.resolve(entry.getName());

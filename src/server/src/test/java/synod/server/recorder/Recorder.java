@@ -13,7 +13,7 @@ import synod.store.recorded.RecordedLog;
 
 /**
  * Records what the code on the class path does at a level. It is a step of a release: see {@code
- * docs/internals/contributing.md}.
+ * docs/CONTRIBUTING.md}.
  */
 final class Recorder {
   private static final Path SCRIPTS = Path.of("src/server/src/test/resources/recorder");
