@@ -121,12 +121,8 @@
       <version>${logback.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- Sockets, and frames on TCP. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
-    </dependency>
-    <!-- TLS on top of the JDK's engine. -->
+    <!-- Sockets, frames on TCP, and TLS on top of the JDK's engine. It brings the codecs. Netty 4.1
+         has no netty-codec-base, so naming that would mix versions where an application pins 4.1. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>

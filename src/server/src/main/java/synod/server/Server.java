@@ -104,6 +104,7 @@ public final class Server implements AutoCloseable {
     return server;
   }
 
+  @SuppressWarnings("deprecation") // Netty 4.1 has only the old name RCVBUF_ALLOCATOR
   private void listen(ServerSettings settings, Consumer<Channel> accept) {
     ServerBootstrap listener =
         new ServerBootstrap()
@@ -111,11 +112,11 @@ public final class Server implements AutoCloseable {
             .channel(Sockets.serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 511)
-            .option(ChannelOption.RECVBUF_ALLOCATOR, Sockets.acceptingMany())
+            .option(ChannelOption.RCVBUF_ALLOCATOR, Sockets.acceptingMany())
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(
-                ChannelOption.RECVBUF_ALLOCATOR,
+                ChannelOption.RCVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(512, 4096, MAX_READ))
             .childHandler(
                 new ChannelInitializer<>() {

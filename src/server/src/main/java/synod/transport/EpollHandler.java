@@ -32,7 +32,8 @@ final class EpollHandler implements IoHandler {
 
     @Override
     public long submit(IoOps events) {
-      boolean isNone = events.equals(EpollIoOps.NONE);
+      // Netty 4.2.7, which Spring Boot 4.0.0 pins, lacks EpollIoOps.NONE.
+      boolean isNone = events instanceof EpollIoOps epoll && epoll.value() == 0;
       isAdded |= !isNone;
       return netty.submit(isNone && isAdded ? EpollIoOps.EPOLLET : events);
     }

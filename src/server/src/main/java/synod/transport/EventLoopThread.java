@@ -1,7 +1,6 @@
 package synod.transport;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -35,8 +34,7 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
 
   /** {@code name} is the name of the thread. */
   public static EventLoopThread start(String name) {
-    return new EventLoopThread(
-        new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name), Sockets.handler()));
+    return new EventLoopThread(EventLoopGroups.create(new DefaultThreadFactory(name)));
   }
 
   /** Runs tasks on this thread, in order. */

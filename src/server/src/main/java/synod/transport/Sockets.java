@@ -1,14 +1,11 @@
 package synod.transport;
 
 import io.netty.channel.Channel;
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -32,12 +29,6 @@ public final class Sockets {
 
   static boolean isNative() {
     return NATIVE;
-  }
-
-  static IoHandlerFactory handler() {
-    return NATIVE
-        ? loop -> new EpollHandler(EpollIoHandler.newFactory().newHandler(loop))
-        : NioIoHandler.newFactory();
   }
 
   static Class<? extends SocketChannel> clientChannel() {

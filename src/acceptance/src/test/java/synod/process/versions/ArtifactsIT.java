@@ -231,8 +231,32 @@ class ArtifactsIT {
     assertEquals(expected, names(application.resolve("libraries")));
   }
 
+  /** The parent of an application overrides the versions of Synod's libraries. */
+  @Test
+  void theClientTheTestStoreAndReplicasRunUnderSpringBoot3And4() throws Exception {
+    String ports = FreePorts.find(6).stream().map(String::valueOf).collect(Collectors.joining(","));
+
+    Path applications = runTests("spring", List.of("--fail-at-end", "-Dports=" + ports));
+
+    for (String application : List.of("boot-3", "boot-4")) {
+      assertPassed(applications.resolve(application), "shop.StoresTest", 2);
+      assertPassed(applications.resolve(application), "shop.LinkageTest", 2);
+    }
+  }
+
   /** Runs the one test of a project, and copies its libraries. */
   private static Path build(String project, String test, String... options) throws Exception {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(DEPENDENCIES, "-DincludeScope=runtime", "-DoutputDirectory=libraries"));
+    arguments.addAll(List.of(options));
+    Path copy = runTests(project, arguments);
+    assertPassed(copy, test, 1);
+    return copy;
+  }
+
+  /** Returns the copy of the project in which they ran. */
+  private static Path runTests(String project, List<String> options) throws Exception {
     Path copy = directory.resolve(project);
     Trees.copy(PROJECTS.resolve(project), copy);
     List<String> arguments =
@@ -240,15 +264,16 @@ class ArtifactsIT {
             List.of(
                 "test",
                 "-DargLine=" + ONE_COMPILER,
-                DEPENDENCIES,
-                "-DincludeScope=runtime",
-                "-DoutputDirectory=libraries",
                 "-Dsynod.version=" + version(),
                 "-Dsynod.repository=" + deployed.toUri()));
-    arguments.addAll(List.of(options));
+    arguments.addAll(options);
     maven(copy, arguments);
-    String report = read(copy.resolve("target/surefire-reports/" + test + ".txt"));
-    assertTrue(report.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), report);
     return copy;
+  }
+
+  private static void assertPassed(Path project, String testClass, int tests) {
+    String report = read(project.resolve("target/surefire-reports/" + testClass + ".txt"));
+    assertTrue(
+        report.contains("Tests run: " + tests + ", Failures: 0, Errors: 0, Skipped: 0"), report);
   }
 }
