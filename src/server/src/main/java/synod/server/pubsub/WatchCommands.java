@@ -59,9 +59,10 @@ public final class WatchCommands {
   /** The subcommands of {@code SYNOD}. */
   public List<CommandSpec> specs() {
     return List.of(
-        new CommandSpec(WATCH.named("watch"), this::watch),
+        new CommandSpec(WATCH.named("watch"), this::watch).with(Trait.OF_CONNECTION),
         CommandSpec.exclusive(
                 "unwatch", -3, "[PREFIX] key [OWNER owner]: ends a watch", WatchCommands::unwatch)
+            .with(Trait.OF_CONNECTION)
             .in(Category.PUBSUB),
         new CommandSpec(ENTRIES, this::entries));
   }

@@ -36,8 +36,9 @@ final class SynodCallTest extends SimulatedFixture {
       sentinel|ckquorum sentinel|get-master-addr-by-name sentinel|get-primary-addr-by-name
       sentinel|master sentinel|masters sentinel|myid sentinel|primaries sentinel|primary
       sentinel|replicas sentinel|sentinels sentinel|slaves slowlog|get slowlog|len synod|audit
-      synod|caches synod|costs synod|explain synod|hash synod|history synod|leader synod|leases
-      synod|log synod|members synod|metrics synod|ready synod|stale synod|status synod|upgrade
+      synod|caches synod|costs synod|entries synod|explain synod|hash synod|history synod|leader
+      synod|leases synod|log synod|members synod|metrics synod|ready synod|stale synod|status
+      synod|upgrade
       """;
 
   private TestClient client;
