@@ -42,10 +42,12 @@ class DocumentationTest {
   private static final Set<String> FOREIGN =
       Set.of(
           "BehaviorTestKit",
+          "Future",
           "LeaseProvider",
           "RedisLockProvider",
           "RedisLockRegistry",
-          "RedisTagAwareAdapter");
+          "RedisTagAwareAdapter",
+          "System");
 
   private final Map<String, List<Path>> classes = new TreeMap<>();
   private final StringBuilder specification = new StringBuilder();
