@@ -233,7 +233,9 @@ public final class MessageText {
       return route.says(m.from(), "what was chosen from slot " + m.from() + " on?");
     }
     if (message instanceof Message.Learned m) {
-      return route.says(m.from(), m.batches().size() + " chosen slots from " + m.from() + " on");
+      return m.batches().isEmpty()
+          ? route.says("no chosen slots from " + m.from() + " on")
+          : route.says(m.from(), m.batches().size() + " chosen slots from " + m.from() + " on");
     }
     if (message instanceof Message.SnapshotOffer m) {
       return route.says(

@@ -50,6 +50,11 @@ class MessageTextTest {
         MessageText.of(new Message.Ping(1)), MessageText.of(new Message.CheckedPing(1, 2, 3)));
   }
 
+  @Test
+  void anAnswerToAFetchNamesNoSlotIfItCarriesNone() {
+    assertEquals(0, MessageText.of(new Message.Learned(31, List.of(), 30)).slot());
+  }
+
   @TestFactory
   Stream<DynamicTest> describesEveryMessageWithItsRoles() {
     return messages().entrySet().stream()

@@ -17,6 +17,9 @@ import synod.tools.svg.Svg;
  * height, so no arrow runs upward, and idle time takes no space.
  */
 public final class Diagram {
+  /** The kind of event that names a replica which leads when the trace begins. */
+  public static final String ALREADY_LEADS = "AlreadyLeads";
+
   private static final double TITLE = 26;
   private static final double LEGEND = 50;
   private static final double NAMES = 18;
@@ -30,6 +33,7 @@ public final class Diagram {
   private final List<Entry> shown;
   private final List<Item> items;
   private final Map<String, Integer> leftOut;
+  private final List<Integer> firstLeaders;
   private final String title;
   private final Lanes lanes;
   private final TimeScale times;
@@ -66,6 +70,14 @@ public final class Diagram {
     this.shown = filter.shown();
     this.items = Item.of(shown);
     this.leftOut = filter.leftOut();
+    this.firstLeaders =
+        merged.stream()
+            .filter(
+                entry ->
+                    entry.fact() instanceof Fact.Happened event
+                        && event.kind().equals(ALREADY_LEADS))
+            .map(Entry::replica)
+            .toList();
     this.title = options.title();
     this.lanes = Lanes.of(shown);
     this.times = TimeScale.of(merged);
@@ -125,6 +137,7 @@ public final class Diagram {
 
   private LaneBackground background(VerticalLayout layout, double top) {
     LaneBackground background = new LaneBackground(lanes, top);
+    firstLeaders.stream().filter(lanes.replicas()::contains).forEach(background::leadsFromTheTop);
     for (int i = 0; i < items.size(); i++) {
       if (items.get(i) instanceof Item.Single one) {
         background.add(one.entry(), layout.y(i));

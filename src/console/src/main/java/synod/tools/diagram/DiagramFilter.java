@@ -29,11 +29,13 @@ final class DiagramFilter {
           "met",
           "leading",
           "proposer-started",
+          "step-down",
+          "alarm",
           "gone");
 
   /** Events that are shown only in the diagram of their slot. */
   private static final List<String> MINOR_EVENTS =
-      List.of("ReachChanged", "Stands", "Proposed", "Accepted");
+      List.of("ReachChanged", "Stands", "Proposed", "Accepted", Diagram.ALREADY_LEADS);
 
   private final Diagram.Options options;
   private final Optional<TraceFilter.SlotFilter> slot;

@@ -43,10 +43,14 @@ final class LaneBackground {
     } else if (entry.fact() instanceof Fact.Sent sent
         && sent.said().kind().equals("accept")
         && !known.contains(replica)) {
-      // it was elected before the trace began
-      leads.putIfAbsent(replica, top);
-      known.add(replica);
+      leadsFromTheTop(replica);
     }
+  }
+
+  /** The replica was elected before the trace began. */
+  void leadsFromTheTop(int replica) {
+    leads.putIfAbsent(replica, top);
+    known.add(replica);
   }
 
   private void add(int replica, String name, String role, double y) {

@@ -40,11 +40,21 @@ final class Legend {
     MessageStyle.all().stream().filter(style -> kinds.contains(style.kind())).forEach(this::arrow);
     shapes.forEach(this::mark);
     signs();
+    if (shown.stream().anyMatch(Legend::isOfAProcess)) {
+      deadProcess();
+    }
+    if (shown.stream().anyMatch(entry -> entry.fact() instanceof Fact.Lost)) {
+      lostMessage();
+    }
     if (shown.stream().anyMatch(entry -> entry.fact() instanceof Fact.Dropped)) {
       Point full = next(18, "dropped: the mailbox was full");
       Arrows.noEntry(svg, new Point(full.x() + 8, full.y() - 4));
     }
     leftOut(leftOut);
+  }
+
+  private static boolean isOfAProcess(Entry entry) {
+    return entry.fact() instanceof Fact.Happened event && event.role().equals("process");
   }
 
   private void arrow(MessageStyle style) {
@@ -67,8 +77,14 @@ final class Legend {
     Point leads = next(18, "leads");
     svg.box(
         new Point(leads.x(), leads.y() - 10), new Point(leads.x() + 16, leads.y() + 2), "leads");
+  }
+
+  private void deadProcess() {
     Point dead = next(18, "process dead");
     svg.box(new Point(dead.x(), dead.y() - 10), new Point(dead.x() + 16, dead.y() + 2), "dead");
+  }
+
+  private void lostMessage() {
     Point lost = next(18, "lost message");
     svg.path(
         String.format(Locale.ROOT, "M%.1f %.1fl10 10m0 -10l-10 10", lost.x() + 3, lost.y() - 9),

@@ -27,10 +27,11 @@ record MessageStyle(String kind, String colour, String dash, Head head, String m
           new MessageStyle("rejected", "#c00020", "9 3 2 3", Head.BAR, "rejected"),
           new MessageStyle("chosen", "#009e73", "2 3", Head.FULL, "chosen, told to a learner"),
           new MessageStyle(
-              "slot-chosen", "#00805c", "2 2", Head.OPEN, "chosen, told to the own proposer"),
+              "slot-chosen", "#00805c", "2 2", Head.OPEN, "chosen, told to the proposer"),
           new MessageStyle("token", "#7b3fa0", "", Head.DIAMOND, "token"),
           new MessageStyle("token-ack", "#9f7fb5", "2 3", Head.DIAMOND, "token received"),
-          new MessageStyle("coordinator", "#c2408f", "12 3", Head.DIAMOND, "coordinator"),
+          new MessageStyle(
+              "coordinator", "#c2408f", "12 3", Head.DIAMOND, "coordinator: names the winner"),
           new MessageStyle("lead", "#c2408f", "3 2", Head.FULL, "lead, said by the elector"),
           new MessageStyle("submit", "#4d6a6d", "", Head.ROUND, "commands for the leader"),
           new MessageStyle("applied", "#4d6a6d", "5 2", Head.ROUND, "answers for the gateway"),
@@ -39,7 +40,7 @@ record MessageStyle(String kind, String colour, String dash, Head head, String m
           new MessageStyle("confirm", "#56708f", "4 2 1 2", Head.FULL, "confirm the ballot"),
           new MessageStyle("confirmed", "#56708f", "1 2", Head.OPEN, "confirmed"),
           new MessageStyle("fetch", "#8f5656", "4 2", Head.FULL, "fetch chosen slots"),
-          new MessageStyle("learned", "#8f5656", "1 2", Head.OPEN, "chosen slots"),
+          new MessageStyle("learned", "#8f5656", "1 2", Head.OPEN, "answer to a fetch"),
           new MessageStyle("vote-request", "#1f6f8b", "", Head.FULL, "vote?"),
           new MessageStyle("vote-yes", "#2e8b57", "7 3", Head.OPEN, "yes"),
           new MessageStyle("vote-no", "#a83232", "9 3 2 3", Head.BAR, "no"),

@@ -1,6 +1,7 @@
 package synod.tools.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -91,6 +92,7 @@ class TeachingScriptsTest {
     assertEquals(3, sent(entries, "accept").filter(said -> said.slot() == chosen.slot()).count());
     assertEquals(3, events(entries, "Applied").filter(it -> it.slot() == chosen.slot()).count());
     assertEquals(0, sent(entries, "prepare").count());
+    assertFalse(drawn(entries).matches("(?s).*(process dead|lost message).*"), "in the legend");
   }
 
   @Test
@@ -156,6 +158,8 @@ class TeachingScriptsTest {
     int lost = indexOf(entries, event("Ended"));
     int suspected = indexOf(entries, event("Suspected"));
     int led = indexOf(entries, event("Led"));
+    assertEquals(2, events(entries, "SlotChosen").count(), "the write and one no-op, no heartbeat");
+    assertEquals(0, sent(entries, "fetch").count());
     assertTrue(lost < suspected && suspected < led);
     assertTrue(entries.get(led).replica() != entries.get(lost).replica());
     assertTrue(sent(entries, "token").count() > 0 && sent(entries, "coordinator").count() > 0);
@@ -169,6 +173,8 @@ class TeachingScriptsTest {
     int crashed = indexOf(entries, event("RoleCrashed"));
     int led = indexOf(entries, event("Led"));
     assertTrue(crashed < led);
+    long yellow = drawn(entries).lines().filter(line -> line.contains("class=\"leads\"")).count();
+    assertEquals(3, yellow, "in the legend, before the crash, and after phase 1");
     assertEquals(entries.get(crashed).replica(), entries.get(led).replica());
     assertEquals(0, sent(entries, "token").count());
     assertEquals(

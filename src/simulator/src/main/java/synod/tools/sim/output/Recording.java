@@ -1,6 +1,7 @@
 package synod.tools.sim.output;
 
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.diagnostics.Entry;
@@ -13,6 +14,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
 import synod.store.log.Outcome;
+import synod.tools.diagram.Diagram;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.world.CommandArguments;
@@ -29,6 +31,7 @@ public final class Recording implements Observer {
   private static final int MOST_ENTRIES = 200_000;
 
   private final TraceLog log = new TraceLog(this::now);
+  private final TreeSet<ReplicaId> leaders = new TreeSet<>();
   private final long end;
   private final long stubborn;
   private boolean on;
@@ -56,6 +59,10 @@ public final class Recording implements Observer {
   @Override
   public void recordingSwitched(boolean nowOn) {
     on = nowOn;
+    if (log.size() == 0) {
+      Fact leads = new Fact.Happened("proposer", Diagram.ALREADY_LEADS, "", 0, "leads already");
+      leaders.forEach(leader -> add(leader, () -> leads));
+    }
   }
 
   private void add(ReplicaId at, Supplier<Fact> fact) {
@@ -91,10 +98,20 @@ public final class Recording implements Observer {
 
   @Override
   public void happened(SimulatedReplica at, Event event) {
+    trackLeaders(at.self(), event);
     if (at.self().number() != stubborn) {
       add(at.self(), () -> EventText.happened(event));
     } else if (!(event instanceof Event.Adopted)) {
       add(at.self(), () -> EventText.happened(withoutAdoption(event)));
+    }
+  }
+
+  private void trackLeaders(ReplicaId at, Event event) {
+    if (event instanceof Event.Led) {
+      leaders.add(at);
+    } else if (event instanceof Event.StoodDown
+        || (event instanceof Event.RoleCrashed crashed && crashed.role().equals("proposer"))) {
+      leaders.remove(at);
     }
   }
 
@@ -129,6 +146,7 @@ public final class Recording implements Observer {
 
   @Override
   public void processEnded(SimulatedReplica at) {
+    leaders.remove(at.self());
     add(at.self(), () -> process("Ended", "the process ends: what was not synced may be lost"));
   }
 
