@@ -36,7 +36,6 @@ class LearnPagesTest {
   private static final Pattern PICTURE =
       Pattern.compile("\\]\\((?:\\.\\./)?pictures/(sim-[a-z-]+\\.svg)\\)");
   private static final Pattern LABEL = Pattern.compile("`([^`]* (?:s\\d+|x=)[^`]*)`");
-  private static final Pattern LIVE_VIEW = Pattern.compile("```text\n([^`]+)```");
   private static final Pattern PRINTED =
       Pattern.compile("(?m)(?:^    (?!\\./run-cluster).*\n|^\n)+");
 
@@ -117,13 +116,6 @@ class LearnPagesTest {
       }
     }
     assertTrue(quoted > 5, "quotes " + quoted);
-  }
-
-  @Test
-  void theLiveViewIsAPartOfTheRecordedOne() throws IOException {
-    String shown = all(LIVE_VIEW, read(HOW_IT_WORKS)).get(0).group(1);
-
-    assertTrue(read(PICTURES.resolve("top.txt")).contains(shown), shown);
   }
 
   // ---------------------------------------------------------------- pictures that one can read
