@@ -34,9 +34,9 @@ class FirstStepsIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  /** The prompt, the command and the output of an example. */
+  /** The command and the output of an example. */
   private static final Pattern EXAMPLE =
-      Pattern.compile("(?ms)^(\\$|synod>) (.*?)\n(.*?)(?=^(?:\\$ |synod> |```))");
+      Pattern.compile("(?ms)^synod> (.*?)\n(.*?)(?=^(?:synod> |```))");
 
   private final List<Integer> ports = FreePorts.find(15);
 
@@ -96,13 +96,15 @@ class FirstStepsIT {
       assertEquals(5, replicas().size(), shell::history);
       assertFalse(typeFromReadme(console, "./run-cluster.sh").contains("sources are newer"));
 
-      typeTheExamples(console, shell);
+      typeTheExamples(console);
       assertEquals(4, replicas().size(), shell::history);
+      assertContains("fencing token ", runTheJavaExample(shell));
       assertContains("no acknowledged write was lost", typeFromReadme(console, "demo"));
       console.keys("top", "Enter");
       console.await("five that serve", "serving: leader \\d, quorum 5 of 5");
       console.keys("q");
       console.await("the prompt", "synod>$");
+      assertEquals("\"2\"", typeFromReadme(shell, "redis-cli -p 7001 get visits"));
       console.keys("flushall", "Enter");
       console.await("a question", "\\[y/N]$");
       console.keys("C-c");
@@ -120,20 +122,42 @@ class FirstStepsIT {
     }
   }
 
-  private void typeTheExamples(Tmux console, Tmux shell) {
+  private void typeTheExamples(Tmux console) {
     for (MatchResult example : EXAMPLE.matcher(readme).results().toList()) {
-      Tmux terminal = example.group(1).equals("$") ? shell : console;
-      String printed = typeFromReadme(terminal, example.group(2));
-      String expected = example.group(3).strip();
-      if (!expected.equals("...")) {
-        assertEquals(expected, printed, example.group(2));
+      String printed = withoutIds(type(console, example.group(1)));
+      String expected = withoutIds(example.group(2).strip());
+      if (expected.endsWith(" ...")) {
+        assertContains(expected.replace(" ...", ""), printed);
+      } else {
+        assertEquals(expected, printed, example.group(1));
       }
     }
   }
 
-  /** Returns the output up to the next prompt. In a shell, the exit code must be 0. */
+  /** Any replica may lead. */
+  private static String withoutIds(String text) {
+    return text.replaceAll("(replica|pid) \\d+", "$1 N");
+  }
+
+  private String runTheJavaExample(Tmux shell) throws IOException {
+    String program =
+        """
+        import java.time.Duration;
+        import synod.client.*;
+        class Example { public static void main(String[] args) { %s } }
+        """;
+    String lines = readme.replaceAll("(?s).*```java\n(.*?)```.*", "$1");
+    write("Example.java", withFreePorts(program.replace("%s", lines)));
+    return type(shell, "\"$JAVA_HOME/bin/java\" -cp target/synod.jar Example.java");
+  }
+
   private String typeFromReadme(Tmux terminal, String line) {
     assertContains(line, readme);
+    return type(terminal, line);
+  }
+
+  /** Returns the output up to the next prompt. In a shell, the exit code must be 0. */
+  private String type(Tmux terminal, String line) {
     int start = terminal.history().length();
     terminal.keys(withFreePorts(line), "Enter");
     Matcher answer = Pattern.compile("(?s)\n(.*?)(synod>|\\[\\d+]\\$)\\z").matcher("");
