@@ -81,7 +81,7 @@ final class Context {
 
   synchronized void add(Candidate candidate) {
     if (isClosed) {
-      throw SynodException.of(Outcome.CLOSED);
+      throw SynodException.of(Outcome.closed());
     }
     candidates.add(candidate);
   }

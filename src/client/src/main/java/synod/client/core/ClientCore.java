@@ -83,7 +83,7 @@ public final class ClientCore {
 
   public void submit(Request request) {
     if (onClosed.isPresent()) {
-      request.listener.accept(Outcome.CLOSED);
+      request.listener.accept(Outcome.closed());
     } else {
       requests.submit(request);
     }
@@ -152,6 +152,11 @@ public final class ClientCore {
       Optional<WatchEvent> event = Watches.eventOf(message);
       event.ifPresent(handOvers::receive);
       event.ifPresent(watches::receive);
+    }
+
+    @Override
+    public boolean isWatching() {
+      return !watches.isEmpty();
     }
   }
 }

@@ -61,6 +61,9 @@ final class Link {
     void disconnected();
 
     void pushed(Push message);
+
+    /** Whether the application relies on pushes. */
+    boolean isWatching();
   }
 
   Link(ClientCore.Settings settings, Environment environment, Timers timers, Listener listener) {
@@ -118,12 +121,21 @@ final class Link {
     }
   }
 
-  /** The heartbeat also finds a dead replica while the application only watches. */
+  /** To a watch, a replica without a quorum looks like a store in which nothing changes. */
   private void sendHeartbeat() {
+    if (isReady && listener.isWatching()) {
+      send(Request.words("SYNOD", "READY"), this::leaveUnlessServed);
+    }
     if (tellsMembers) {
       send(Request.words("SYNOD", "MEMBERS"), this::learnMembers);
     } else {
       send(Request.words("HELLO", 3), reply -> heartbeat.start(HEARTBEAT));
+    }
+  }
+
+  private void leaveUnlessServed(Object reply) {
+    if (reply instanceof Failure failure && failure.asksForRetry()) {
+      drop(Connection.Fault.SILENT, failure.text());
     }
   }
 

@@ -45,7 +45,7 @@ public final class Locks {
   private Claim begin(Claim claim) {
     claims.add(claim);
     if (isClosed) {
-      claim.fail(Outcome.CLOSED);
+      claim.fail(Outcome.closed());
     } else {
       claim.askAgain();
     }
@@ -91,7 +91,7 @@ public final class Locks {
    */
   public List<Ownership> close() {
     isClosed = true;
-    List.copyOf(claims).forEach(claim -> claim.fail(Outcome.CLOSED));
+    List.copyOf(claims).forEach(claim -> claim.fail(Outcome.closed()));
     List<Ownership> lost = List.copyOf(held);
     lost.forEach(Ownership::lose);
     return lost;

@@ -4,7 +4,9 @@ import synod.client.core.Replies.Failure;
 
 /** The end of a request (rule 19). */
 public sealed interface Outcome {
-  Outcome CLOSED = new NotDone("the client is closed", true);
+  static Outcome closed() {
+    return new NotDone("the client is closed", true);
+  }
 
   /** The text for exceptions and logs. */
   String reason();

@@ -54,7 +54,7 @@ final class Requests {
   /** The request leaves at the end of this step, or later. */
   Request submit(Request request) {
     if (isClosed) {
-      request.listener.accept(Outcome.CLOSED);
+      request.listener.accept(Outcome.closed());
       return request;
     }
     request.id = ++lastId;
@@ -218,7 +218,7 @@ final class Requests {
   void close(Runnable then) {
     if (!isClosed) {
       isClosed = true;
-      List.copyOf(open).forEach(request -> giveUp(request, Outcome.CLOSED));
+      List.copyOf(open).forEach(request -> giveUp(request, Outcome.closed()));
       session.close(then);
     }
   }

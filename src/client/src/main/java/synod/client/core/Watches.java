@@ -58,6 +58,10 @@ final class Watches {
     return target.isPrefix() ? byPrefix : byKey;
   }
 
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
   void connected() {
     all.forEach(Subscription::request);
   }
