@@ -29,6 +29,9 @@ package synod.base;
  *       state until they are delivered. A script earns steps and memory by its data. A cache has
  *       a policy. Each command of a user needs its rights where it is applied. A lock has a
  *       queue.</td></tr>
+ *   <tr><td>11</td><td>The rules of version 0.5. Sessions have a quota of memory, and the least
+ *       recently used ones are evicted. A full store serves the owner and the waiters of a
+ *       lock.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -157,8 +160,14 @@ public final class Level {
   /** Owners can wait for a lock in a queue. */
   public static final int LOCK_QUEUES = 10;
 
+  /** The counted memory includes the objects of sessions, and idle sessions are evicted. */
+  public static final int SESSION_EVICTION = 11;
+
+  /** A full store accepts a repeated request of the owner of a lock, or of one of its waiters. */
+  public static final int LOCK_REPEATS = 11;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
-  public static final int NEWEST = 10;
+  public static final int NEWEST = 11;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

@@ -34,6 +34,16 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
+  /** The least recently used sessions end when there are too many, or they exceed their quota. */
+  public boolean evictsSessions() {
+    return level >= Level.SESSION_EVICTION;
+  }
+
+  /** The counted memory includes the objects of the sessions of clients, beside their records. */
+  public boolean countsSessionObjects() {
+    return level >= Level.SESSION_EVICTION;
+  }
+
   /** A session recognises a repeat whatever its limits and the case of its name are. */
   public boolean repeatsIgnoreLimits() {
     return level >= Level.ARGUMENTS;

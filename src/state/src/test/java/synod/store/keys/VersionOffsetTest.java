@@ -84,7 +84,8 @@ class VersionOffsetTest {
 
   @Test
   void isUnknownAtLevel9() {
-    String reply = shown(state.applyAt(Level.NEWEST - 1, 0, command("synod fence " + HIGH)));
+    String reply =
+        shown(state.applyAt(Level.VERSION_OFFSET - 1, 0, command("synod fence " + HIGH)));
 
     assertTrue(reply.startsWith("ERR"), reply);
     assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
