@@ -18,6 +18,9 @@ public interface LockQueues {
    */
   long join(DatabaseKey lock, Waiter waiter);
 
+  /** Whether this owner has an entry that has not expired. */
+  boolean isWaiting(DatabaseKey lock, Bytes owner);
+
   /** Returns whether this owner was waiting. */
   boolean leave(DatabaseKey lock, Bytes owner);
 

@@ -50,6 +50,11 @@ record Difference(int level, List<String> names, UnaryOperator<RedisCommand> toO
     return then(command -> command.with(old.apply(command.usage())));
   }
 
+  /** A full store refuses all their requests. */
+  Difference alwaysAdds() {
+    return then(command -> command.addsNothingIf((arguments, database) -> false));
+  }
+
   private Difference then(UnaryOperator<RedisCommand> step) {
     return new Difference(level, names, command -> step.apply(toOld.apply(command)));
   }

@@ -25,6 +25,7 @@ import synod.commands.usage.Usage;
 final class OldStrings {
   static final List<Difference> ALL =
       List.of(
+          below(Level.LOCK_REPEATS, "synod lock").alwaysAdds(),
           below(Level.LOCK_QUEUES, "synod lock").hasUsage(Usage::withoutOptions),
           below(Level.REDIS_8, "set")
               .translates(OldStrings::withoutDigests)

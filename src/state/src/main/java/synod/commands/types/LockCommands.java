@@ -50,6 +50,7 @@ public final class LockCommands {
                   "key owner PX ms [WAIT]: takes a lock, or joins its queue. Answers its fencing token,"
                       + " or else the present owner and the ms that are left",
                   LockCommands::lock)
+              .addsNothingIf(LockCommands::isRepeat)
               .claims(LockCommands::claim),
           removes(
                   "synod renew",
@@ -80,6 +81,13 @@ public final class LockCommands {
     return arguments.size() > WAIT && reply instanceof Reply.Array
         ? Optional.of(new LockClaim(arguments.get(2), List.of(arguments.get(3)), true))
         : LockClaim.at(2, arguments, reply instanceof Reply.Int);
+  }
+
+  /** The owner has the lock or waits for it. A standby must outlast a full store. */
+  private static boolean isRepeat(Arguments arguments, Database database) {
+    Database.Key key = database.key(arguments.get(2));
+    return (isString(key) && isOwner(arguments, key))
+        || database.lockQueues().isWaiting(lockOf(arguments, database), arguments.get(3));
   }
 
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */

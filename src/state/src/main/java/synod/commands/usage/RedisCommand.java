@@ -1,6 +1,7 @@
 package synod.commands.usage;
 
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -17,8 +18,14 @@ import synod.commands.usage.Usage.Kind;
  * </pre>
  *
  * @param level the first {@link Level} of the log that knows the command
+ * @param addsNothing whether a full store accepts a request, although the command may add data
  */
-public record RedisCommand(Usage usage, Complexity complexity, int level, Function function) {
+public record RedisCommand(
+    Usage usage,
+    Complexity complexity,
+    int level,
+    Function function,
+    BiPredicate<Arguments, Database> addsNothing) {
 
   /**
    * The version of Redis that Synod is compatible with. Clients choose their features by it.
@@ -27,7 +34,7 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
   public static final String REDIS_VERSION = "7.4.0";
 
   private RedisCommand(Usage usage, Complexity complexity, Function function) {
-    this(usage, complexity, Level.FIRST, function);
+    this(usage, complexity, Level.FIRST, function, (arguments, database) -> false);
   }
 
   /** What a command does. */
@@ -130,16 +137,21 @@ public record RedisCommand(Usage usage, Complexity complexity, int level, Functi
 
   /** A log below this level does not know it. */
   public RedisCommand since(int first) {
-    return new RedisCommand(usage, complexity, first, function);
+    return new RedisCommand(usage, complexity, first, function, addsNothing);
+  }
+
+  /** A full store accepts the requests that pass this test. The test must change nothing. */
+  public RedisCommand addsNothingIf(BiPredicate<Arguments, Database> test) {
+    return new RedisCommand(usage, complexity, level, function, test);
   }
 
   /** The same line with another function. */
   public RedisCommand running(Function other) {
-    return new RedisCommand(usage, complexity, level, other);
+    return new RedisCommand(usage, complexity, level, other, addsNothing);
   }
 
   public RedisCommand with(Usage other) {
-    return new RedisCommand(other, complexity, level, function);
+    return new RedisCommand(other, complexity, level, function, addsNothing);
   }
 
   /** Its changes have this name in keyspace notifications, instead of its own. */

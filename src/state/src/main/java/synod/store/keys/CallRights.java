@@ -72,9 +72,9 @@ final class CallRights {
   }
 
   /** The command, or a call within it, begins to run. */
-  void runs(Usage usage) {
+  void runs(Usage usage, boolean addsData) {
     running = usage;
-    adds |= usage.kind() == Usage.Kind.ADD;
+    adds |= addsData;
   }
 
   /** Whether the command has run anything that adds data. */

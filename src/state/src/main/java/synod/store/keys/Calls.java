@@ -232,7 +232,7 @@ public final class Calls {
     if (!command.usage().accepts(arguments.size())) {
       throw command.usage().wrongArity();
     }
-    if (command.usage().kind() == Kind.ADD && keys.limit().room() != Command.Room.FREE) {
+    if (keys.limit().room() != Command.Room.FREE && addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
     return run(command, arguments, keys);
@@ -242,11 +242,19 @@ public final class Calls {
     if (command.usage().kind().isWrite() && keys.side().hasImports()) {
       ImportCommands.checkWrite(command, arguments, keys);
     }
+    keys.rights().runs(command.usage(), addsData(command, arguments, keys));
     keys.beginCall(command);
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
     keys.ran(command, arguments);
     return reply;
+  }
+
+  /** Only a full store takes the time to look at the request. */
+  private static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
+    return command.usage().kind() == Kind.ADD
+        && (keys.rights().room() == Command.Room.FREE
+            || !command.addsNothing().test(arguments, keys));
   }
 
   private static CommandError unknown(Arguments arguments) {
@@ -344,7 +352,7 @@ public final class Calls {
     Arguments parsed = new Arguments(arguments);
     RedisCommand command = find(parsed, keys);
     Usage usage = command.usage();
-    check(usage, parsed, readOnly, keys);
+    check(command, parsed, readOnly, keys);
     keys.rights().check(usage, parsed);
     Reply reply =
         usage.has(Trait.RUNS_SCRIPT)
@@ -369,14 +377,16 @@ public final class Calls {
     }
   }
 
-  private static void check(Usage usage, Arguments arguments, boolean readOnly, Keyspace keys) {
+  private static void check(
+      RedisCommand command, Arguments arguments, boolean readOnly, Keyspace keys) {
+    Usage usage = command.usage();
     CallRights rights = keys.rights();
     CallLimits limits = rights.limits();
     usage.check(arguments, limits.maxKeyBytes());
     if (readOnly && usage.kind() != Kind.READ) {
       throw CommandError.of("Write commands are not allowed from read-only scripts.");
     }
-    if (usage.kind() == Kind.ADD && !rights.mayGrow()) {
+    if (!rights.mayGrow() && addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
     if (usage.has(Trait.TAKES_PAYLOAD) && keys.rules().takesLargeCommands()) {

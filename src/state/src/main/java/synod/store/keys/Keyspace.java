@@ -165,7 +165,6 @@ public final class Keyspace extends CommandContext {
 
   @Override
   void beginCall(RedisCommand command) {
-    rights.runs(command.usage());
     if (isReadOnly() && command.usage().has(Trait.RUNS_SCRIPT) && rules.givesScriptsCredit()) {
       budget().watchWith(helpers.ofReads());
     }

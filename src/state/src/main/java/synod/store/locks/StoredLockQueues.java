@@ -100,6 +100,13 @@ public final class StoredLockQueues implements LockQueues {
   }
 
   @Override
+  public boolean isWaiting(DatabaseKey lock, Bytes owner) {
+    boolean isWaiting = find(lock, owner).filter(this::isAlive).isPresent();
+    countWork();
+    return isWaiting;
+  }
+
+  @Override
   public boolean leave(DatabaseKey lock, Bytes owner) {
     if (table.size() == 0) {
       return false;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
+import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
 
@@ -53,6 +54,49 @@ class LockQueuesTest {
   private void transaction(String... requests) {
     var calls = Stream.of(requests).map(StateMachineFixture::argumentsOf).toList();
     state.applyOne(new Command.Transaction(List.of(), calls, StateMachineFixture.LIMITS));
+  }
+
+  private static Command limitOfOneByte() {
+    return new Command.Announce(new ReplicaId(1), new Command.Capacity(1, 1 << 30, 1 << 20));
+  }
+
+  @Test
+  void aFullStoreKeepsAWaiterAndTellsItItsToken() {
+    String joinInScript = "eval return~redis.call('synod','lock','k','bob','px',9000,'wait')[3] 0";
+    call(joinInScript);
+    state.apply(limitOfOneByte());
+
+    assertEquals(1, join("bob", 90_000));
+    assertEquals("1", call(joinInScript));
+    call("synod unlock k ann");
+
+    assertEquals("" + token(), call("synod lock k bob px 9000 wait"));
+    assertTrue(token() > firstToken);
+  }
+
+  @Test
+  void aFullStoreRefusesNewWaitersAndNewLocks() {
+    call("rpush list ann");
+    state.apply(limitOfOneByte());
+
+    for (String request : List.of("k bob", "other ann", "list ann")) {
+      assertTrue(call("synod lock " + request + " px 9000 wait").contains("OOM"), request);
+    }
+    assertEquals(0, waiters());
+  }
+
+  @Test
+  void aFullStoreOfLevel10RefusesARepeat() {
+    StateMachineFixture old = new StateMachineFixture();
+    int level = Level.LOCK_REPEATS - 1;
+    Command lock =
+        new Command.Call(
+            StateMachineFixture.argumentsOf("synod lock k ann px 9000"),
+            StateMachineFixture.LIMITS);
+    old.applyAt(level, 0, lock);
+    old.applyAt(level, 0, limitOfOneByte());
+
+    assertTrue(shown(old.applyAt(level, 0, lock)).contains("OOM"));
   }
 
   @Test
