@@ -242,7 +242,7 @@ final class SettingsReader {
   private Sessions sessions() {
     return new Sessions(
         keys.duration("sessions.time", "1 h", "1 s", "3650 d"),
-        keys.count("sessions.most", 1024, 1, 65_536));
+        keys.count("sessions.most", 100_000, 1, 1_000_000));
   }
 
   private Links links() {

@@ -183,7 +183,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public SessionRequest.Limits sessionLimits() {
-    return parts.settings().sessions().limits();
+    return parts.settings().sessions().limits(level());
   }
 
   @Override

@@ -117,7 +117,7 @@ final class RoleEnvironment implements Environment, MemberView {
         Math.toIntExact(gateway.maxPending()),
         new Gateway.Settings.Timing(
             gateway.retry().toMillis(), gateway.commandTimeout().toMillis()),
-        settings.sessions().limits());
+        settings.sessions().limitsWithoutEviction());
   }
 
   // ---------------------------------------------------------------- for the roles

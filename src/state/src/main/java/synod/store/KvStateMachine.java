@@ -437,6 +437,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
+  public long clientSessions() {
+    return applier.clientSessions();
+  }
+
+  @Override
   public long lockWaiters() {
     return reads.lockWaiters();
   }

@@ -41,6 +41,7 @@ final class LogApplier {
   private volatile ExpiryIndex expiry;
   private volatile StoredCapacities capacities;
   private volatile Caches caches;
+  private volatile int clientSessions;
 
   LogApplier(Storage storage, Hooks hooks, TableReader reads) {
     this.storage = storage;
@@ -52,6 +53,7 @@ final class LogApplier {
   /** The storage has other tables, or something else than a slot has changed them. */
   final void reload() {
     exactlyOnce = ExactlyOnce.load(storage.tables());
+    clientSessions = exactlyOnce.clientSessions();
     expiry = new ExpiryIndex(storage.tables());
     ofSlots = helpers(Cursors.NONE);
     capacities = StoredCapacities.read(storage.tables());
@@ -68,6 +70,10 @@ final class LogApplier {
 
   Caches caches() {
     return caches;
+  }
+
+  int clientSessions() {
+    return clientSessions;
   }
 
   long memoryOfScripts() {
@@ -115,6 +121,9 @@ final class LogApplier {
       capacities = nextCapacities;
       caches = nextCaches;
     }
+    if (clientSessions != exactlyOnce.clientSessions()) {
+      clientSessions = exactlyOnce.clientSessions();
+    }
   }
 
   /** The estimate of a larger heap needs the state before the slot, and the room of its changes. */
@@ -143,7 +152,7 @@ final class LogApplier {
     slot.beginCaches(caches);
     slot.removeExpired(commands.size());
     slot.handOverLocks();
-    exactlyOnce.limitTo(capacities.agreed());
+    exactlyOnce.limitTo(capacities.agreed(), storage.tables().footprint());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
     List<CommandResult> results = new CommandLoop(slot, hooks, reads).runAll(commands, exactlyOnce);
     slot.endOrphans(exactlyOnce::isSuperseded);

@@ -100,6 +100,9 @@ public interface StoreReader {
   /** The number of owners in the queues of all locks. */
   long lockWaiters();
 
+  /** The number of sessions that count towards {@code sessions.most}. It waits for no slot. */
+  long clientSessions();
+
   /** The number of scripts that clients can call by their hash. */
   long scripts();
 

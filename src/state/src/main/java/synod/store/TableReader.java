@@ -141,6 +141,11 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public long clientSessions() {
+    return machine.clientSessions();
+  }
+
+  @Override
   public long lockWaiters() {
     return StoredLockQueues.count(machine.tables());
   }

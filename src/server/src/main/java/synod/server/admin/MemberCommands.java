@@ -135,6 +135,7 @@ public final class MemberCommands {
     fields.put("learners", nonVoters);
     fields.put("maxmemory_of", ReplicaId.join(" ", replica.leastMemory()));
     fields.put("memory_caches", Long.toString(replica.state().caches().bytes()));
+    fields.put("sessions", Long.toString(replica.state().clientSessions()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
     fields.put("progress", String.join("; ", replica.upkeep().progress()));
     fields.putAll(EpochCommands.leaseFields(replica));

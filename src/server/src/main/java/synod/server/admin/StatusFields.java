@@ -39,6 +39,7 @@ import synod.paxos.ReplicaId;
  *   learners       6                            the same, under the name that all versions have
  *   maxmemory_of   3                            the members whose limit holds, unless all have it
  *   memory_caches  0                            the bytes that caches can give back
+ *   sessions       12                           the sessions of clients in the whole cluster
  *   disk_wait_ms   0                            how long the present sync has lasted
  *   progress       loads a snapshot: 40 % of…   its long tasks, separated by "; ", if it has any
  *   leases         on                           or off

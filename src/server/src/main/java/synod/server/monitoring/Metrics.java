@@ -267,6 +267,10 @@ public final class Metrics {
               "synod_held_pops",
               "Blocking pops at all replicas whose delivery is not reported yet",
               now -> now.replica().state().heldPops()),
+          gauge(
+              "synod_sessions",
+              "Sessions of clients in the whole cluster",
+              now -> now.replica().state().clientSessions()),
           counter(
               "synod_orphans_returned_total",
               "Elements of such pops that went back to their keys without a report",

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Level;
 import synod.client.ErrorCode;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -142,12 +143,45 @@ final class SessionCommandsTest extends SimulatedFixture {
   }
 
   @Test
-  void expiresSessionsByTheTimeOfTheLogAndLimitsTheirNumber() {
+  void evictsTheIdlestSessionAndShowsTheirNumber() {
+    TestClient client = connect();
+    for (int id = 1; id <= 5; id++) {
+      assertEquals("" + id, synod(client, "SESSION OPEN"));
+    }
+
+    assertTrue(error(client, "DO 1 1 INCR n").startsWith("EXPIRED "));
+    assertEquals("1", synod(client, "DO 2 1 INCR n"));
+    assertTrue(client.ask("INFO clients").contains("sessions:4"));
+    assertTrue(synod(client, "STATUS").contains("sessions, 4,"));
+    assertTrue(
+        synod(client, "METRICS").lines().anyMatch(line -> line.matches("synod_sessions.* 4")));
+  }
+
+  @Test
+  void level10RefusesAFurtherSession() {
+    startAtLevel(Level.SESSION_EVICTION - 1);
+    TestClient client = connect();
+    for (int id = 1; id <= 4; id++) {
+      assertEquals("" + id, synod(client, "SESSION OPEN"));
+    }
+
+    assertEquals(ErrorCode.BUSY, ErrorCode.of(error(client, "SESSION OPEN")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 100000, 1024", "10, 65536, 65536", "11, 100000, 100000"})
+  void onlyALogThatEvictsGetsAHighLimit(int level, int setting, int inLog) {
+    startAnew(worldSettings().with(Knob.LEVEL, level).with(Knob.SESSION_COUNT, setting));
+
+    assertEquals(inLog, replica.sessionLimits().maxSessions());
+  }
+
+  @Test
+  void expiresSessionsByTheTimeOfTheLog() {
     TestClient client = connect();
     for (int i = 1; i <= replica.sessionLimits().maxSessions(); i++) {
       synod(client, "SESSION OPEN");
     }
-    assertEquals(ErrorCode.BUSY, ErrorCode.of(error(client, "SESSION OPEN")));
     synod(client, "DO 1 INCR n");
 
     pass(replica.sessionLimits().timeoutMs() + 100);

@@ -4,12 +4,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.tables.Changes;
+import synod.store.tables.Footprint;
 import synod.store.tables.Table;
 
 /**
@@ -30,6 +32,9 @@ public final class ClientSession {
   /** By default that is enough for some 500 short answers. */
   static final int ANSWERS = 4;
 
+  /** About the length of the record in {@link Table#CLIENTS}. */
+  private static final int RECORD_BYTES = 16;
+
   private long maxAnswer = SavedAnswer.MAX_ANSWER_BYTES;
 
   private final long id;
@@ -42,15 +47,21 @@ public final class ClientSession {
   private long forgottenBelow;
   private long bytes;
 
-  /** The numbers without a record, and the records to delete with their digests. */
-  private final TreeSet<Long> unwritten = new TreeSet<>();
+  private long footprint = Footprint.of(Long.BYTES, RECORD_BYTES) + Footprint.SESSION_OBJECTS;
 
-  private final TreeMap<Long, Long> toDelete = new TreeMap<>();
+  /** Null between slots, so that an idle session takes little memory. */
+  private @Nullable Unstaged unstaged;
 
   /** The digest of the record in {@link Table#CLIENTS}, 0 if there is none. */
   private long writtenDigest;
 
   private boolean changed = true;
+
+  /** The numbers without a record, and the records to delete with their digests. */
+  private static final class Unstaged {
+    final TreeSet<Long> unwritten = new TreeSet<>();
+    final TreeMap<Long, Long> toDelete = new TreeMap<>();
+  }
 
   ClientSession(long id, long timeoutMs) {
     this.id = id;
@@ -64,6 +75,15 @@ public final class ClientSession {
   /** The time in the log at which the session ends if it gets no more commands. */
   public long deadline() {
     return lastUsed + timeoutMs;
+  }
+
+  long lastUsed() {
+    return lastUsed;
+  }
+
+  /** The bytes that the session and its answers count for in the {@link SessionQuota}. */
+  long footprint() {
+    return footprint;
   }
 
   public void use(long now) {
@@ -122,8 +142,8 @@ public final class ClientSession {
   /** Saves an answer, unless the number has one. */
   void save(long number, SavedAnswer answer) {
     if (answers.putIfAbsent(number, answer) == null) {
-      unwritten.add(number);
-      bytes += answer.bytes();
+      unstaged().unwritten.add(number);
+      count(1, answer);
       while (bytes > ANSWERS * maxAnswer) {
         forgetLowest();
       }
@@ -133,12 +153,24 @@ public final class ClientSession {
   private void forgetLowest() {
     var lowest = answers.pollFirstEntry();
     long number = lowest.getKey();
-    bytes -= lowest.getValue().bytes();
+    count(-1, lowest.getValue());
     forgottenBelow = Math.max(forgottenBelow, number + 1);
     changed = true;
-    if (!unwritten.remove(number)) {
-      toDelete.put(number, digest(number, lowest.getValue()));
+    if (!unstaged().unwritten.remove(number)) {
+      unstaged().toDelete.put(number, digest(number, lowest.getValue()));
     }
+  }
+
+  private void count(int sign, SavedAnswer answer) {
+    bytes += (long) sign * answer.bytes();
+    footprint += sign * answer.footprint();
+  }
+
+  private Unstaged unstaged() {
+    if (unstaged == null) {
+      unstaged = new Unstaged();
+    }
+    return unstaged;
   }
 
   // ---------------------------------------------------------------- records
@@ -146,12 +178,11 @@ public final class ClientSession {
   /** Writes the changes of this slot. */
   public void stage(Changes changes) {
     deleteForgotten(changes);
-    toDelete.clear();
-    for (long number : unwritten) {
+    for (long number : unstaged().unwritten) {
       answer(number)
           .ifPresent(a -> changes.putOfSession(Table.ANSWERS, key(number), a.encode(), 0));
     }
-    unwritten.clear();
+    unstaged = null;
     if (changed) {
       writtenDigest = changes.putOfSession(Table.CLIENTS, key(), record(), writtenDigest);
       changed = false;
@@ -161,13 +192,15 @@ public final class ClientSession {
   /** Deletes all records. */
   void stageEnd(Changes changes) {
     deleteForgotten(changes);
-    unwritten.forEach(answers::remove);
+    unstaged().unwritten.forEach(answers::remove);
     answers.forEach((n, a) -> changes.deleteOfSession(Table.ANSWERS, key(n), digest(n, a)));
     changes.deleteOfSession(Table.CLIENTS, key(), writtenDigest);
   }
 
   private void deleteForgotten(Changes changes) {
-    toDelete.forEach((n, digest) -> changes.deleteOfSession(Table.ANSWERS, key(n), digest));
+    unstaged()
+        .toDelete
+        .forEach((n, digest) -> changes.deleteOfSession(Table.ANSWERS, key(n), digest));
   }
 
   public static ClientSession load(long id, Bytes record) {
@@ -182,7 +215,7 @@ public final class ClientSession {
 
   public void load(long number, SavedAnswer answer) {
     answers.put(number, answer);
-    bytes += answer.bytes();
+    count(1, answer);
   }
 
   private Bytes record() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -38,6 +37,9 @@ import synod.store.tables.Tables;
  *   <li>A session ends when it is closed, or when the time in the log passes its deadline.
  *   <li>A slot removes only a few sessions past their deadline, so no slot takes long. The others
  *       have ended all the same.
+ *   <li>A request that exceeds the number of sessions or the {@link SessionQuota} evicts the least
+ *       recently used other sessions. These end as if they had expired, so no later copy of their
+ *       commands is applied.
  * </ol>
  */
 public final class ClientSessions {
@@ -46,8 +48,10 @@ public final class ClientSessions {
   /** The lowest key of a session in {@link Table#CLIENTS}. */
   static final Bytes FIRST_KEY = key(1);
 
-  private final TreeMap<Long, ClientSession> sessions = new TreeMap<>();
-  private final TreeSet<Deadline> deadlines = new TreeSet<>();
+  /** More than one, so that the number of sessions falls gradually to a lowered limit. */
+  private static final int MAX_EVICTIONS_PER_OPEN = 2;
+
+  private final SessionIndex sessions = new SessionIndex();
   private final TreeMap<Long, ClientSession> used = new TreeMap<>();
   private final List<ClientSession> ended = new ArrayList<>();
 
@@ -65,6 +69,7 @@ public final class ClientSessions {
   private long writtenLastId;
   private long lastIdDigest;
   private long now;
+  private long quota = Long.MAX_VALUE;
   private long maxAnswer = SavedAnswer.MAX_ANSWER_BYTES;
   private Rules rules = Rules.of(Level.FIRST);
 
@@ -72,22 +77,19 @@ public final class ClientSessions {
     return new ByteWriter(Long.BYTES).putLong(id).done();
   }
 
-  private record Deadline(long time, long session) implements Comparable<Deadline> {
-    @Override
-    public int compareTo(Deadline that) {
-      int byTime = Long.compare(time, that.time);
-      return byTime != 0 ? byTime : Long.compare(session, that.session);
-    }
-  }
-
   private ClientSessions(boolean mayHaveRemains, boolean keepsExpired) {
     this.mayHaveRemains = mayHaveRemains;
     this.keepsExpired = keepsExpired;
   }
 
-  /** See {@link ClientSession#limitTo}. */
-  void limitTo(long bytesOfAnswer) {
-    maxAnswer = bytesOfAnswer;
+  int count() {
+    return sessions.size();
+  }
+
+  /** See {@link ExactlyOnce#limitTo}. */
+  void limitTo(Command.Capacity agreed, long stateBytes) {
+    maxAnswer = agreed.commands().maxAnswer();
+    quota = SessionQuota.of(agreed, stateBytes - sessions.footprint());
   }
 
   /** Begins a slot with the given time in the log, and removes sessions past their deadline. */
@@ -97,12 +99,12 @@ public final class ClientSessions {
     if (keepsExpired && !rules.endsExpiredSessions()) {
       return;
     }
-    for (int i = 0; i < rules.prices().quotas().expiredSessions() && !deadlines.isEmpty(); i++) {
-      Deadline first = deadlines.first();
-      if (first.time() >= now) {
+    for (int i = 0; i < rules.prices().quotas().expiredSessions(); i++) {
+      Optional<ClientSession> expired = sessions.firstExpired(now);
+      if (expired.isEmpty()) {
         return;
       }
-      Optional.ofNullable(sessions.get(first.session())).ifPresent(this::end);
+      end(expired.get());
     }
   }
 
@@ -124,18 +126,14 @@ public final class ClientSessions {
       return open(open.limits());
     }
     if (request instanceof SessionRequest.Resume resume) {
-      return use(resume.session()).map(s -> encode(s.alive())).orElseGet(ClientSessions::expired);
+      return answerIn(resume.session(), session -> encode(session.alive()));
     }
     if (request instanceof SessionRequest.Execute execute) {
       Command.Numbered numbered = execute.numbered();
-      return use(numbered.id().session())
-          .map(session -> applyOnce(session, numbered, keys))
-          .orElseGet(ClientSessions::expired);
+      return answerIn(numbered.id().session(), session -> applyOnce(session, numbered, keys));
     }
     if (request instanceof SessionRequest.Refuse refusal) {
-      return use(refusal.id().session())
-          .map(session -> refuse(session, refusal))
-          .orElseGet(ClientSessions::expired);
+      return answerIn(refusal.id().session(), session -> refuse(session, refusal));
     }
     if (request instanceof SessionRequest.Close close) {
       find(close.session()).ifPresent(this::end);
@@ -144,11 +142,16 @@ public final class ClientSessions {
   }
 
   private Bytes open(SessionRequest.Limits limits) {
-    if (sessions.size() >= limits.maxSessions()) {
+    if (!rules.evictsSessions() && sessions.size() >= limits.maxSessions()) {
       return SavedAnswer.refusal(Reason.TOO_MANY_SESSIONS);
     }
-    ClientSession session = new ClientSession(++lastId, limits.timeoutMs());
+    long before = sessions.footprint();
+    for (int i = 0; i < MAX_EVICTIONS_PER_OPEN && sessions.size() >= limits.maxSessions(); i++) {
+      end(sessions.leastRecentlyUsed());
+    }
+    ClientSession session = create(++lastId, limits);
     use(session);
+    evictFor(session, before);
     return encode(session.alive());
   }
 
@@ -182,9 +185,7 @@ public final class ClientSessions {
 
   /** Answers a question about the outcome of a command in a client's session. */
   Bytes outcome(SessionRequest.GetOutcome question) {
-    return use(question.session())
-        .map(session -> session.outcome(question.number()))
-        .orElseGet(ClientSessions::expired);
+    return answerIn(question.session(), session -> session.outcome(question.number()));
   }
 
   /** Returns the saved outcome of a command that a gateway gave up. */
@@ -194,16 +195,22 @@ public final class ClientSessions {
         .map(SavedAnswer::outcome);
   }
 
-  /** Saves the outcome of a command that a gateway gave up, unless there are too many sessions. */
+  /**
+   * Saves the outcome of a command that a gateway gave up. The number of sessions limits that only
+   * at a level without eviction.
+   */
   void saveOutcome(CommandId command, Bytes answer, SessionRequest.Limits limits) {
     long id = command.session();
     if (rules.endsExpiredSessions()) {
       endIfExpired(id);
     }
-    if (find(id).isPresent() || sessions.size() < limits.maxSessions()) {
-      ClientSession session = find(id).orElseGet(() -> new ClientSession(id, limits.timeoutMs()));
+    if (rules.evictsSessions() || find(id).isPresent() || sessions.size() < limits.maxSessions()) {
+      long before = sessions.footprint();
+      ClientSession session = find(id).orElseGet(() -> create(id, limits));
       use(session);
-      session.save(command.number(), SavedAnswer.forAnyCommand(answer));
+      sessions.change(
+          session, () -> session.save(command.number(), SavedAnswer.forAnyCommand(answer)));
+      evictFor(session, before);
     }
   }
 
@@ -218,22 +225,44 @@ public final class ClientSessions {
   // ---------------------------------------------------------------- life of a session
 
   private Optional<ClientSession> find(long id) {
-    return Optional.ofNullable(sessions.get(id)).filter(session -> session.deadline() >= now);
+    return sessions.get(id).filter(session -> session.deadline() >= now);
   }
 
-  /** Finds a client's session and restarts its timeout. */
-  private Optional<ClientSession> use(long id) {
-    Optional<ClientSession> session = SessionId.isGateways(id) ? Optional.empty() : find(id);
-    session.ifPresent(this::use);
+  private ClientSession create(long id, SessionRequest.Limits limits) {
+    ClientSession session = new ClientSession(id, limits.timeoutMs());
+    session.use(now);
+    sessions.add(session);
     return session;
   }
 
+  /** Runs a request in a client's session, and restarts its timeout. */
+  private Bytes answerIn(long id, Function<ClientSession, Bytes> request) {
+    Optional<ClientSession> found = SessionId.isGateways(id) ? Optional.empty() : find(id);
+    if (found.isEmpty()) {
+      return expired();
+    }
+    ClientSession session = found.get();
+    long before = sessions.footprint();
+    use(session);
+    Bytes answer = sessions.apply(session, request);
+    evictFor(session, before);
+    return answer;
+  }
+
+  /**
+   * Frees the memory that a request has taken beyond the quota. It frees no more than that, so a
+   * quota that has fallen makes no slot long.
+   */
+  private void evictFor(ClientSession session, long footprintBefore) {
+    long allowed = Math.max(quota, footprintBefore);
+    while (rules.evictsSessions() && sessions.footprint() > allowed && sessions.size() > 1) {
+      end(sessions.leastRecentlyUsedExcept(session));
+    }
+  }
+
   private void use(ClientSession session) {
-    deadlines.remove(new Deadline(session.deadline(), session.id()));
-    session.use(now);
+    sessions.use(session, now);
     session.limitTo(maxAnswer);
-    deadlines.add(new Deadline(session.deadline(), session.id()));
-    sessions.put(session.id(), session);
     used.put(session.id(), session);
   }
 
@@ -242,14 +271,11 @@ public final class ClientSessions {
    * still here would keep its answers for ever.
    */
   private void endIfExpired(long id) {
-    Optional.ofNullable(sessions.get(id))
-        .filter(session -> session.deadline() < now)
-        .ifPresent(this::end);
+    sessions.get(id).filter(session -> session.deadline() < now).ifPresent(this::end);
   }
 
   private void end(ClientSession session) {
-    deadlines.remove(new Deadline(session.deadline(), session.id()));
-    sessions.remove(session.id());
+    sessions.remove(session);
     used.remove(session.id());
     ended.add(session);
   }
@@ -288,9 +314,7 @@ public final class ClientSessions {
       writtenLastId = lastId;
       lastIdDigest = Changes.digest(Table.CLIENTS, key, record);
     } else {
-      ClientSession session = ClientSession.load(id, record);
-      sessions.put(id, session);
-      deadlines.add(new Deadline(session.deadline(), id));
+      sessions.add(ClientSession.load(id, record));
     }
     return true;
   }
@@ -298,9 +322,9 @@ public final class ClientSessions {
   private boolean loadAnswer(Bytes key, Bytes record) {
     ByteReader from = ByteReader.of(key);
     long id = from.readLong();
-    ClientSession session = sessions.get(id);
+    ClientSession session = sessions.get(id).orElse(null);
     if (session != null) {
-      session.load(from.readLong(), SavedAnswer.decode(record));
+      sessions.change(session, () -> session.load(from.readLong(), SavedAnswer.decode(record)));
     } else if (!mayHaveRemains) {
       throw new MalformedException("an answer of the missing session " + id);
     }

@@ -47,10 +47,18 @@ public final class ExactlyOnce {
     clients.beginSlot(time, rules);
   }
 
-  /** The answers that are saved from now on have to fit into this capacity. */
-  public void limitTo(Command.Capacity capacity) {
+  /**
+   * The answers that are saved from now on have to fit into this capacity. {@code stateBytes} is
+   * the {@link Tables#footprint} before the slot.
+   */
+  public void limitTo(Command.Capacity capacity, long stateBytes) {
     agreed = capacity;
-    clients.limitTo(capacity.commands().maxAnswer());
+    clients.limitTo(capacity, stateBytes);
+  }
+
+  /** The number of sessions of clients, and of those with the saved outcomes of a gateway. */
+  public int clientSessions() {
+    return clients.count();
   }
 
   /** The id of the last session that a client has opened. */

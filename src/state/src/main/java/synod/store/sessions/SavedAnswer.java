@@ -19,6 +19,7 @@ import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Fingerprint;
+import synod.store.tables.Footprint;
 
 /**
  * The answer that a session has saved for one of its numbers. Only repeats of the command get it,
@@ -172,6 +173,12 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
     ByteWriter to = new ByteWriter(Long.BYTES + (hasKind ? 1 : 0) + answer.size());
     to.putLong(fingerprint);
     return (hasKind ? to.putByte(kind.code) : to).raw(answer).done();
+  }
+
+  /** The counted memory of its record and of this copy, in bytes. */
+  long footprint() {
+    long record = Footprint.of(2 * Long.BYTES, Long.BYTES + 1 + answer.size());
+    return 2 * record + Footprint.ANSWER_OBJECTS;
   }
 
   int bytes() {

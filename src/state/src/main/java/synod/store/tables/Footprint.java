@@ -15,6 +15,12 @@ public final class Footprint {
   /** The content of a leaf that has just been split. A larger record has a leaf of its own. */
   private static final int HALF_A_LEAF = 2048;
 
+  /** The objects of a client's session, and its entries in three indexes. */
+  public static final int SESSION_OBJECTS = 288;
+
+  /** What the objects of a saved answer take beyond a second copy of its record. */
+  public static final int ANSWER_OBJECTS = 96;
+
   private Footprint() {}
 
   /** The record itself, its share of a leaf, and an eighth of a page that has room to grow. */

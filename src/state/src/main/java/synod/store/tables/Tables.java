@@ -313,7 +313,8 @@ public final class Tables {
 
   /**
    * The sum of the {@link Footprint}s of all records. Unlike {@link #memory}, it is the same for
-   * equal states. Saved answers count twice, since their sessions keep a copy.
+   * equal states. Saved answers count twice, since their sessions keep a copy. The objects of the
+   * sessions of clients count too.
    */
   public long footprint() {
     return sizes.footprint;
@@ -323,7 +324,14 @@ public final class Tables {
   public synchronized long footprintWithinSlot() {
     Sizes all = new Sizes();
     ALL.forEach(table -> all.add(1, table, tree(table)));
-    return all.footprint;
+    return all.footprint + sessionObjects();
+  }
+
+  private long sessionObjects() {
+    long bytes =
+        tree(Table.CLIENTS).size() * (long) Footprint.SESSION_OBJECTS
+            + tree(Table.ANSWERS).size() * (long) Footprint.ANSWER_OBJECTS;
+    return bytes > 0 && summary().rules().countsSessionObjects() ? bytes : 0;
   }
 
   /** The sum for the records of a table from one key to before another. */
@@ -343,7 +351,9 @@ public final class Tables {
     if (withRecords != filled) {
       filled = withRecords;
     }
-    sizes = ofUnedited.copy();
+    Sizes all = ofUnedited.copy();
+    all.footprint += sessionObjects();
+    sizes = all;
   }
 
   // ---------------------------------------------------------------- changes

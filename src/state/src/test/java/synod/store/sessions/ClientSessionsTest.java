@@ -169,7 +169,7 @@ class ClientSessionsTest {
     for (int i = 1; i <= 100; i++) {
       log.request(new SessionRequest.Open(many));
     }
-    assertEquals(refusal(Reason.TOO_MANY_SESSIONS), log.request(new SessionRequest.Open(many)));
+    assertEquals(100, log.machine().clientSessions());
     log.advance(1_001);
 
     assertEquals(refusal(Reason.EXPIRED), log.execute(100, 1, increment("a")));
@@ -183,7 +183,8 @@ class ClientSessionsTest {
   }
 
   @Test
-  void refusesToOpenMoreSessionsThanTheLimit() {
+  void level10RefusesToOpenMoreSessionsThanTheLimit() {
+    log.stampWith(Level.SESSION_EVICTION - 1);
     for (int i = 0; i < LIMITS.maxSessions(); i++) {
       log.open();
     }

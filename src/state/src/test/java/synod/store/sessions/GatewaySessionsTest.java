@@ -282,24 +282,6 @@ class GatewaySessionsTest {
     assertEquals(machine.audit().counted(), machine.summary());
   }
 
-  /** With a limit of one session, a second number fits, but a second session does not. */
-  @Test
-  void savesOutcomesWithinTheLimitOfSessions() {
-    SessionRequest.Limits one = new SessionRequest.Limits(1_000, 1);
-    Command giveUp = new SessionRequest.GiveUp(one);
-    for (int number = 1; number <= 2; number++) {
-      apply(command(1, 1, number, number, giveUp));
-    }
-    apply(command(2, 1, 1, 1, giveUp));
-    apply(command(1, 1, 3, 3, put("v")));
-    apply(command(2, 1, 2, 2, put("v")));
-
-    Answer kept = SessionFixture.refusal(SessionAnswer.Reason.SEALED);
-    assertEquals(List.of(kept, kept), List.of(outcome(1), outcome(2)));
-    long other = new SessionId(new ReplicaId(2), 1).value();
-    assertEquals(SessionFixture.refusal(SessionAnswer.Reason.EXPIRED), outcome(other, 1));
-  }
-
   /** The answer to a request must differ from the answer to the question about it. */
   @Test
   void theOutcomeOfASessionRequestIsItsAnswer() {

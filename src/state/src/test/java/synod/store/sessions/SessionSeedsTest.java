@@ -3,6 +3,7 @@ package synod.store.sessions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -153,9 +154,10 @@ class SessionSeedsTest {
 
     private Answer answer(SessionRequest request) {
       if (request instanceof SessionRequest.Open) {
-        return deadlines.size() < SessionFixture.LIMITS.maxSessions()
-            ? alive(++opened)
-            : SessionFixture.refusal(Reason.TOO_MANY_SESSIONS);
+        if (deadlines.size() == SessionFixture.LIMITS.maxSessions()) {
+          deadlines.values().remove(Collections.min(deadlines.values()));
+        }
+        return alive(++opened);
       }
       if (request instanceof SessionRequest.Close close) {
         deadlines.remove(close.session());

@@ -181,13 +181,17 @@ public final class ClusterStatus {
     return serves() && bestInformed().map(printImports::test).orElse(false);
   }
 
-  /** What the keys leave of the memory at the fullest replica, and the long tasks of each. */
+  /** The free memory of the fullest replica, the number of sessions, and the long tasks of each. */
   List<String> roomLines() {
     List<String> lines = new ArrayList<>();
     up.values().stream()
         .filter(replica -> replica.number("maxmemory") > 0)
         .min(Comparator.comparing(one -> one.number("maxmemory") - one.number("memory")))
         .ifPresent(one -> lines.add(memoryLine(one)));
+    up.values().stream()
+        .filter(replica -> replica.has("sessions"))
+        .max(Comparator.comparing(one -> one.number("applied")))
+        .ifPresent(one -> lines.add("sessions: " + one.text("sessions")));
     up.values().stream()
         .filter(replica -> replica.has("progress"))
         .forEach(one -> lines.add("replica " + one.id() + " " + one.text("progress")));

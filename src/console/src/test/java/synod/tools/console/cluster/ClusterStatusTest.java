@@ -90,14 +90,32 @@ final class ClusterStatusTest {
             String.valueOf(2000L << 20),
             "maxmemory",
             limit,
+            "sessions",
+            "12",
+            "applied",
+            "8",
             "memory_caches",
             String.valueOf(1500L << 20));
-    String loading = status(2, 1, "memory", "9", "maxmemory", limit, "progress", task);
+    String loading =
+        status(
+            2,
+            1,
+            "memory",
+            "9",
+            "maxmemory",
+            limit,
+            "progress",
+            task,
+            "sessions",
+            "3",
+            "applied",
+            "2");
     try (FakeReplica one = new FakeReplica(arguments -> fuller);
         FakeReplica two = new FakeReplica(arguments -> loading)) {
       assertEquals(
           List.of(
               "memory: the keys take 2000 of 2188 MiB, 188 MiB are left, and caches can give back 1500",
+              "sessions: 12",
               "replica 2 " + task),
           ClusterStatus.query(List.of(one.address(1), two.address(2))).roomLines());
     }

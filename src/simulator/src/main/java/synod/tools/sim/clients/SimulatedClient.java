@@ -204,7 +204,7 @@ final class SimulatedClient {
 
   // ---------------------------------------------------------------- replies
 
-  /** If the store has as many sessions as it may have, the client goes on without one. */
+  /** A level without eviction can refuse a session. The client then goes on without one. */
   private void opened(Pending one, Reply reply) {
     if (reply instanceof Reply.Int opened) {
       session = opened.value();

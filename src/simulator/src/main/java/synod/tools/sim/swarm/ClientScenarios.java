@@ -46,7 +46,7 @@ final class ClientScenarios {
   }
 
   static Script fullSessionTable(long seed) {
-    Draft draft = busy(seed).set(Knob.SESSIONS, 100).set(Knob.SESSION_COUNT, 4, 5);
+    Draft draft = breaking(seed).set(Knob.SESSION_COUNT, 2, 3);
     draft.set(Knob.RETAIN, 0, 3).set(Knob.TIMEOUT, 200);
     List<Integer> all = draft.shuffled();
     draft.at(300, "lead", all.get(0), 10);

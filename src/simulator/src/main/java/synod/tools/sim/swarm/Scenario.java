@@ -33,7 +33,7 @@ public enum Scenario {
   REFUSALS(ClientScenarios::refusals),
   /** Gateways give commands up, and clients ask for the outcomes. */
   TIMEOUTS(ClientScenarios::timeouts),
-  /** Followers load their sessions from snapshots while no further one fits. */
+  /** Sessions are evicted while their clients repeat commands, and followers load snapshots. */
   FULL_SESSION_TABLE(ClientScenarios::fullSessionTable),
   /** Copies of messages from and to a process arrive after its restart. */
   LATE_COPIES(ClientScenarios::lateCopies),
