@@ -22,7 +22,7 @@ public final class Election {
 
   /**
    * Runs a task whenever this candidate leads, until the result or the client is closed. This
-   * method returns at once, and the task gets a daemon thread.
+   * method returns at once, and the task gets a daemon thread, which does not keep the JVM running.
    *
    * <p>If the leadership is lost, the thread is interrupted. The candidate campaigns again when the
    * task has ended, so two of its runs never overlap. If the task returns or throws by itself, the

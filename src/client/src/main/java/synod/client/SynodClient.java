@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import synod.client.core.LockTerms;
 import synod.client.core.Request;
 import synod.client.core.Subscription;
@@ -16,10 +17,10 @@ import synod.client.host.Machine;
  * A connection to a Synod cluster. Any number of threads may share it. All methods but {@link
  * #close} return at once; {@link CompletableFuture#join} waits for the result.
  *
- * <p>Futures fail with a {@link NotDoneException} or an {@link UnknownOutcomeException}. Their
- * continuations run on a thread of the client, one at a time and in the order of the results. A
- * continuation may block, also on another future of this client. If it takes longer than 0.2 s,
- * later ones run beside it.
+ * <p>Futures fail with a {@link NotDoneException} or an {@link UnknownOutcomeException}, and that
+ * of a single {@code call} also with a {@link CommandException}. Their continuations run on a
+ * thread of the client, one at a time and in the order of the results. A continuation may block,
+ * also on another future of this client. If it takes longer than 0.2 s, later ones run beside it.
  */
 public final class SynodClient implements AutoCloseable {
   private final ClientSettings settings;
@@ -32,11 +33,13 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * Creates a client of these replicas, each as {@code host:port} or as a {@code redis://} URL. The
-   * first request waits until one of them can be reached.
+   * Creates a client of these replicas, each as {@code host:port} or as a {@code redis://} URL. One
+   * text can have several of them, separated by commas. The first request waits until one of them
+   * can be reached.
    */
   public static SynodClient connect(String... replicas) {
-    return connect(ClientSettings.of(List.of(replicas)));
+    return connect(
+        ClientSettings.of(Stream.of(replicas).map(Endpoint::split).flatMap(List::stream).toList()));
   }
 
   public static SynodClient connect(ClientSettings settings) {
@@ -92,8 +95,9 @@ public final class SynodClient implements AutoCloseable {
 
   /**
    * Runs a command or a script exactly once, for example {@code call("LPUSH", "jobs", job)}. The
-   * store refuses commands that block or that change the connection, such as {@code SELECT}. This
-   * needs replicas of version 0.5 or later.
+   * store refuses commands that block, that change the connection or that administer the store,
+   * such as {@code BLPOP}, {@code SELECT} and {@code CONFIG SET}. In place of {@code MULTI}, use a
+   * {@link Transaction}. This needs replicas of version 0.5 or later.
    *
    * @param arguments texts, numbers and arrays of bytes
    * @return the reply. If that is an error, the future fails with a {@link CommandException}
@@ -147,6 +151,7 @@ public final class SynodClient implements AutoCloseable {
   /**
    * A lock that ends by itself if its owner is gone.
    *
+   * @param name the key of the lock. Nothing else may use it: any string there counts as an owner
    * @param timeToLive how long it lasts after the owner has died. The client renews it three times
    *     as often
    */
@@ -168,7 +173,7 @@ public final class SynodClient implements AutoCloseable {
   public Semaphore semaphore(String name, int permits, Duration timeToLive) {
     return new Semaphore(
         context,
-        name + "/",
+        Objects.requireNonNull(name) + "/",
         IntStream.rangeClosed(1, permits)
             .mapToObj(number -> terms(name + "/" + number, "", timeToLive))
             .toList());

@@ -126,11 +126,20 @@ public final class ClientCore {
     }
   }
 
-  /** A wait that retries has no exception to show. All waits of a client share one warning. */
+  /** A wait that retries has no exception to show. */
   void warnOfRetry(String action, Outcome failure) {
+    warn("The client cannot " + action + ", and retries: " + failure.reason());
+  }
+
+  void warnOfExpiry(String lock) {
+    warn("The lock " + lock + " was not renewed in time" + link.diagnosis().details());
+  }
+
+  /** One outage can hit thousands of locks, so it logs only the first in each interval. */
+  void warn(String text) {
     if (timers.now() >= nextWarning && onClosed.isEmpty()) {
       nextWarning = timers.now() + WARNING_INTERVAL;
-      environment.warn("The client cannot " + action + ", and retries: " + failure.reason());
+      environment.warn(text);
     }
   }
 

@@ -15,6 +15,9 @@ import synod.client.core.Replies.Push;
 final class Link {
   private static final long RECONNECT_DELAY = 50 * Timers.MILLISECOND;
 
+  /** A replica needs much processor time to check a password. */
+  private static final long DELAY_AFTER_REJECTION = Timers.SECOND;
+
   /** Members that leave may be switched off soon after the change. */
   private static final long HEARTBEAT = Timers.SECOND;
 
@@ -22,13 +25,13 @@ final class Link {
   private static final int PARTS_OF_TIMEOUT = 3;
 
   private static final int MAX_DOUBLINGS = 10;
-  private static final String SILENCE = "it does not answer";
 
   private final ClientCore.Settings settings;
   private final Environment environment;
   private final Timers timers;
   private final Listener listener;
   private final Addresses addresses;
+  private final Diagnosis diagnosis;
   private final Timers.Timer reconnect;
   private final Timers.Timer heartbeat;
 
@@ -37,10 +40,7 @@ final class Link {
 
   private Optional<Attempt> attempt = Optional.empty();
   private String address = "";
-  private String problem = "no replica could be reached";
   private boolean isReady;
-  private boolean wasReady;
-  private boolean wasRejected;
 
   /** False for an old replica, and for a user without the right. */
   private boolean tellsMembers;
@@ -50,8 +50,6 @@ final class Link {
 
   /** The connections that have failed since a replica last served a request. */
   private int failures;
-
-  private int unreachableInARow;
 
   /** The events of all connections, one after the other. */
   interface Listener {
@@ -72,6 +70,7 @@ final class Link {
     this.timers = timers;
     this.listener = listener;
     this.addresses = new Addresses(settings.addresses());
+    this.diagnosis = new Diagnosis(settings.addresses().size());
     this.reconnect = timers.timer(this::connect);
     this.heartbeat = timers.timer(this::sendHeartbeat);
     addresses.beginAt(environment.random().nextInt(settings.addresses().size()));
@@ -148,9 +147,8 @@ final class Link {
     tellsMembers = !(reply instanceof Failure failure && failure.isPermanent());
     heartbeat.start(HEARTBEAT);
     if (!isReady) {
-      problem = wasReady ? problem : address + ": " + SILENCE;
       isReady = true;
-      wasReady = true;
+      diagnosis.admitted();
       addresses.worked(address);
       listener.connected();
     }
@@ -213,7 +211,9 @@ final class Link {
   void checkSilence(long maxSilence) {
     boolean owesReply = attempt.isPresent() && (!isReady || !awaited.isEmpty());
     if (owesReply && timers.now() - silentSince > allowedSilence(maxSilence)) {
-      drop(Connection.Fault.SILENT, SILENCE);
+      drop(
+          Connection.Fault.SILENT,
+          "it does not answer" + (isReady ? ", and may lack a quorum" : ""));
     }
   }
 
@@ -226,13 +226,12 @@ final class Link {
 
   /** Closes the connection, and soon tries the next address. */
   void drop(Connection.Fault fault, String reason) {
-    note(reason);
+    diagnosis.failed(address, fault, reason);
     failures++;
-    unreachableInARow = fault == Connection.Fault.UNREACHABLE ? unreachableInARow + 1 : 0;
-    wasRejected |= fault == Connection.Fault.REJECTED;
     boolean wasInUse = isReady;
     close();
-    reconnect.start(RECONNECT_DELAY);
+    boolean isRejected = fault == Connection.Fault.REJECTED && failures >= addresses.count();
+    reconnect.start(isRejected ? DELAY_AFTER_REJECTION : RECONNECT_DELAY);
     if (wasInUse) {
       if (fault == Connection.Fault.SILENT) {
         addresses.skip();
@@ -252,21 +251,10 @@ final class Link {
 
   /** Remembers why the present replica does not serve. */
   void note(String reason) {
-    problem = address + ": " + reason;
+    diagnosis.note(address, reason);
   }
 
-  /** The last reason why a replica did not serve. */
-  String problem() {
-    return problem;
-  }
-
-  /** Probably the addresses are wrong. */
-  boolean wasNeverReachable() {
-    return !wasReady && unreachableInARow >= settings.addresses().size();
-  }
-
-  /** Probably the password, a certificate or the database is wrong. */
-  boolean wasNeverAdmitted() {
-    return !wasReady && wasRejected;
+  Diagnosis diagnosis() {
+    return diagnosis;
   }
 }

@@ -33,7 +33,7 @@ public final class Ownership {
     this.owner = owner;
     this.token = token;
     this.renewal = core.timers.timer(this::renew);
-    this.expiry = core.timers.timer(this::lose);
+    this.expiry = core.timers.timer(this::expire);
     core.locks.held.add(this);
     expiry.start(0);
     confirmed(sentAt);
@@ -75,6 +75,11 @@ public final class Ownership {
       listeners.forEach(Runnable::run);
       listeners.clear();
     }
+  }
+
+  private void expire() {
+    lose();
+    core.warnOfExpiry(owner.terms().name());
   }
 
   private void stop() {

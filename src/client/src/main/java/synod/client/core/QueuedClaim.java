@@ -78,10 +78,20 @@ final class QueuedClaim extends Claim {
       retryUnlessPermanent(lock, outcome);
     } else if (done.reply() instanceof Long token) {
       take(token, done.sentAt());
-    } else if (done.reply() instanceof List<?> fields && fields.size() > VERSION) {
-      waitInQueue(new Entry(done.sentAt(), (Long) fields.get(VERSION)));
     } else {
-      waitWithoutQueue((Long) ((List<?>) done.reply()).get(REMAINING_MS));
+      waitAfter((List<?>) done.reply(), done.sentAt());
+    }
+  }
+
+  private void waitAfter(List<?> fields, long sentAt) {
+    long remainingMs = (Long) fields.get(REMAINING_MS);
+    if (remainingMs < 0) {
+      core.warn("The client waits for the lock " + lock.name() + ", but that key never expires");
+    }
+    if (fields.size() > VERSION) {
+      waitInQueue(new Entry(sentAt, (Long) fields.get(VERSION)));
+    } else {
+      waitWithoutQueue(remainingMs);
     }
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import synod.client.core.Replies.Failure;
 
@@ -92,6 +93,7 @@ public final class Request {
   public static List<byte[]> words(Object... words) {
     List<byte[]> all = new ArrayList<>(words.length);
     for (Object word : words) {
+      Objects.requireNonNull(word, "a key, a value or a command is null");
       all.add(word instanceof byte[] bytes ? bytes.clone() : word.toString().getBytes(UTF_8));
     }
     return all;

@@ -150,6 +150,7 @@ final class Requests {
     } else if (request.kind == Request.Kind.QUERY && hasOvertakenACommand(request)) {
       unsent.add(request);
     } else {
+      link.diagnosis().served();
       end(request, request.outcomeOf(reply));
     }
   }
@@ -198,19 +199,20 @@ final class Requests {
   }
 
   /**
-   * Ends the requests that have taken too long. If all addresses are wrong, that is soon. But a
+   * Ends the requests that have taken too long. If the settings seem wrong, that is soon. But a
    * client that was connected before waits for the whole timeout.
    */
   void expire() {
-    boolean isUnreachable = link.wasNeverReachable();
+    Diagnosis diagnosis = link.diagnosis();
+    boolean isUnreachable = diagnosis.wasNeverReachable();
     long allowed = isUnreachable ? Math.min(timeout, UNREACHABLE_TIMEOUT) : timeout;
     while (!open.isEmpty() && timers.now() - open.iterator().next().submittedAt >= allowed) {
       String reason =
           (isUnreachable ? "no replica can be reached within " : "no answer within ")
               + allowed / Timers.MILLISECOND
-              + " ms; "
-              + link.problem();
-      giveUp(open.iterator().next(), new Outcome.NotDone(reason, link.wasNeverAdmitted()));
+              + " ms"
+              + diagnosis.details();
+      giveUp(open.iterator().next(), new Outcome.NotDone(reason, diagnosis.wasNeverAdmitted()));
     }
   }
 
