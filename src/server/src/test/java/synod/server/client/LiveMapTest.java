@@ -32,7 +32,7 @@ final class LiveMapTest extends ClientFixture {
     expect("{c/b=1}");
     other.call(new Transaction().add("FLUSHDB").add("SET", "c/b", 2)).join();
     expect("{c/b=2}");
-    other.call("SUNIONSTORE", "c/b", "none").join();
+    other.call(new Transaction().add("FLUSHALL").add("SET", "c/c", 3).add("FLUSHDB")).join();
     expect("{}");
   }
 

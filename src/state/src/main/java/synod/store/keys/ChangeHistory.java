@@ -270,20 +270,29 @@ public final class ChangeHistory {
   }
 
   /**
-   * Leaves out a change of a key if the same command has changed it again, or if its record is
-   * gone.
+   * Leaves out a change of a key if the same command has changed or flushed it afterwards, or if
+   * its record is gone.
    */
   public static List<KeyChange> lastOfEachCommand(List<KeyChange> changes) {
     List<KeyChange> last = new ArrayList<>(changes.size());
     Set<DatabaseKey> seen = new TreeSet<>();
+    Set<Integer> flushed = new TreeSet<>();
     long version = -1;
     for (int i = changes.size() - 1; i >= 0; i--) {
       KeyChange change = changes.get(i);
       if (change.version() != version) {
         version = change.version();
         seen.clear();
+        flushed.clear();
       }
-      if (change.isOfAllKeys() || (!change.isSuperseded() && seen.add(change.databaseKey()))) {
+      if (change.event().equals(KeyChange.ALL_DELETED)) {
+        flushed.add(change.database());
+      }
+      boolean isObsolete =
+          change.isSuperseded()
+              || flushed.contains(change.database())
+              || flushed.contains(KeyChange.ALL_DATABASES);
+      if (change.isOfAllKeys() || (!isObsolete && seen.add(change.databaseKey()))) {
         last.add(change);
       }
     }
