@@ -36,6 +36,9 @@ public final class Request {
 
   long number;
 
+  /** The estimated size of its reply. */
+  long replyBytes;
+
   /** How many copies were sent that may take effect. */
   int copies;
 
@@ -118,8 +121,10 @@ public final class Request {
     // A denial of the carried command is in the log, and final.
     boolean mayNotAsk =
         failure.deniesAccess() || (failure.is("NOPERM") && failure.text().contains("'synod|do'"));
-    boolean isForgotten = failure.is("ANSWERLOST") || failure.is("FORGOTTEN");
-    return isForgotten || (mayNotAsk && kind.isNumbered && copies > 1)
+    if (failure.is("ANSWERLOST") || failure.is("FORGOTTEN")) {
+      return new Outcome.Unknown("the answer got lost, and the repeat got: " + failure.text());
+    }
+    return mayNotAsk && kind.isNumbered && copies > 1
         ? new Outcome.Unknown(failure.text())
         : new Outcome.Refused(failure);
   }

@@ -14,7 +14,7 @@ import synod.client.core.Replies.Failure;
  * new connection, and after each {@code BUSY}.
  *
  * <p>Only a window of requests is in flight, and the others wait here. So a renewal, which ignores
- * the window, never waits behind a long backlog in a socket.
+ * the window, does not wait behind a long backlog in a socket.
  */
 final class Requests {
   static final long RETRY = 50 * Timers.MILLISECOND;
@@ -28,6 +28,7 @@ final class Requests {
   private final Link link;
   private final Timers timers;
   private final Session session;
+  private final ReplySizes replySizes = new ReplySizes();
   private final long timeout;
 
   /** In the order of their submission, and thus of their deadlines. */
@@ -39,7 +40,10 @@ final class Requests {
   private final NavigableMap<Long, Integer> silences = new TreeMap<>();
 
   private long lastId;
+
+  /** The requests in the window, and their bytes with those of their replies. */
   private int inFlight;
+
   private long bytesInFlight;
   private long disconnects;
   private boolean isClosed;
@@ -91,6 +95,7 @@ final class Requests {
   void flush() {
     while (link.isReady() && !unsent.isEmpty()) {
       Request next = unsent.first();
+      next.replyBytes = replySizes.expected(next);
       if (next.mayHaveEffect() && !session.has(next)) {
         end(next, new Outcome.Unknown("the session has ended"));
       } else if (fitsWindow(next) && (!next.kind.isNumbered || session.confirm())) {
@@ -102,7 +107,7 @@ final class Requests {
   }
 
   private boolean fitsWindow(Request request) {
-    boolean lacksNumber = request.kind.isNumbered && !session.has(request) && session.isFull();
+    boolean lacksNumber = request.kind.isNumbered && !session.fits(request);
     return request.kind.isRenewal()
         || (inFlight < MAX_IN_FLIGHT && bytesInFlight < MAX_BYTES_IN_FLIGHT && !lacksNumber);
   }
@@ -113,11 +118,28 @@ final class Requests {
       request.sentAt = timers.elapsed();
     }
     request.copies++;
-    inFlight++;
-    bytesInFlight += request.bytes;
+    countInFlight(request, 1);
+    if (request.kind == Request.Kind.LOCK_RENEWAL && inFlight > 0) {
+      long connection = disconnects;
+      timers.after(link.allowedSilence(request.maxSilence), () -> rescue(request, connection));
+    }
     link.send(
         request.kind.isNumbered ? session.numbered(request) : request.words,
         reply -> answered(request, reply));
+  }
+
+  private void countInFlight(Request request, int sign) {
+    if (!request.kind.isRenewal()) {
+      inFlight += sign;
+      bytesInFlight += sign * (request.bytes + request.replyBytes);
+    }
+  }
+
+  /** The window was slower than estimated. On a new connection, the renewal goes first. */
+  private void rescue(Request renewal, long connection) {
+    if (connection == disconnects && open.contains(renewal)) {
+      link.drop(Connection.Fault.SILENT, "it does not answer a renewal in time");
+    }
   }
 
   void disconnected() {
@@ -136,8 +158,8 @@ final class Requests {
   // ---------------------------------------------------------------- replies
 
   private void answered(Request request, Object reply) {
-    inFlight--;
-    bytesInFlight -= request.bytes;
+    countInFlight(request, -1);
+    replySizes.record(request, reply);
     if (!open.contains(request)) {
       return;
     }

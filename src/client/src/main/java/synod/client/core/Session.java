@@ -1,8 +1,8 @@
 package synod.client.core;
 
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import synod.client.core.Replies.Failure;
 
@@ -11,8 +11,11 @@ import synod.client.core.Replies.Failure;
  * session. An idle one may end in the store; the next command then opens another.
  */
 final class Session {
-  /** By default a session keeps about 470 short answers. A repeat needs its answer. */
-  private static final int MAX_UNACKNOWLEDGED = 384;
+  /** A repeat needs its answer. By default a session keeps 64 KiB of them, the newest. */
+  private static final long MAX_ANSWER_BYTES = 56 << 10;
+
+  /** The store counts so much for an answer, beside its content. */
+  private static final long ANSWER_OVERHEAD = 136;
 
   /** A session ends after an hour without a write. Commands should not be the first to notice. */
   private static final long CONFIRMATION_TIME = 300 * Timers.SECOND;
@@ -20,7 +23,11 @@ final class Session {
   private final Link link;
   private final Consumer<Failure> onDenied;
   private final Timers.Timer askAgain;
-  private final NavigableSet<Long> unacknowledged = new TreeSet<>();
+
+  /** The numbers without an outcome, each with the value of {@link #answerBytes} before it. */
+  private final NavigableMap<Long, Long> unacknowledged = new TreeMap<>();
+
+  private long answerBytes;
   private State state = State.UNCONFIRMED;
   private long id;
   private long lastNumber;
@@ -91,9 +98,12 @@ final class Session {
     return id != 0 && command.session == id;
   }
 
-  boolean isFull() {
-    return !unacknowledged.isEmpty()
-        && lastNumber + 1 - unacknowledged.first() >= MAX_UNACKNOWLEDGED;
+  /** Whether the store will keep the answer to this command beside those of earlier ones. */
+  boolean fits(Request command) {
+    return has(command)
+        || unacknowledged.isEmpty()
+        || answerBytes - unacknowledged.firstEntry().getValue() + command.replyBytes
+            <= MAX_ANSWER_BYTES;
   }
 
   /** The words that carry a command. It keeps its number in each copy. */
@@ -101,10 +111,11 @@ final class Session {
     if (!has(command)) {
       command.session = id;
       command.number = ++lastNumber;
-      unacknowledged.add(command.number);
+      unacknowledged.put(command.number, answerBytes);
+      answerBytes += ANSWER_OVERHEAD + command.replyBytes;
     }
     List<byte[]> words =
-        Request.words("SYNOD", "DO", id, command.number, "ACKED", unacknowledged.first());
+        Request.words("SYNOD", "DO", id, command.number, "ACKED", unacknowledged.firstKey());
     words.addAll(command.words);
     return words;
   }
