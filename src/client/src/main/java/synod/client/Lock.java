@@ -12,7 +12,8 @@ import synod.client.core.LockTerms;
  *
  * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile. If
  * a {@code get} on the future is interrupted or times out, the request goes on. The client then
- * releases the lock unless the application collects it within one time to live.
+ * releases the lock unless the application collects it within one time to live. A continuation that
+ * gets the lock has collected it, and has to release it.
  */
 public final class Lock {
   private final Context context;

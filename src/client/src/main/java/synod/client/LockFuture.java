@@ -1,10 +1,12 @@
 package synod.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import synod.client.core.Claim;
@@ -26,6 +28,9 @@ final class LockFuture<T> extends ClientFuture<T> {
   /** The result without the lock. A future that waits has none. */
   private final Optional<T> withoutLock;
 
+  /** Timeouts depend on this. As stages of the future, they would count as collecting the lock. */
+  private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+
   /** These two are used only inside a step. */
   private Optional<Claim> claim = Optional.empty();
 
@@ -35,9 +40,10 @@ final class LockFuture<T> extends ClientFuture<T> {
   private final Object guard = new Object();
 
   private Optional<HeldLock> uncollected = Optional.empty();
+  private final List<CompletableFuture<?>> stages = new ArrayList<>();
   private int waitingThreads;
 
-  /** A thread has stopped waiting, and may never come back. */
+  /** The application has stopped waiting, and may never come back. */
   private boolean wasLeft;
 
   private LockFuture(
@@ -87,6 +93,7 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   /** Comes before the future ends, since a continuation could delay it afterwards. */
   private void stopClaim() {
+    end.complete(true);
     context.host.run(
         core -> {
           isStopped = true;
@@ -114,16 +121,23 @@ final class LockFuture<T> extends ClientFuture<T> {
       handOver(lock.get());
     } else {
       lock.ifPresent(HeldLock::close);
-      withoutLock.ifPresentOrElse(super::complete, this::claim);
+      withoutLock.ifPresentOrElse(this::complete, this::claim);
     }
   }
 
-  /** Only the number of dependents shows the stage that {@link CompletableFuture#anyOf} adds. */
+  /**
+   * A stage that has ended early will not get the lock. Only the number of dependents shows the
+   * stage that {@link CompletableFuture#anyOf} adds.
+   */
   private void handOver(HeldLock lock) {
     synchronized (guard) {
-      boolean hasStage = hasContinuation() || getNumberOfDependents() > waitingThreads;
-      uncollected = hasStage ? Optional.empty() : Optional.of(lock);
+      boolean isCollected =
+          stages.stream().anyMatch(stage -> !stage.isDone())
+              || getNumberOfDependents() > waitingThreads + stages.size();
+      uncollected = isCollected ? Optional.empty() : Optional.of(lock);
+      wasLeft |= !stages.isEmpty();
     }
+    end.complete(true);
     if (super.complete(withLock.apply(lock))) {
       withdrawLaterIfLeft();
     } else {
@@ -149,6 +163,20 @@ final class LockFuture<T> extends ClientFuture<T> {
   public boolean completeExceptionally(Throwable failure) {
     stopClaim();
     return super.completeExceptionally(failure);
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // it only passes the timeout on
+  public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
+    end.copy().orTimeout(timeout, unit).exceptionally(this::completeExceptionally);
+    return this;
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // it only passes the timeout on
+  public CompletableFuture<T> completeOnTimeout(T result, long timeout, TimeUnit unit) {
+    end.copy().orTimeout(timeout, unit).exceptionally(timedOut -> complete(result));
+    return this;
   }
 
   private void withdrawLaterIfLeft() {
@@ -218,7 +246,10 @@ final class LockFuture<T> extends ClientFuture<T> {
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
     CompletableFuture<U> stage = super.newIncompleteFuture();
-    collect();
+    synchronized (guard) {
+      stages.add(stage);
+      collect();
+    }
     return stage;
   }
 }
