@@ -78,7 +78,7 @@ public final class Candidate implements AutoCloseable {
     }
   }
 
-  private boolean isCalledByTask() {
+  boolean isCalledByTask() {
     return currentRun().filter(one -> one.thread().equals(Thread.currentThread())).isPresent();
   }
 

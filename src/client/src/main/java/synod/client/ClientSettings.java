@@ -86,7 +86,8 @@ public record ClientSettings(
 
   /**
    * Whether {@link SynodClient#close} releases the locks that are still held, once all their {@code
-   * onLost} tasks have ended. By default they expire, since a thread may still rely on one.
+   * onLost} tasks have ended. By default they expire, since a thread may still rely on one. A
+   * {@link FencedLock} always expires.
    */
   public ClientSettings withReleaseOnClose(boolean next) {
     return new ClientSettings(replicas, timeout, silence, clockDrift, access, executor, next);

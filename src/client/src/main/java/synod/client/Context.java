@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -32,12 +33,14 @@ final class Context {
   /** The ends of the {@code onLost} tasks that are queued or running. */
   private final Set<ClientFuture<Boolean>> lossTasks = new LinkedHashSet<>();
 
+  private final ClientFuture<Boolean> closed;
   private boolean isClosed;
 
   Context(ClientSettings settings, Machine machine) {
     this.settings = settings;
     this.host = new Host(settings.ofCore(), machine);
-    this.listeners = new Listeners(host.workers(), settings.executor());
+    this.listeners = new Listeners(host, settings.executor());
+    this.closed = new ClientFuture<>(host);
     host.wake();
   }
 
@@ -110,19 +113,31 @@ final class Context {
 
   /** See {@link SynodClient#close}. */
   void close() {
+    boolean isFirst;
     synchronized (this) {
-      if (isClosed) {
-        return;
-      }
+      isFirst = !isClosed;
       isClosed = true;
     }
+    // The task of a leader has to return before it can resign.
+    boolean isCalledByTask = copy(candidates).stream().anyMatch(Candidate::isCalledByTask);
+    if (isFirst) {
+      Executor closer = isCalledByTask ? host.workers() : Runnable::run;
+      closer.execute(this::shutDown);
+    }
+    if (!isCalledByTask) {
+      closed.join();
+    }
+  }
+
+  private void shutDown() {
     Candidate.close(copy(candidates), this);
+    // A thread inside a FencedLock cannot be told to stop, so its lock is never released for it.
+    holds.values().forEach(hold -> hold.lock().abandon());
     List<Ownership> held = host.call(core -> core.locks().close());
     // A lock whose owner has not stopped must not pass to the next one early.
     if (awaitAll(copy(lossTasks), ON_LOST_TIMEOUT) && settings.releasesOnClose()) {
       host.run(core -> held.forEach(lock -> lock.release(outcome -> {})));
     }
-    ClientFuture<Boolean> closed = new ClientFuture<>(host);
     host.run(core -> core.close(() -> closed.deliver(() -> closed.complete(true))));
     closed.join();
     host.machine().close();

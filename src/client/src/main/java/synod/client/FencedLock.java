@@ -23,7 +23,8 @@ import synod.client.host.ClientFuture;
  *
  * <p>Unlike a lock in memory, it can be lost: see {@link HeldLock}. Its thread then gets a {@link
  * LockLostException} from {@link #token}, from each reentry and from each {@link #unlock}. After
- * the last {@code unlock}, the thread can take the lock again.
+ * the last {@code unlock}, the thread can take the lock again. As with a {@code ReentrantLock}, a
+ * thread that ends without {@code unlock} keeps the lock.
  *
  * <p>A wait outlasts outages. It throws a {@link SynodException} where {@link Lock#acquire} fails.
  */

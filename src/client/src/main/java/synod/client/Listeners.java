@@ -3,24 +3,28 @@ package synod.client;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import synod.client.host.Host;
+import synod.client.host.Lane;
 import synod.client.host.Mailbox;
-import synod.client.host.Workers;
 
 /** Gives each listener one mailbox, so that it keeps its order also across several watches. */
 final class Listeners {
-  private final Workers workers;
+  private final Host host;
   private final Executor executor;
   private final IdentityHashMap<Object, Use> uses = new IdentityHashMap<>();
 
   private record Use(Mailbox mailbox, int watches) {}
 
-  Listeners(Workers workers, Optional<Executor> ofApplication) {
-    this.workers = workers;
-    this.executor = ofApplication.map(workers::through).orElse(workers);
+  Listeners(Host host, Optional<Executor> ofApplication) {
+    this.host = host;
+    this.executor =
+        ofApplication
+            .map(host.workers()::through)
+            .orElseGet(() -> new Lane(host.machine(), host.workers()));
   }
 
   Mailbox newMailbox() {
-    return new Mailbox(workers, executor);
+    return new Mailbox(host, executor);
   }
 
   synchronized Mailbox add(Object listener) {

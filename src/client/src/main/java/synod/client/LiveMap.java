@@ -20,7 +20,7 @@ import synod.client.host.Mailbox;
 
 /**
  * A local copy of the strings under a prefix, for settings and for lists of instances. Reading it
- * sends nothing.
+ * sends nothing. The keys must be UTF-8.
  *
  * <p>The copy is always a state that the store had at some moment, so it never shows a part of a
  * transaction. It never goes back in time. It can lag behind the store, also behind this client's

@@ -205,6 +205,8 @@ public final class SynodClient implements AutoCloseable {
    *       ClientSettings#withReleaseOnClose settings} say otherwise.
    *   <li>Open requests get a second to finish, and then fail.
    * </ol>
+   *
+   * <p>If the task of a candidate calls this method, it returns at once, and the rest follows.
    */
   @Override
   public void close() {

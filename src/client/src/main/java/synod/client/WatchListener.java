@@ -5,8 +5,9 @@ import java.util.Optional;
 
 /**
  * Receives the changes of the keys that a {@link Watch} covers, in the order in which they took
- * effect. The methods of one listener are called one at a time, also if it has several watches.
- * They may block, and may wait for futures of the client. An exception is written to the log.
+ * effect. The methods of one listener are called one at a time, also if it has several watches. By
+ * default, all listeners of a client share one thread. A method may block, and may wait for futures
+ * of the client: after 0.2 s, other listeners run beside it. An exception is written to the log.
  */
 public interface WatchListener {
   /**

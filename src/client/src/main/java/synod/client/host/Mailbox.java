@@ -3,21 +3,22 @@ package synod.client.host;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the callbacks of one listener in their order, one at a time. Its owner bounds the queue. */
 public final class Mailbox implements Executor {
-  /** Then other listeners get a turn on an executor with few threads. */
-  private static final int MAX_BATCH = 256;
+  /** After this time it lets the other listeners of its executor run. */
+  private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private final Workers workers;
+  private final Host host;
   private final Executor executor;
   private final Queue<Runnable> callbacks = new ArrayDeque<>();
   private boolean isRunning;
 
-  /** The executor is {@code workers}, or one from {@link Workers#through}. */
-  public Mailbox(Workers workers, Executor executor) {
-    this.workers = workers;
+  /** The executor is a {@link Lane}, or one from {@link Workers#through}. */
+  public Mailbox(Host host, Executor executor) {
+    this.host = host;
     this.executor = executor;
   }
 
@@ -31,12 +32,13 @@ public final class Mailbox implements Executor {
   }
 
   private void drain() {
-    for (int i = 0; i < MAX_BATCH; i++) {
+    long begin = host.machine().monotonicTime();
+    while (host.machine().monotonicTime() - begin < SLICE_NANOS) {
       Runnable next = take();
       if (next == null) {
         return;
       }
-      workers.runSafely(next);
+      host.workers().runSafely(next);
     }
     executor.execute(this::drain);
   }

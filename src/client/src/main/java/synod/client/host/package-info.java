@@ -4,8 +4,8 @@
  * its own.
  *
  * <pre>
- *   callers ---+                        +--> Completions   futures and their continuations
- *   socket  ---+--> Host --> ClientCore +--> Mailbox       one for each listener
+ *   callers ---+                        +--> Completions   futures and continuations, in a Lane
+ *   socket  ---+--> Host --> ClientCore +--> Mailbox       one for each listener, in a Lane
  *   timer   ---+                        +--> Workers       each onLost, and each leader's task
  * </pre>
  *

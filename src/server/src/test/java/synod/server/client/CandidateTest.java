@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import synod.client.Candidate;
 import synod.client.HeldLock;
@@ -92,6 +93,25 @@ final class CandidateTest extends ClientFixture {
   }
 
   @Test
+  void aTaskThatClosesItsClientResignsWhenItHasReturned() throws InterruptedException {
+    LeaderTask task =
+        leadership -> {
+          client.close();
+          events.add(leadership.isHeld());
+          gate.join();
+        };
+    client.election("e", HOUR).whileLeading("a", task);
+    expect(true);
+    Thread second = inThread(Executors.callable(client::close, "closed"));
+    awaitUntil("a second close waits", () -> second.getState() == Thread.State.WAITING);
+
+    gate.complete(true);
+
+    expect("closed");
+    awaitUntil("it resigns", () -> !exists("e"));
+  }
+
+  @Test
   void doesNotResignWhileItsTaskIgnoresTheInterrupt() throws InterruptedException {
     SynodClient closing =
         connect(settings().withTimeout(Duration.ofSeconds(1)).withReleaseOnClose(true));
@@ -125,10 +145,12 @@ final class CandidateTest extends ClientFixture {
   void aSettingReleasesItAtCloseAfterItsOwnerHasBeenTold() throws InterruptedException {
     SynodClient closing = connect(settings().withReleaseOnClose(true));
     closing.lock("l", HOUR).acquire().join().onLost(() -> events.add(exists("l")));
+    closing.fencedLock("of a thread", HOUR).lock();
 
     closing.close();
 
     expect(true);
     awaitUntil("it is released", () -> !exists("l"));
+    assertTrue(exists("of a thread"));
   }
 }
