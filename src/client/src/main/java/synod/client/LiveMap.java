@@ -23,8 +23,9 @@ import synod.client.host.Mailbox;
  * sends nothing. The keys must be UTF-8.
  *
  * <p>The copy is always a state that the store had at some moment, so it never shows a part of a
- * transaction. It never goes back in time. It can lag behind the store, also behind this client's
- * own writes. During an outage it keeps its last state, and afterwards it catches up by itself.
+ * transaction. It goes back in time only if the store is restored. It can lag behind the store,
+ * also behind this client's own writes. During an outage it keeps its last state, and afterwards it
+ * catches up by itself.
  */
 public final class LiveMap implements AutoCloseable {
   /** A step must not wait for the monitor of this object, which the application can hold. */

@@ -283,6 +283,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
+  public long clusterId() {
+    return parts.checks().clusterId();
+  }
+
+  @Override
   public List<ReplicaId> leastMemory() {
     return machine.capacities().leastMemory();
   }

@@ -157,6 +157,13 @@ public final class ClientCore {
     }
 
     @Override
+    public void storeReplaced() {
+      environment.warn("The store has another cluster id: it was restored, or has lost its data");
+      requests.storeReplaced();
+      watches.storeReplaced();
+    }
+
+    @Override
     public void pushed(Push message) {
       Optional<WatchEvent> event = Watches.eventOf(message);
       event.ifPresent(handOvers::receive);

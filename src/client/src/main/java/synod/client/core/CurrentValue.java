@@ -33,6 +33,7 @@ final class CurrentValue {
   private void receive(WatchEvent event) {
     if (event instanceof WatchEvent.Lost) {
       endOfGap = event.version();
+      versionRead = 0;
       read();
     } else if (event.version() > versionRead || event instanceof WatchEvent.Refused) {
       stopReading();

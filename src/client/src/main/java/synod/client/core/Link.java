@@ -30,7 +30,6 @@ final class Link {
   private final Environment environment;
   private final Timers timers;
   private final Listener listener;
-  private final Addresses addresses;
   private final Diagnosis diagnosis;
   private final Timers.Timer reconnect;
   private final Timers.Timer heartbeat;
@@ -39,7 +38,9 @@ final class Link {
   private final Deque<Consumer<Object>> awaited = new ArrayDeque<>();
 
   private Optional<Attempt> attempt = Optional.empty();
+  private Addresses addresses;
   private String address = "";
+  private Optional<String> clusterId = Optional.empty();
   private boolean isReady;
 
   /** False for an old replica, and for a user without the right. */
@@ -57,6 +58,9 @@ final class Link {
 
     /** No reply to an earlier request will come. */
     void disconnected();
+
+    /** The next connection leads to a store in which known versions and sessions mean nothing. */
+    void storeReplaced();
 
     void pushed(Push message);
 
@@ -138,7 +142,24 @@ final class Link {
     }
   }
 
+  /** Another cluster may have taken over the address of a member. Only given addresses count. */
+  private void meetAnotherStore(String id) {
+    drop(Connection.Fault.BROKEN, "it has another cluster id");
+    if (settings.addresses().contains(address)) {
+      clusterId = Optional.of(id);
+      addresses = new Addresses(settings.addresses());
+      addresses.beginAt(settings.addresses().indexOf(address));
+      listener.storeReplaced();
+    }
+  }
+
   private void learnMembers(Object reply) {
+    Optional<String> told = MemberList.clusterId(reply);
+    clusterId = clusterId.or(() -> told);
+    if (told.isPresent() && !told.equals(clusterId)) {
+      meetAnotherStore(told.get());
+      return;
+    }
     Optional<MemberList> members = MemberList.read(reply, address);
     if (members.isPresent() && addresses.learn(members.get(), address, environment.random())) {
       drop(Connection.Fault.BROKEN, "it is no member of the cluster any more");

@@ -51,6 +51,11 @@ record MemberList(long epoch, String self, Map<String, String> addresses) {
         : Optional.empty();
   }
 
+  /** It changes when the store is restored, or started again without its data. */
+  static Optional<String> clusterId(Object reply) {
+    return Optional.ofNullable(fields(reply).get("cluster_id"));
+  }
+
   private static Map<String, String> fields(Object reply) {
     Map<String, String> fields = new LinkedHashMap<>();
     if (reply instanceof List<?> items) {

@@ -126,6 +126,8 @@ public final class PrefixMirror {
       subscription = Optional.empty();
       readLater(new Outcome.Refused(refused.failure()));
     } else {
+      pending.clear();
+      pendingFlush = 0;
       read();
     }
   }

@@ -31,7 +31,7 @@ public final class Request {
   long id;
   long submittedAt;
 
-  /** The session and the number of a command; 0 before it is sent. */
+  /** The generation of the {@link Session}, and the number in it; 0 before it is sent. */
   long session;
 
   long number;

@@ -142,6 +142,10 @@ final class Requests {
     }
   }
 
+  void storeReplaced() {
+    session.forget();
+  }
+
   void disconnected() {
     disconnects++;
     inFlight = 0;
@@ -167,7 +171,9 @@ final class Requests {
       retryLater(request, failure);
     } else if (reply instanceof Failure failure && failure.is("EXPIRED")) {
       request.copies--;
-      session.expired(request.session);
+      if (session.has(request)) {
+        session.forget();
+      }
       unsent.add(request);
     } else if (request.kind == Request.Kind.QUERY && hasOvertakenACommand(request)) {
       unsent.add(request);

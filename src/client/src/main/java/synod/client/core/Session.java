@@ -30,6 +30,10 @@ final class Session {
   private long answerBytes;
   private State state = State.UNCONFIRMED;
   private long id;
+
+  /** Counts the sessions of this client. A store that has lost its data gives an id again. */
+  private long generation = 1;
+
   private long lastNumber;
 
   private enum State {
@@ -51,22 +55,26 @@ final class Session {
   boolean confirm() {
     if (state == State.UNCONFIRMED) {
       state = State.ASKING;
+      long asked = generation;
       link.send(
           id == 0
               ? Request.words("SYNOD", "SESSION", "OPEN")
               : Request.words("SYNOD", "SESSION", "RESUME", id),
-          this::answered);
+          reply -> answered(asked, reply));
     }
     return state == State.CONFIRMED;
   }
 
-  private void answered(Object reply) {
+  private void answered(long asked, Object reply) {
+    if (asked != generation) {
+      return;
+    }
     if (!(reply instanceof Failure failure)) {
       id = id == 0 ? (Long) reply : id;
       state = State.CONFIRMED;
       askAgain.start(CONFIRMATION_TIME);
     } else if (failure.is("EXPIRED")) {
-      expired(id);
+      forget();
     } else if (failure.deniesAccess() || failure.is("NOPERM")) {
       unconfirm();
       onDenied.accept(failure);
@@ -83,19 +91,18 @@ final class Session {
     state = State.UNCONFIRMED;
   }
 
-  /** The store no longer has this session. */
-  void expired(long session) {
-    if (session == id) {
-      id = 0;
-      lastNumber = 0;
-      unacknowledged.clear();
-      unconfirm();
-    }
+  /** The store no longer has the session. */
+  void forget() {
+    generation++;
+    id = 0;
+    lastNumber = 0;
+    unacknowledged.clear();
+    unconfirm();
   }
 
   /** Whether the command has its number in the present session. */
   boolean has(Request command) {
-    return id != 0 && command.session == id;
+    return command.session == generation;
   }
 
   /** Whether the store will keep the answer to this command beside those of earlier ones. */
@@ -109,7 +116,7 @@ final class Session {
   /** The words that carry a command. It keeps its number in each copy. */
   List<byte[]> numbered(Request command) {
     if (!has(command)) {
-      command.session = id;
+      command.session = generation;
       command.number = ++lastNumber;
       unacknowledged.put(command.number, answerBytes);
       answerBytes += ANSWER_OVERHEAD + command.replyBytes;

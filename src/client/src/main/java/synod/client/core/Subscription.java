@@ -38,6 +38,7 @@ public final class Subscription {
   /** Tells the answer to the last request from those to earlier ones. */
   private long generation;
 
+  private int replacements;
   private boolean isClosed;
 
   /** The keys of a watch, and the first version that it reports: 0 for now. */
@@ -63,6 +64,7 @@ public final class Subscription {
     this.target = target;
     this.listener = listener;
     this.version = target.from();
+    this.replacements = watches.replacements();
   }
 
   Target target() {
@@ -96,6 +98,8 @@ public final class Subscription {
   void request() {
     // The first confirmation got lost, but later writes of the application may have been done.
     hasGap |= version == 0 && generation > 0;
+    hasGap |= replacements != watches.replacements();
+    replacements = watches.replacements();
     List<byte[]> words = target.words("WATCH");
     if (version > 0 && !hasGap) {
       words.addAll(Request.words("FROM", version));

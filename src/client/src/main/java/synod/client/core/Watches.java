@@ -17,6 +17,7 @@ final class Watches {
   private final Set<Subscription> all = new LinkedHashSet<>();
   private final Map<String, Set<Subscription>> byKey = new LinkedHashMap<>();
   private final Map<String, Set<Subscription>> byPrefix = new LinkedHashMap<>();
+  private int replacements;
 
   Watches(Link link) {
     this.link = link;
@@ -60,6 +61,15 @@ final class Watches {
 
   boolean isEmpty() {
     return all.isEmpty();
+  }
+
+  void storeReplaced() {
+    replacements++;
+  }
+
+  /** Versions can be compared only while this number stays the same. */
+  int replacements() {
+    return replacements;
   }
 
   void connected() {

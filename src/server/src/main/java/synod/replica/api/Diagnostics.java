@@ -75,6 +75,11 @@ public interface Diagnostics {
     return new LeaseUse(0, 0);
   }
 
+  /** The id of this history of the store; 0 until the replica knows it. */
+  default long clusterId() {
+    return 0;
+  }
+
   /** The members whose limit of memory holds for all; empty if no other has a higher one. */
   default List<ReplicaId> leastMemory() {
     return List.of();

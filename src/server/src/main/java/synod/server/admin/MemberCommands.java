@@ -81,6 +81,9 @@ public final class MemberCommands {
         .members()
         .forEach(one -> fields.put("member." + one.id(), line(one, status) + announced(one)));
     replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
+    if (replica.clusterId() != 0) {
+      fields.put("cluster_id", String.format(Locale.ROOT, "%016x", replica.clusterId()));
+    }
     call.answer(Reply.fields(fields));
   }
 

@@ -1,0 +1,162 @@
+package synod.client.core;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import synod.client.core.Replies.Failure;
+import synod.client.core.Replies.Push;
+
+/** Replicas that one simulated cluster cannot have: those of another cluster, and old ones. */
+final class OtherStoresTest implements Environment, Connection {
+  private final List<String> sent = new ArrayList<>();
+  private final List<Object> events = new ArrayList<>();
+  private final ClientCore core =
+      new ClientCore(
+          new ClientCore.Settings(List.of("a:1"), 0, 30 * Timers.SECOND, 5 * Timers.SECOND), this);
+  private Listener replica;
+  private String address;
+  private long now;
+
+  @Override
+  public Connection connect(String to, Listener listener) {
+    address = to;
+    replica = listener;
+    return this;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return () -> 0;
+  }
+
+  @Override
+  public void warn(String text) {}
+
+  @Override
+  public void send(List<byte[]> words, boolean isAlone) {
+    sent.add(String.join(" ", words.stream().map(Replies::text).toList()));
+  }
+
+  @Override
+  public void close() {}
+
+  private void step(Runnable event) {
+    core.step(
+        new Moment(now, now, 0),
+        any -> {
+          event.run();
+          return any;
+        });
+  }
+
+  private void answer(Object reply) {
+    step(() -> replica.received(reply));
+  }
+
+  private void confirmWatch(long version) {
+    answer(new Push(List.of("watch".getBytes(UTF_8), "k".getBytes(UTF_8), version)));
+  }
+
+  /** Answers the greeting of the next connection. */
+  private void admit(String clusterId) {
+    now += 100 * Timers.MILLISECOND;
+    step(() -> {});
+    step(replica::opened);
+    sent.clear();
+    answer(List.of());
+    List<byte[]> members = Request.words("epoch", 0, "self", 1, "cluster_id", clusterId);
+    members.addAll(Request.words("member.1", "host=a client=1", "member.2", "host=b client=2"));
+    answer(members);
+  }
+
+  private void fail(Fault fault) {
+    step(() -> replica.failed(fault, "it is gone"));
+  }
+
+  private void submit(Object... words) {
+    step(() -> core.submit(Request.command(Request.words(words), events::add)));
+  }
+
+  @Test
+  void aStoreThatHasLostItsDataIsAGapAndEndsTheSession() {
+    admit("first");
+    step(() -> core.watch(Subscription.Target.ofKey("k", 900), events::add));
+    confirmWatch(900);
+    submit("INCR", "n");
+    answer(1L);
+
+    fail(Fault.BROKEN);
+    admit("second");
+    admit("second");
+    confirmWatch(5);
+    submit("INCR", "n");
+
+    assertEquals(List.of("SYNOD WATCH k", "SYNOD SESSION OPEN"), sent);
+    assertEquals(
+        List.of(new Outcome.Unknown("the session has ended"), new WatchEvent.Lost(5)), events);
+  }
+
+  @Test
+  void sendsNothingToAnotherClusterAtTheAddressOfAMember() {
+    admit("ours");
+    fail(Fault.SILENT);
+    submit("INCR", "n");
+
+    admit("theirs");
+    assertEquals("b:2", address);
+    assertEquals(List.of(), sent);
+
+    admit("ours");
+    assertEquals(List.of("SYNOD SESSION OPEN"), sent);
+  }
+
+  @Test
+  void anOldReplicaCannotTellTheOutcomeOfARepeatedCall() {
+    admit("ours");
+    submit("SYNOD", "CALL", 2, "INCR", "n");
+    answer(1L);
+    fail(Fault.BROKEN);
+    admit("ours");
+    answer(2L);
+
+    answer(new Failure("ERR SYNOD DO is for commands that change the store"));
+
+    assertInstanceOf(Outcome.Unknown.class, events.get(0));
+  }
+
+  @Test
+  void aWaiterWatchesTheWholeKeyAtAnOldReplica() {
+    admit("ours");
+    LockTerms lock = new LockTerms("k", "", 9 * Timers.SECOND, 3 * Timers.SECOND, 0);
+    step(() -> core.locks().acquire(lock, new Grants()));
+    answer(1L);
+    byte[] owner = sent.get(1).replaceAll(".*(#\\S+).*", "$1").getBytes(UTF_8);
+    answer(List.of(new byte[0], 9_000L, 1L, 70L));
+    sent.clear();
+
+    answer(new Failure("ERR SYNOD WATCH [PREFIX] key [FROM version]"));
+    confirmWatch(71);
+    answer(new Push(List.of("set".getBytes(UTF_8), "k".getBytes(UTF_8), 80L, owner)));
+
+    assertEquals(List.of("SYNOD WATCH k FROM 70", "SYNOD UNWATCH k"), sent);
+    assertEquals(List.of(80L), events);
+  }
+
+  private final class Grants implements Claim.Listener {
+    @Override
+    public void ended(Optional<Ownership> lock) {
+      events.add(lock.orElseThrow().token());
+    }
+
+    @Override
+    public void failed(Outcome outcome) {
+      events.add(outcome);
+    }
+  }
+}
