@@ -156,6 +156,10 @@ public abstract class SimulatedFixture {
 
   // ---------------------------------------------------------------- clients
 
+  public ClientNetwork network() {
+    return network;
+  }
+
   public TestClient connect() {
     return connect(machine, LOOPBACK);
   }

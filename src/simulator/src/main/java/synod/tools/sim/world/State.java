@@ -18,6 +18,7 @@ import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
 import synod.store.StoreReader;
+import synod.store.keys.ChangeHistory;
 import synod.store.members.StoredCapacities;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
@@ -274,6 +275,15 @@ public final class State implements StateMachine {
   /** Whether the power is cut when the next slot has been applied. */
   void cutAtCommit(boolean cut) {
     cutAtCommit = cut;
+  }
+
+  public ChangeHistory changes() {
+    return machine.changes();
+  }
+
+  /** The history for watches loses all changes, as if larger ones had displaced them. */
+  public void forgetChanges() {
+    changes().restart(changes().next());
   }
 
   public StoredCapacities capacities() {

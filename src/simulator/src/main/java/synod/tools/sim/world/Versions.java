@@ -40,7 +40,8 @@ public final class Versions implements Observer {
   /** For the next process of a replica. {@code starts}: how many it had before. */
   Levels next(int starts) {
     if (settings.is(Knob.LEVEL)) {
-      return new Levels(settings.number(Knob.LEVEL), settings.number(Knob.LEVEL));
+      int level = settings.number(Knob.LEVEL);
+      return new Levels(level, isRaised ? Level.NEWEST : level);
     }
     if (settings.is(Knob.MIXED)) {
       boolean isOld = !isRaised && (!hasBegun || random.nextInt(3) == 0);
