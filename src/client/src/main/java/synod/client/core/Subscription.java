@@ -131,7 +131,11 @@ public final class Subscription {
 
   private void confirmed(long next) {
     isConfirmed = true;
-    if (hasGap) {
+    if (hasGap && next <= version) {
+      // Another replica has reported the gap. This one lags, and would repeat older changes.
+      hasGap = false;
+      request();
+    } else if (hasGap) {
       hasGap = false;
       goOnAt(next);
       listener.accept(new WatchEvent.Lost(next));
