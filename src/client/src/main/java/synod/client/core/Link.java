@@ -42,6 +42,7 @@ final class Link {
   private String address = "";
   private Optional<String> clusterId = Optional.empty();
   private boolean isReady;
+  private boolean isAtFormerMember;
 
   /** False for an old replica, and for a user without the right. */
   private boolean tellsMembers;
@@ -83,6 +84,11 @@ final class Link {
 
   boolean isReady() {
     return isReady;
+  }
+
+  /** A retry is useless at a replica that has left the cluster. */
+  boolean isAtFormerMember() {
+    return isAtFormerMember;
   }
 
   /** The receiver gets the reply, unless the connection ends before. */
@@ -165,12 +171,15 @@ final class Link {
       drop(Connection.Fault.BROKEN, "it is no member of the cluster any more");
       return;
     }
+    isAtFormerMember = members.filter(list -> list.epoch() > 0 && !list.hasSelf()).isPresent();
     tellsMembers = !(reply instanceof Failure failure && failure.isPermanent());
     heartbeat.start(HEARTBEAT);
     if (!isReady) {
       isReady = true;
       diagnosis.admitted();
-      addresses.worked(address);
+      if (!isAtFormerMember) {
+        addresses.worked(address);
+      }
       listener.connected();
     }
   }

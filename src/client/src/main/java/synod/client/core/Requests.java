@@ -191,7 +191,8 @@ final class Requests {
 
   private void retryLater(Request request, Failure failure) {
     request.busySince = Math.min(request.busySince, timers.now());
-    if (timers.now() - request.busySince > link.allowedSilence(request.maxSilence)) {
+    if (link.isAtFormerMember()
+        || timers.now() - request.busySince > link.allowedSilence(request.maxSilence)) {
       link.drop(Connection.Fault.SILENT, failure.text());
       return;
     }
