@@ -62,13 +62,6 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
-      <artifactId>synod-client</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>synod</groupId>
       <artifactId>synod</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

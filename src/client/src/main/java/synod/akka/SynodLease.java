@@ -7,11 +7,9 @@ import akka.coordination.lease.LeaseSettings;
 import akka.coordination.lease.LeaseTimeoutException;
 import akka.coordination.lease.javadsl.Lease;
 import akka.coordination.lease.javadsl.LeaseProvider;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import synod.client.SynodClient;
 import synod.lease.LockLease;
@@ -26,11 +24,7 @@ public final class SynodLease extends Lease {
 
   /** For Akka, which looks for a constructor with exactly these parameters. */
   public SynodLease(LeaseSettings settings, ExtendedActorSystem system) {
-    this(settings, AkkaExtension.client(settings, system), LockLease::later);
-  }
-
-  /** {@code timer} runs a task after some time. */
-  SynodLease(LeaseSettings settings, SynodClient client, BiConsumer<Duration, Runnable> timer) {
+    SynodClient client = AkkaExtension.client(settings, system);
     LockLease.Terms terms =
         new LockLease.Terms(
             settings.leaseName(),
@@ -38,7 +32,7 @@ public final class SynodLease extends Lease {
             settings.timeoutSettings().getHeartbeatTimeout(),
             settings.timeoutSettings().getHeartbeatInterval());
     this.settings = settings;
-    this.lease = new LockLease(AkkaExtension.TOOLKIT, terms, client, timer);
+    this.lease = new LockLease(AkkaExtension.TOOLKIT, terms, client, LockLease::later);
   }
 
   /**

@@ -61,7 +61,7 @@
  *   <li>Rule 13. A time to live runs by elapsed time, whichever replica leads, and never ends
  *       early. A lock that is handed over keeps the expiry of its waiter. Tests: {@code
  *       LogTimeTest}, {@code StamperTest}, {@code WallClocksTest}, {@code FailoverTest}, {@code
- *       LockQueuesTest}, {@code SeedsTest}, {@code LocksRunTest}.
+ *       LockQueuesTest}, {@code SeedsTest}, {@code LockWaitersTest}.
  *   <li>Rule 14. Heartbeats use the leader's own disk; a leader without progress steps down. Tests:
  *       {@code ProposerTest}, {@code HungDiskTest}, {@code paxos/no-quorum.txt}.
  *   <li>Rule 15. A token collects what the replicas know, and names a winner. The ring nominates
