@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import synod.base.Invariant;
 import synod.paxos.Event;
+import synod.tools.sim.applications.Applications;
 import synod.tools.sim.checks.EvictionCheck;
 import synod.tools.sim.checks.FormerLeaderCheck;
 import synod.tools.sim.checks.Invariants;
@@ -146,8 +147,8 @@ public final class Simulation {
     SimulatedClients clients = new SimulatedClients(network, order, random.split());
     Optional<Failure> failure = Optional.empty();
     boolean excused = false;
-    try {
-      run(network, clients, random, invariants);
+    try (Applications applications = new Applications(network)) {
+      run(applications, clients, random, invariants);
     } catch (VoterCheck.Excused e) {
       world.log(() -> "-- the run ends: " + e.getMessage());
       excused = true;
@@ -170,10 +171,11 @@ public final class Simulation {
   }
 
   private void run(
-      ClientNetwork network,
+      Applications applications,
       SimulatedClients clients,
       SplittableRandom random,
       Invariants invariants) {
+    ClientNetwork network = clients.network();
     World world = network.world();
     WorldSettings settings = script.settings();
     RestoreCheck restore = new RestoreCheck(world);
@@ -204,18 +206,24 @@ public final class Simulation {
     Listeners listeners = new Listeners(network);
     listeners.start();
     Habits habits = new Habits(network);
-    new FaultInjector(world).schedule(script.actions());
+    applications.start(script.actions());
+    new FaultInjector(world)
+        .schedule(script.actions().stream().filter(action -> !Applications.takes(action)).toList());
     if (settings.is(Knob.RESTORE)) {
       world.timeline().at(script.ms() * 500, restore::backUp);
     }
     habits.tryUntil(script.ms() * 1_000);
     workers.rest();
+    if (settings.is(Knob.HARMLESS)) {
+      applications.check(); // before replicas are lost
+    }
     LivenessCheck liveness =
         new LivenessCheck(world, clients, random.split(), () -> !invariants.isExcused());
     if (settings.is(Knob.ORDEAL)) {
       liveness.checkLeaderFault(settings.number(Knob.ORDEAL));
     }
     liveness.check();
+    applications.check();
     workers.check();
     listeners.check();
     habits.check();

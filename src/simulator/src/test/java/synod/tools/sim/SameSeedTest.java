@@ -10,11 +10,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.ProcessorBudget;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.swarm.Scenario;
+import synod.tools.sim.world.Observer;
 
 /** I17: the same seed gives the same run. */
 @Tag("slow")
@@ -35,6 +41,29 @@ class SameSeedTest {
 
     assertTrue(new String(first, UTF_8).lines().count() > 1_000);
     assertArrayEquals(first, second);
+  }
+
+  @Test
+  void theThreadsOfApplicationsRunInTheSameOrder() {
+    List<String> first = transcriptWithApplications();
+
+    assertTrue(first.stream().anyMatch(line -> line.contains("app1 sends")));
+    assertEquals(first, transcriptWithApplications());
+  }
+
+  private static List<String> transcriptWithApplications() {
+    List<String> lines = new ArrayList<>();
+    Observer log =
+        new Observer() {
+          @Override
+          public void logged(Supplier<String> line) {
+            lines.add(line.get());
+          }
+        };
+    Script script = Scenario.JAVA_FAULTS.draw(1);
+    Script withAllFeatures = script.with(script.settings().with(Knob.FEATURES, -1));
+    lines.add(new Simulation(withAllFeatures, List.of(log)).go().toString());
+    return lines;
   }
 
   private byte[] transcript(String... options) throws IOException, InterruptedException {

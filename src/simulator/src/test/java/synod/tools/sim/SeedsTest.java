@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,21 @@ class SeedsTest {
     run(campaign);
 
     assertEquals(FRESH, campaign.runs(), first::howToRepeat);
+  }
+
+  /** {@code -Dsim.java=N} runs N seeds, which take turns among the scenarios of the Java client. */
+  @Test
+  @Tag("fresh")
+  void theJavaClientKeepsItsPromisesWithFreshSeeds() {
+    List<Scenario> all =
+        Stream.of(Scenario.values()).filter(one -> one.name().startsWith("JAVA_")).toList();
+    LongFunction<Script> scripts = seed -> all.get(Math.floorMod(seed, all.size())).draw(seed);
+    Seed first = Seed.ofThisRun();
+
+    assertEquals(
+        Map.of(),
+        failures(scripts, first.value(), Long.getLong("sim.java", FRESH)),
+        first::howToRepeat);
   }
 
   /** {@code -Dsim.scenarios=N} runs N seeds of each. */

@@ -88,6 +88,27 @@
  *       worlds with {@code habits}.
  *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;
  *       no lock or place ends early. Checked after each slot, in worlds with {@code locks}.
+ *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
+ *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
+ *       with {@code applications}.
+ *   <li>L2: an owner is told of a loss once, before the store frees the lock, or within 1.2 s after
+ *       a pause. Checked with L1.
+ *   <li>L3: no lock and no waiter is left when all have released or given up. Checked at the end,
+ *       before the clients close.
+ *   <li>L4: a silent replica or a {@code BUSY} fails no request and loses no lock, and no lock or
+ *       waiter is left to expire. Checked in worlds with {@code harmless}.
+ *   <li>L5: a singleton that runs has its lease. Checked with L1.
+ *   <li>L6: a wait outlasts outages and a full store; afterwards each candidate leads and each
+ *       singleton runs. Checked at each outcome, and at the end.
+ *   <li>L7: a request ends by its timeout, whatever callbacks do, and {@code close} returns.
+ *       Checked with L1, and at the end.
+ *   <li>L8: a write runs at most once, its outcome is true, and no read is stale. Checked at each
+ *       outcome and slot.
+ *   <li>L9: a listener gets each change once, in order and one at a time, or is told of the gap.
+ *       Checked at each call, and at the end.
+ *   <li>L10: an observer of an election converges to the leader. Checked at the end.
+ *   <li>L11: a live map is a state that the store had, never goes back, and converges. Checked with
+ *       L1, at each call of its listener, and at the end.
  *   <li>W1: no job stays in a replica's state while a worker there asks for it. Checked at each
  *       tick, in runs with {@code waiters}.
  *   <li>W2: each job reaches a worker or stays in its queue; it comes again only if the log has not
@@ -102,8 +123,7 @@
  *       holds. Checked where it stands.
  * </ul>
  *
- * <p>Three smaller simulations list their own invariants: {@code LocksRun} (L1 to L4), {@code
- * SingletonsRun} (L5 and L6) and {@code StorageRun}.
+ * <p>The smaller simulation {@code StorageRun} lists its own invariants.
  */
 @NullMarked
 package synod.tools.sim.checks;

@@ -81,6 +81,16 @@ public enum Knob {
   EXPIRIES(0),
   /** Clients that wait for one lock: see {@link synod.tools.sim.clients.LockClients}. */
   LOCKS(0),
+  /** Processes that run the Java client: see {@link synod.tools.sim.applications.Applications}. */
+  APPLICATIONS(0),
+  /**
+   * The parts of the client that they use: see {@link synod.tools.sim.applications.Feature#bit}.
+   */
+  FEATURES(0),
+  /** The time to live of their locks, and the timeout of their requests. */
+  TERM(1_000),
+  /** 1: the script has only faults that the Java client must hide from its application (L4). */
+  HARMLESS(0),
   /** The mean pause of a client between two requests. */
   THINK(60),
   /** Clients in a hundred that have a session. */

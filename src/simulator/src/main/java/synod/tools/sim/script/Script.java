@@ -55,6 +55,12 @@ public record Script(WorldSettings settings, List<Action> actions, long ms) {
    * readmit N | elect N | take-over N           requests of an operator
    * put N KEY VALUE                             a request of a client
    * lead N ROUND                                its proposer shall lead, with a round above this one
+   * forget-changes N                            its history for watches becomes empty
+   * max-memory BYTES                            an operator sets this limit at each replica
+   * app A pause|sleep|wall-clock MS             the machine of the application with the number A
+   * app A isolate|cut|hold-replies|reset|heal   its connections; cut: only to its present replica
+   * app A busy COUNT                            its next renewals get BUSY
+   * app A resign|close|kill                     a new process follows close and kill
    * watch | look-away                           a diagram shows what lies between these two
    * </pre>
    *

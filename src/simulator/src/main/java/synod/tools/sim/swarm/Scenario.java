@@ -25,6 +25,7 @@ public enum Scenario {
   DATABASES(Swarm::drawWithDatabases),
   HABITS(Swarm::drawWithHabits),
   LOCKS(seed -> Swarm.withLocks(Swarm.drawPlain(seed))),
+  APPLICATIONS(seed -> JavaClientScenarios.addTo(Swarm.drawPlain(seed))),
   DISTANT_QUORUM(Swarm::drawDistant),
 
   /** Connections break, and clients repeat commands in sessions that may have expired. */
@@ -59,6 +60,21 @@ public enum Scenario {
   /** A client sends a long pipeline before it reads. */
   WHOLE_PIPELINES(
       seed -> ClientScenarios.habits(seed, WRITES_AND_READS_IN_A_PIPELINE, READS_IN_A_PIPELINE)),
+
+  /** The machines of Java applications pause, sleep, die and are cut off, while replicas fail. */
+  JAVA_FAULTS(JavaClientScenarios::faults),
+  /** Two such machines compete for the leases of the same singletons. */
+  JAVA_SINGLETONS(JavaClientScenarios::singletons),
+  /**
+   * One replica is silent, and some renewals get {@code BUSY}. The applications must not notice.
+   */
+  JAVA_HARMLESS_FAULTS(JavaClientScenarios::harmlessFaults),
+  /** The store has no quorum, or is full, for longer than the timeout of the Java client. */
+  JAVA_OUTAGE(JavaClientScenarios::outage),
+  /**
+   * A Java client is cut off while keys and leaders change, and the replicas forget the changes.
+   */
+  JAVA_GAPS(JavaClientScenarios::gaps),
 
   /** The leader's disk hangs. */
   HUNG_LEADER(LeaderScenarios::hungLeader),

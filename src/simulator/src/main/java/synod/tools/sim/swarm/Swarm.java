@@ -45,6 +45,7 @@ public final class Swarm {
           case 4 -> StrayFaults.draw(seed);
           case 5 -> drawWithHabits(seed);
           case 6 -> drawRareKind(seed);
+          case 7 -> own.nextInt(4) == 0 ? Scenario.APPLICATIONS.draw(seed) : drawPlain(seed);
           default -> drawPlain(seed);
         };
     drawn = new SplittableRandom(seed + 62).nextInt(5) == 0 ? withExpiries(drawn) : drawn;

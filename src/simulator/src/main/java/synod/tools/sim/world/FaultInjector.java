@@ -40,6 +40,11 @@ public final class FaultInjector {
     switch (words.get(0)) {
       case "cut" -> words.subList(1, words.size()).forEach(this::cut);
       case "heal" -> world.network().heal();
+      case "max-memory" ->
+          world
+              .alive()
+              .forEach(
+                  one -> one.process().orElseThrow().limitMemory(Long.parseLong(words.get(1))));
       case "members" -> changeMembers(words);
       case "leases" -> world.leases().turn(words.get(1).equals("on"));
       case "restart-followers" -> restartFollowers(words.get(1));
@@ -63,6 +68,7 @@ public final class FaultInjector {
       case "disk" -> one.disk().failNext(trouble(words.get(2)));
       case "commit" -> one.state().cutAtCommit(true);
       case "rot" -> one.state().rot();
+      case "forget-changes" -> one.state().forgetChanges();
       case "hang" -> one.hang();
       case "slow" -> one.slow(micros(words));
       case "slow-snapshots" -> one.slowSnapshots(micros(words));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import synod.base.Invariant;
+import synod.config.LiveSettings;
 import synod.config.Settings;
 import synod.gateway.ChangeOutcome;
 import synod.paxos.Envelope;
@@ -40,6 +41,7 @@ public final class SimulatedProcess {
   private final Roles roles;
   private final StartedReplica replica;
   private final Host host;
+  private final LiveSettings live;
   private final List<Runnable> atEnd = new ArrayList<>();
   private ClientService server;
   private int changing;
@@ -73,6 +75,7 @@ public final class SimulatedProcess {
     this.assembly = new ReplicaAssembly(machine.self(), settings, platform);
     this.roles = hosts.host(assembly.roles());
     this.replica = assembly.start(links, roles);
+    this.live = settings.live();
     this.host = new Host(settings.live(), Optional.empty(), Host.LOGGING, replica::apply);
     this.server =
         startServer(
@@ -179,6 +182,23 @@ public final class SimulatedProcess {
   /** Gives a role a message that no role has sent. */
   public void inject(Message message) {
     loop.inNextPass(() -> roles.deliver(new Envelope<>(machine.self(), machine.self(), message)));
+  }
+
+  /** An operator changes the limit of memory. */
+  @SuppressWarnings("FutureReturnValueIgnored") // a script does not wait for its actions
+  void limitMemory(long bytes) {
+    var next =
+        new LiveSettings(
+            new LiveSettings.Memory(bytes, false),
+            live.commands(),
+            live.maxConnections(),
+            live.idleTimeout(),
+            live.slowerThan(),
+            live.slowlogLength(),
+            live.monitor(),
+            live.logLevel(),
+            live.logFormat());
+    loop.inNextPass(() -> replica.apply(next));
   }
 
   /** An operator wants other members. */

@@ -30,7 +30,7 @@ public record Check(Kind kind, String name) {
     SCENARIO,
     /** {@code script: sim/members.txt} runs the first script of the file with other seeds. */
     SCRIPT,
-    /** {@code run: synod.client.LocksRun} names a smaller simulation. */
+    /** {@code run: synod.storage.StorageRun} names a smaller simulation. */
     RUN,
     /** {@code test: synod.server.GatesTest#name} names a method for {@link TestRun}. */
     TEST;
