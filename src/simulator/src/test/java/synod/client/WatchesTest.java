@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
+import synod.tools.sim.machine.ClientMachine;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** A watch continues at the right version. */
@@ -74,6 +75,26 @@ final class WatchesTest extends ClientFixture {
     pass(100);
     world.network().heal();
     pass(3_000);
+
+    assertEquals(List.of("set " + version), events);
+  }
+
+  /** A replica that saw its peers exit cannot know that they serve, and keeps its clients. */
+  @Test
+  void leavesAReplicaWithoutAQuorum() {
+    SynodClient watcher = local.newClient(ClientMachine.settingsFor(List.of(machine(3).self())));
+    watcher.watch("k", listener);
+    pass(200);
+    List<SimulatedReplica> peers = List.of(machine(1), machine(2));
+    peers.forEach(peer -> peer.kill("it restarts"));
+    pass(1_000);
+    world.network().isolate(machine(3).self());
+    peers.forEach(SimulatedReplica::start);
+    pass(15_000);
+    events.clear();
+
+    long version = client.compareAndSet("k", 0, "x").join().orElseThrow();
+    pass(200);
 
     assertEquals(List.of("set " + version), events);
   }

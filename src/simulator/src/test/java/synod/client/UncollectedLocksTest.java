@@ -1,0 +1,66 @@
+package synod.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A lock ends if no code of the application will ever get it. */
+final class UncollectedLocksTest extends ClientFixture {
+  private CompletableFuture<HeldLock> acquire() {
+    return client.lock("l", TIME_TO_LIVE).acquire();
+  }
+
+  private static void interruptGet(CompletableFuture<HeldLock> result) {
+    Thread.currentThread().interrupt();
+    assertThrows(InterruptedException.class, result::get);
+  }
+
+  private void assertHeldLater(String... locks) {
+    pass(1_000);
+    assertEquals(List.of("l"), keys());
+    pass(TIME_TO_LIVE.toMillis());
+    assertEquals(List.of(locks), keys());
+  }
+
+  @Test
+  void aTimeoutOfTheFutureDoesNotCollectIt() {
+    CompletableFuture<HeldLock> result = acquire().orTimeout(1, TimeUnit.HOURS);
+
+    local.start(() -> interruptGet(result));
+
+    assertHeldLater();
+    assertTrue(result.isCancelled());
+  }
+
+  @Test
+  void aStageThatWasCancelledDoesNotCollectIt() {
+    acquire().thenApply(HeldLock::token).cancel(false);
+
+    assertHeldLater();
+  }
+
+  @Test
+  void aThreadThatComesBackAfterItsInterruptCollectsIt() {
+    CompletableFuture<HeldLock> result = acquire();
+
+    local.start(
+        () -> {
+          interruptGet(result);
+          result.join();
+        });
+
+    assertHeldLater("l");
+  }
+
+  @Test
+  void aCampaignThatNobodyWaitsForKeepsItsLock() {
+    acquire();
+
+    assertHeldLater("l");
+  }
+}
