@@ -98,8 +98,11 @@ public final class Subscription {
   void request() {
     // The first confirmation got lost, but later writes of the application may have been done.
     hasGap |= version == 0 && generation > 0;
-    hasGap |= replacements != watches.replacements();
-    replacements = watches.replacements();
+    if (replacements != watches.replacements()) {
+      replacements = watches.replacements();
+      hasGap = true;
+      goOnAt(0);
+    }
     List<byte[]> words = target.words("WATCH");
     if (version > 0 && !hasGap) {
       words.addAll(Request.words("FROM", version));
