@@ -77,6 +77,7 @@ public final class ClientCore {
     timers.after(TICK, this::tick);
     link.checkSilence(requests.maxSilence());
     requests.expire();
+    handOvers.tick();
   }
 
   // ---------------------------------------------------------------- the application
@@ -121,6 +122,7 @@ public final class ClientCore {
     if (!isClosed) {
       isClosed = true;
       link.close();
+      timers.stopAll();
       requests.close(() -> {});
       onClosed.orElseThrow().run();
     }

@@ -1,5 +1,6 @@
 package synod.client.core;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,11 @@ final class HandOvers {
   private final Timers timers;
   private final Watches watches;
   private final Map<String, Waiters> byLock = new LinkedHashMap<>();
+
+  /**
+   * Waiters whose watches end with the next tick. A write to the socket would delay their locks.
+   */
+  private final List<Waiter> toUnwatch = new ArrayList<>();
 
   /** False if the present replica is older than version 0.5. There, a waiter watches the key. */
   private boolean knowsOwners = true;
@@ -124,13 +130,19 @@ final class HandOvers {
   /** An old replica would ignore the owner, and end the application's watch of the key. */
   private void unwatchIfRemoved(Waiter waiter) {
     if (waiter.isRemoved && waiter.isConfirmed && link.isReady()) {
-      link.send(waiter.words("UNWATCH"), reply -> {});
+      toUnwatch.add(waiter);
     }
+  }
+
+  void tick() {
+    toUnwatch.forEach(waiter -> link.send(waiter.words("UNWATCH"), reply -> {}));
+    toUnwatch.clear();
   }
 
   /** Each waiter asks the next replica, and watches again after its answer. */
   void disconnected() {
     knowsOwners = true;
+    toUnwatch.clear();
     for (Waiters waiters : List.copyOf(byLock.values())) {
       waiters.askAgain();
       List.copyOf(waiters.byOwner.values()).forEach(waiter -> remove(waiter.claim));
