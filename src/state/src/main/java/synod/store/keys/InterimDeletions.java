@@ -24,6 +24,9 @@ public final class InterimDeletions {
   /** Finds them among all changes of one slot. */
   public static InterimDeletions of(List<KeyChange> changes) {
     InterimDeletions found = new InterimDeletions();
+    if (changes.size() < 2) {
+      return found;
+    }
     Map<DatabaseKey, KeyChange> missing = new TreeMap<>();
     for (KeyChange change : changes) {
       if (change.isOfAllKeys()) {

@@ -95,9 +95,11 @@ final class SessionIndex {
   /** Restarts the timeout of a session in the index. */
   void use(ClientSession session, long now) {
     if (session.lastUsed() != now) {
-      remove(session);
+      byDeadline.remove(session);
+      byUse.remove(session);
       session.use(now);
-      add(session);
+      byDeadline.add(session);
+      byUse.add(session);
     }
   }
 }
