@@ -21,16 +21,12 @@ final class Link {
   /** Members that leave may be switched off soon after the change. */
   private static final long HEARTBEAT = Timers.SECOND;
 
-  /** Of the timeout, one silent replica may use up a third. */
-  private static final int PARTS_OF_TIMEOUT = 3;
-
-  private static final int MAX_DOUBLINGS = 10;
-
   private final ClientCore.Settings settings;
   private final Environment environment;
   private final Timers timers;
   private final Listener listener;
   private final Diagnosis diagnosis;
+  private final ReplyTimeout replyTimeout;
   private final Timers.Timer reconnect;
   private final Timers.Timer heartbeat;
 
@@ -76,6 +72,7 @@ final class Link {
     this.listener = listener;
     this.addresses = new Addresses(settings.addresses());
     this.diagnosis = new Diagnosis(settings.addresses().size());
+    this.replyTimeout = new ReplyTimeout(settings);
     this.reconnect = timers.timer(this::connect);
     this.heartbeat = timers.timer(this::sendHeartbeat);
     addresses.beginAt(environment.random().nextInt(settings.addresses().size()));
@@ -241,17 +238,23 @@ final class Link {
   void checkSilence(long maxSilence) {
     boolean owesReply = attempt.isPresent() && (!isReady || !awaited.isEmpty());
     if (owesReply && timers.now() - silentSince > allowedSilence(maxSilence)) {
-      drop(
-          Connection.Fault.SILENT,
-          "it does not answer" + (isReady ? ", and may lack a quorum" : ""));
+      timedOut(maxSilence, "it does not answer" + (isReady ? ", and may lack a quorum" : ""));
     }
   }
 
-  /** If no replica has answered in time, all may be slow. So each pass doubles their time. */
   long allowedSilence(long maxSilence) {
-    long first = Math.min(maxSilence, settings.timeout() / PARTS_OF_TIMEOUT);
-    int doublings = Math.min(failures / addresses.count(), MAX_DOUBLINGS);
-    return first > settings.silence() >> doublings ? settings.silence() : first << doublings;
+    return replyTimeout.of(maxSilence);
+  }
+
+  /** Leaves a replica that has exceeded the {@link #allowedSilence}. */
+  void timedOut(long maxSilence, String reason) {
+    replyTimeout.timedOut(maxSilence);
+    drop(Connection.Fault.SILENT, reason);
+  }
+
+  void served(Request request) {
+    diagnosis.served();
+    replyTimeout.served(request.maxSilence, timers.now() - request.lastCopyAt);
   }
 
   /** Closes the connection, and soon tries the next address. */

@@ -45,6 +45,9 @@ public final class Request {
   /** See {@link Outcome.Done}. */
   long sentAt;
 
+  /** When its last copy was sent, by the monotonic clock. */
+  long lastCopyAt;
+
   /** When the present replica first asked for a retry; the maximum if it has not. */
   long busySince = Long.MAX_VALUE;
 

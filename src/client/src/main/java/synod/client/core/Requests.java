@@ -118,6 +118,7 @@ final class Requests {
       request.sentAt = timers.elapsed();
     }
     request.copies++;
+    request.lastCopyAt = timers.now();
     countInFlight(request, 1);
     if (request.kind == Request.Kind.LOCK_RENEWAL && inFlight > 0) {
       long connection = disconnects;
@@ -138,7 +139,7 @@ final class Requests {
   /** The window was slower than estimated. On a new connection, the renewal goes first. */
   private void rescue(Request renewal, long connection) {
     if (connection == disconnects && open.contains(renewal)) {
-      link.drop(Connection.Fault.SILENT, "it does not answer a renewal in time");
+      link.timedOut(renewal.maxSilence, "it does not answer a renewal in time");
     }
   }
 
@@ -178,7 +179,7 @@ final class Requests {
     } else if (request.kind == Request.Kind.QUERY && hasOvertakenACommand(request)) {
       unsent.add(request);
     } else {
-      link.diagnosis().served();
+      link.served(request);
       end(request, request.outcomeOf(reply));
     }
   }
