@@ -59,12 +59,13 @@ public final class DoCommand {
   }
 
   void execute(Call call) {
-    if (carriesExec(call)) {
+    List<Bytes> carried = carried(call);
+    if (isExec(carried)) {
       transactions.exec(call);
-    } else if (carriesCall(call)) {
+    } else if (isCall(carried)) {
       transactions.call(call);
     } else {
-      executeSingle(call, id(call), carried(call));
+      executeSingle(call, id(call), carried);
     }
   }
 
@@ -168,12 +169,18 @@ public final class DoCommand {
 
   /** Whether the request is {@code SYNOD DO ... EXEC}, also with wrong numbers. */
   public static boolean carriesExec(Call call) {
-    List<Bytes> carried = carried(call);
+    return isExec(carried(call));
+  }
+
+  private static boolean isExec(List<Bytes> carried) {
     return carried.size() == 1 && new Arguments(carried).is(0, "EXEC");
   }
 
   static boolean carriesCall(Call call) {
-    List<Bytes> carried = carried(call);
+    return isCall(carried(call));
+  }
+
+  private static boolean isCall(List<Bytes> carried) {
     return carried.size() > 1
         && new Arguments(carried).is(0, "SYNOD")
         && new Arguments(carried).is(1, "CALL");
