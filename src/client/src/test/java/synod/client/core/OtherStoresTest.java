@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import synod.client.core.Replies.Failure;
 import synod.client.core.Replies.Push;
 
-/** Replicas that one simulated cluster cannot have: those of another cluster, and old ones. */
+/** Replicas that a simulated cluster lacks: of another cluster, old, or slow with each reply. */
 final class OtherStoresTest implements Environment, Connection {
   private final List<String> sent = new ArrayList<>();
   private final List<Object> events = new ArrayList<>();
@@ -146,6 +146,27 @@ final class OtherStoresTest implements Environment, Connection {
 
     assertEquals(List.of("SYNOD WATCH k FROM 70", "SYNOD UNWATCH k"), sent);
     assertEquals(List.of(80L), events);
+  }
+
+  @Test
+  void aRenewalBehindRepliesThatTrickleInGoesFirstOnANewConnection() {
+    admit("ours");
+    LockTerms lock = new LockTerms("k", "", 3 * Timers.SECOND, Timers.SECOND, 0);
+    step(() -> core.locks().acquire(lock, new Grants()));
+    answer(1L);
+    answer(80L);
+    for (int i = 0; i < 10; i++) {
+      step(() -> core.submit(Request.query(Request.words("GET", "k"), outcome -> {})));
+    }
+
+    for (int i = 0; i < 4; i++) {
+      now += Timers.SECOND / 2;
+      answer(new byte[0]);
+    }
+    admit("ours");
+
+    assertEquals("b:2", address);
+    assertEquals("SYNOD RENEW k", sent.get(0).replaceAll(" #.*", ""));
   }
 
   private final class Grants implements Claim.Listener {
