@@ -120,6 +120,15 @@ class AlarmsTest {
     return change;
   }
 
+  /** Adds a healthy cluster of the same name, whose targets differ only in this label. */
+  private static Map<String, String> besideANamesake(String label, Map<String, String> change) {
+    Map<String, String> both = new TreeMap<>(change);
+    healthy()
+        .forEach(
+            (name, values) -> both.put(name.replace("}", "," + label + "=\"other\"}"), values));
+    return both;
+  }
+
   private static boolean contains(int[] ids, int wanted) {
     for (int id : ids) {
       if (id == wanted) {
@@ -170,12 +179,20 @@ class AlarmsTest {
     expect("no snapshots", Map.of(of("backup_failing", 2), constant(1)), "SynodBackupsStale");
     expect("a wrong clock", Map.of(of("clock_wrong", 3), constant(1)), "SynodClocksApart");
     expect("a fast clock", Map.of(of("clock_rate_wrong", 3), constant(1)), "SynodClockRatesApart");
+    for (String label : List.of("job", "namespace", "app_kubernetes_io_name")) {
+      expect(
+          "two were killed, by " + label,
+          besideANamesake(label, killed(1, 2)),
+          "SynodNoQuorum",
+          "SynodReplicaDown 2");
+      expect("no metrics, by " + label, besideANamesake(label, unwatched), "SynodNoMetrics");
+    }
     Path file = directory.resolve("tests.yml");
     Files.writeString(
         file,
         "rule_files: ['"
             + ALARMS.toAbsolutePath()
-            + "']\nevaluation_interval: 15s\ntests:\n"
+            + "']\nevaluation_interval: 1m\ntests:\n"
             + String.join("", tests));
 
     Process promtool =

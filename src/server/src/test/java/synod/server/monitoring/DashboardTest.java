@@ -21,7 +21,9 @@ import synod.fixtures.Tools;
 final class DashboardTest {
   private static final Path DASHBOARD = Path.of("src/dist/monitoring/synod-dashboard.json");
   private static final Pattern NAME = Pattern.compile("\\bsynod_\\w+");
-  private static final String OF_ONE_CLUSTER = "{cluster_name=\"$cluster\"";
+  private static final String OF_ONE_CLUSTER =
+      "{cluster_name=\"$cluster\",job=\"$job\",namespace=\"$namespace\""
+          + ",app_kubernetes_io_name=\"$release\"";
 
   private final ObjectMapper json = new ObjectMapper();
 
