@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
@@ -88,7 +89,10 @@ final class HangupSignal {
               Proxy.newProxyInstance(
                   HangupSignal.class.getClassLoader(), new Class<?>[] {handler}, calls));
     } catch (ReflectiveOperationException e) {
-      LoggerFactory.getLogger(HangupSignal.class).debug("SIGHUP cannot be handled here", e);
+      LoggerFactory.getLogger(HangupSignal.class)
+          .warn(
+              "SIGHUP will not reload the settings, since this JVM cannot handle it: {}",
+              Objects.requireNonNullElse(e.getCause(), e).toString());
     }
   }
 }

@@ -351,6 +351,11 @@ public final class DataDirectory implements AutoCloseable {
     return List.copyOf(notes);
   }
 
+  /** Whether the file system can bypass the page cache, which may hide damage on the disk. */
+  public boolean canReadDirectly() {
+    return DurableFiles.canReadDirectly(path.resolve(Identity.FILE));
+  }
+
   /** One line for each long task that is under way, such as a snapshot that is being loaded. */
   public List<String> progress() {
     return progress.lines();

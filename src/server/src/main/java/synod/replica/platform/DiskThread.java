@@ -116,6 +116,11 @@ public final class DiskThread implements Disk {
       otherMembers = Optional.of(e);
     }
     directory.notes().forEach(note -> LOG.warn("{}", note));
+    if (!directory.canReadDirectly()) {
+      LOG.info(
+          "verifies snapshots through the page cache, since {} has no direct I/O",
+          settings.dataOf(self));
+    }
     DiskThread disk =
         new DiskThread(
             directory,

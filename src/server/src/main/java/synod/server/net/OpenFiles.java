@@ -1,6 +1,8 @@
 package synod.server.net;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -20,20 +22,25 @@ public final class OpenFiles {
   /** If the limit is too low for the reserve, clients get this fraction of it. */
   private static final int CLIENT_FRACTION = 8;
 
-  private static final OptionalLong LIMIT = readLimit();
+  private static final OptionalLong LIMIT = readLimit(Path.of("/proc/self/limits"));
 
   private OpenFiles() {}
 
-  /** The soft limit of this process at its start. Empty where the system has no {@code /proc}. */
+  /** The soft limit of this process at its start. Empty where the system has none. */
   public static OptionalLong limit() {
     return LIMIT;
   }
 
-  private static OptionalLong readLimit() {
+  /** The file comes first, since the JVM's management classes would slow down each start. */
+  static OptionalLong readLimit(Path limits) {
     try {
-      return limit(Files.readString(Path.of("/proc/self/limits")));
-    } catch (IOException notLinux) {
-      return OptionalLong.empty();
+      return limit(Files.readString(limits));
+    } catch (IOException noProc) {
+      long limit =
+          ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+              ? unix.getMaxFileDescriptorCount()
+              : 0;
+      return limit > 0 ? OptionalLong.of(limit) : OptionalLong.empty();
     }
   }
 

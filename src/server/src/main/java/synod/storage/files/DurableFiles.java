@@ -9,7 +9,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -173,8 +172,8 @@ public final class DurableFiles {
     int most = (int) Math.min(PIECE, size(path) / BLOCK * BLOCK + BLOCK);
     ByteBuffer piece = ByteBuffer.allocateDirect(most + BLOCK).alignedSlice(BLOCK).limit(most);
     try (FileChannel file =
-        from == From.DISK
-            ? openDirect(path, piece)
+        from == From.DISK && canReadDirectly(path, piece.duplicate())
+            ? openDirect(path)
             : FileChannel.open(path, StandardOpenOption.READ)) {
       while (!job.isCancelled() && file.position() < file.size() && file.read(piece) > 0) {
         byte[] bytes = new byte[piece.flip().remaining()];
@@ -187,15 +186,22 @@ public final class DurableFiles {
     }
   }
 
-  /** Reads past the page cache, unless the file system refuses to read into such a buffer. */
-  private static FileChannel openDirect(Path path, ByteBuffer buffer) throws IOException {
-    OpenOption[] options = {StandardOpenOption.READ, ExtendedOpenOption.DIRECT};
-    try (FileChannel attempt = FileChannel.open(path, options)) {
-      attempt.read(buffer.duplicate());
-      return FileChannel.open(path, options);
-    } catch (UnsupportedOperationException | IOException e) {
-      return FileChannel.open(path, StandardOpenOption.READ);
+  /** Whether {@link From#DISK} works for this file. If not, it reads through the page cache. */
+  public static boolean canReadDirectly(Path path) {
+    return canReadDirectly(path, ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK));
+  }
+
+  private static boolean canReadDirectly(Path path, ByteBuffer buffer) {
+    try (FileChannel attempt = openDirect(path)) {
+      attempt.read(buffer);
+      return true;
+    } catch (UnsupportedOperationException | IOException refused) {
+      return false;
     }
+  }
+
+  private static FileChannel openDirect(Path path) throws IOException {
+    return FileChannel.open(path, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
   }
 
   public static void syncNames(Path directory) {

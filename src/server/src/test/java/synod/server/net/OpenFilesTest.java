@@ -2,8 +2,10 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +23,11 @@ class OpenFilesTest {
   })
   void limitsClientsToTheFilesBeyondTheReserve(long limit, int wanted, int clients) {
     assertEquals(clients, OpenFiles.forClients(limit, wanted));
+  }
+
+  @Test
+  void findsTheSameLimitWithoutProc(@TempDir Path empty) {
+    assertEquals(OpenFiles.limit(), OpenFiles.readLimit(empty.resolve("limits")));
   }
 
   @Test
