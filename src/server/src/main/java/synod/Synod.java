@@ -29,6 +29,7 @@ import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
 import synod.transport.EventLoopThread;
 import synod.transport.NotifySocket;
+import synod.transport.Sockets;
 
 /**
  * A replica and its server inside an application. It has an actor system and threads of its own,
@@ -46,7 +47,7 @@ public final class Synod implements Extension, AutoCloseable {
   private static final Id ID = new Id();
 
   private final CompletableFuture<String> failure = new CompletableFuture<>();
-  private final EventLoopThread loop = EventLoopThread.start("loop");
+  private final EventLoopThread loop;
   private final RunningReplica replica;
   private final Server server;
 
@@ -63,6 +64,7 @@ public final class Synod implements Extension, AutoCloseable {
       Optional<Consumer<LiveSettings>> log) {
     settings.warnings().forEach(LOG::warn);
     self.listen().loopbackWarning(self.id()).ifPresent(LOG::warn);
+    this.loop = EventLoopThread.start("loop", Sockets.best(settings.dataOf(self.id())));
     try {
       this.replica = RunningReplica.open(settings, self.id(), loop, failure::complete);
     } catch (RuntimeException e) {

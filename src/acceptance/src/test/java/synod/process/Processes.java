@@ -55,6 +55,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   private List<Integer> members = ALL;
   private List<Integer> ids = ALL;
   private int abroad = 4;
+  private int withoutEpoll;
 
   /** With options for each JVM. */
   public Processes(String... options) {
@@ -247,9 +248,17 @@ public final class Processes implements ClientPorts, AutoCloseable {
       program.addAll(ENVIRONMENT_ABROAD);
       all.addAll(OPTIONS_ABROAD);
     }
+    if (id == withoutEpoll) {
+      all.add("-Dio.netty.transport.noNative=true");
+    }
     Optional.ofNullable(versions.get(id)).ifPresent(all::add);
     String[] given = all.toArray(String[]::new);
     running.put(id, ReplicaProcess.startBy(program, configuration, id, data(id), given));
+  }
+
+  /** From its next start on, this one replica uses the sockets of Java. */
+  public void useJavaSockets(int id) {
+    withoutEpoll = id;
   }
 
   /** From its next start on, the replica has these classes before those of this version. */

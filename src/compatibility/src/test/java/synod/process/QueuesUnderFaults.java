@@ -45,7 +45,10 @@ abstract class QueuesUnderFaults {
   private static final int IDLE_CONNECTIONS = 20 + 3 + 3 + 2 + 1 + 2;
 
   private static final int STAYING = 1;
-  private static final List<Integer> LEADERS = List.of(2, 3);
+  private static final int WITH_JAVA_SOCKETS = 3;
+
+  /** They take turns, so each kind of fault hits each kind of socket. */
+  private static final List<Integer> LEADERS = List.of(2, WITH_JAVA_SOCKETS);
 
   private enum Fault {
     STOP,
@@ -54,7 +57,7 @@ abstract class QueuesUnderFaults {
   }
 
   private static final List<Fault> FAULTS =
-      List.of(Fault.STOP, Fault.KILL, Fault.CUT, Fault.KILL, Fault.STOP, Fault.CUT);
+      List.of(Fault.STOP, Fault.KILL, Fault.CUT, Fault.STOP, Fault.KILL, Fault.CUT);
 
   private final Processes processes = new Processes("-Xmx256m");
 
@@ -63,7 +66,9 @@ abstract class QueuesUnderFaults {
 
   @BeforeAll
   void start(@TempDir Path directory) {
+    processes.useJavaSockets(WITH_JAVA_SOCKETS);
     processes.startThree(directory, timeouts() + "clients.max-connections = " + WAITERS);
+    assertEquals(1, processes.told(WITH_JAVA_SOCKETS, "uses Java's sockets").size());
   }
 
   @AfterAll

@@ -228,7 +228,7 @@ class ChangingMembersTest extends NetworkFixture {
             Optional.empty());
     OutgoingConnection connection =
         new OutgoingConnection(
-            loop.group().next(),
+            loop,
             settings,
             at,
             new FrameCodec(new Plain()),

@@ -109,7 +109,7 @@ public final class Server implements AutoCloseable {
     ServerBootstrap listener =
         new ServerBootstrap()
             .group(loop.group())
-            .channel(Sockets.serverChannel())
+            .channel(loop.sockets().serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 511)
             .option(ChannelOption.RCVBUF_ALLOCATOR, Sockets.acceptingMany())

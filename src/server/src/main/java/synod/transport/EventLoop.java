@@ -1,6 +1,7 @@
 package synod.transport;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import synod.base.Invariant;
@@ -52,6 +53,11 @@ public interface EventLoop extends Clock {
 
   /** For short work that may wait for a disk. Its tasks do not wait for each other. */
   Executor pool();
+
+  /** Empty if the loop has no sockets of the operating system. */
+  default Optional<Sockets> realSockets() {
+    return Optional.empty();
+  }
 
   /** Asserts that the caller is a task of this loop. */
   default void check() {

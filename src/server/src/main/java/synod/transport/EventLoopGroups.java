@@ -17,8 +17,8 @@ final class EventLoopGroups {
   private EventLoopGroups() {}
 
   /** A group of one thread, for the channels of {@link Sockets}. */
-  static EventLoopGroup create(ThreadFactory threads) {
-    return hasIoHandlers() ? Netty42.create(threads) : createWithNetty41(threads);
+  static EventLoopGroup create(Sockets sockets, ThreadFactory threads) {
+    return hasIoHandlers() ? Netty42.create(sockets, threads) : createWithNetty41(sockets, threads);
   }
 
   private static boolean hasIoHandlers() {
@@ -32,8 +32,8 @@ final class EventLoopGroups {
 
   /** Netty 4.2 still has these classes, but they cannot take an {@link EpollHandler}. */
   @SuppressWarnings("deprecation")
-  private static EventLoopGroup createWithNetty41(ThreadFactory threads) {
-    if (Sockets.isNative()) {
+  private static EventLoopGroup createWithNetty41(Sockets sockets, ThreadFactory threads) {
+    if (sockets.isNative()) {
       return new EpollEventLoopGroup(1, threads);
     }
     return new NioEventLoopGroup(1, threads);
@@ -41,11 +41,11 @@ final class EventLoopGroups {
 
   /** A class of its own, because the JVM cannot verify it against Netty 4.1. */
   private static final class Netty42 {
-    static EventLoopGroup create(ThreadFactory threads) {
+    static EventLoopGroup create(Sockets sockets, ThreadFactory threads) {
       return new MultiThreadIoEventLoopGroup(
           1,
           threads,
-          Sockets.isNative()
+          sockets.isNative()
               ? loop -> new EpollHandler(EpollIoHandler.newFactory().newHandler(loop))
               : NioIoHandler.newFactory());
     }

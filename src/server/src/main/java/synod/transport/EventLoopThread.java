@@ -5,6 +5,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,17 +25,32 @@ import org.slf4j.LoggerFactory;
 public final class EventLoopThread implements EventLoop, AutoCloseable {
   private static final int CLOSE_TIMEOUT_SECONDS = 5;
 
+  private final Sockets sockets;
   private final EventLoopGroup group;
   private final io.netty.channel.EventLoop loop;
 
-  private EventLoopThread(EventLoopGroup group) {
-    this.group = group;
+  private EventLoopThread(String name, Sockets sockets) {
+    this.sockets = sockets;
+    this.group = EventLoopGroups.create(sockets, new DefaultThreadFactory(name));
     this.loop = group.next();
   }
 
   /** {@code name} is the name of the thread. */
   public static EventLoopThread start(String name) {
-    return new EventLoopThread(EventLoopGroups.create(new DefaultThreadFactory(name)));
+    return start(name, Sockets.best());
+  }
+
+  public static EventLoopThread start(String name, Sockets sockets) {
+    return new EventLoopThread(name, sockets);
+  }
+
+  public Sockets sockets() {
+    return sockets;
+  }
+
+  @Override
+  public Optional<Sockets> realSockets() {
+    return Optional.of(sockets);
   }
 
   /** Runs tasks on this thread, in order. */

@@ -35,7 +35,7 @@ public final class NotifySocket {
 
   /** Sends assignments such as {@code READY=1}. */
   public void send(List<String> assignments) {
-    if (!Sockets.isNative()) {
+    if (!loop.sockets().isNative()) {
       runCommand(assignments);
       return;
     }
@@ -68,7 +68,10 @@ public final class NotifySocket {
     CompletableFuture.runAsync(
         () -> {
           try {
-            new ProcessBuilder(line).inheritIO().start();
+            int code = new ProcessBuilder(line).inheritIO().start().onExit().join().exitValue();
+            if (code != 0) {
+              LOG.warn("cannot tell the service manager: systemd-notify ended with code {}", code);
+            }
           } catch (IOException e) {
             warn(e);
           }

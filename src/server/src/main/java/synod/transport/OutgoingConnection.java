@@ -51,6 +51,7 @@ final class OutgoingConnection {
   private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final EventLoop loop;
+  private final Sockets sockets;
   private final TransportSettings settings;
   private final TransportSettings.Member peer;
   private final FrameCodec frames;
@@ -83,13 +84,14 @@ final class OutgoingConnection {
   private int attempts = QUICK_ATTEMPTS;
 
   OutgoingConnection(
-      EventLoop loop,
+      EventLoopThread loop,
       TransportSettings settings,
       TransportSettings.Member peer,
       FrameCodec frames,
       PeerCompatibility compatibility,
       TcpNetwork.Listener listener) {
-    this.loop = loop;
+    this.loop = loop.group().next();
+    this.sockets = loop.sockets();
     this.settings = settings;
     this.peer = peer;
     this.frames = frames;
@@ -182,7 +184,7 @@ final class OutgoingConnection {
   private void open(InetSocketAddress address) {
     new Bootstrap()
         .group(loop)
-        .channel(Sockets.clientChannel())
+        .channel(sockets.clientChannel())
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
         .option(

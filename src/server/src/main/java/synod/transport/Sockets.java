@@ -3,40 +3,63 @@ package synod.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Chooses the socket implementation: epoll where Netty's native library is available, else the
- * sockets of Java, which take more CPU.
+ * The socket implementation of an event loop: epoll where Netty's native library is available, else
+ * the sockets of Java, which take more CPU.
  */
 public final class Sockets {
-  private static final boolean NATIVE = Epoll.isAvailable();
-
   /** The passes of a busy event loop are long, and after a failover many clients come at once. */
   private static final int ACCEPTS_PER_PASS = 128;
 
-  private Sockets() {}
+  private final Optional<String> fallback;
 
-  static boolean isNative() {
-    return NATIVE;
+  private Sockets(Optional<String> fallback) {
+    this.fallback = fallback;
   }
 
-  static Class<? extends SocketChannel> clientChannel() {
-    return NATIVE ? EpollSocketChannel.class : NioSocketChannel.class;
+  /** Epoll if possible. Its library may be unpacked in these directories if the usual ones fail. */
+  public static Sockets best(Path... directories) {
+    return new Sockets(NativeLibrary.load(List.of(directories)));
   }
 
-  public static Class<? extends ServerSocketChannel> serverChannel() {
-    return NATIVE ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  /** The sockets of Java, also where epoll is available. */
+  public static Sockets ofJava(String reason) {
+    return new Sockets(Optional.of(reason));
+  }
+
+  /** The name of the implementation in INFO. */
+  public String name() {
+    return isNative() ? "epoll" : "nio";
+  }
+
+  /** The reason for the sockets of Java; empty with epoll. */
+  public Optional<String> fallback() {
+    return fallback;
+  }
+
+  boolean isNative() {
+    return fallback.isEmpty();
+  }
+
+  Class<? extends SocketChannel> clientChannel() {
+    return isNative() ? EpollSocketChannel.class : NioSocketChannel.class;
+  }
+
+  public Class<? extends ServerSocketChannel> serverChannel() {
+    return isNative() ? EpollServerSocketChannel.class : JavaSocket.Listener.class;
   }
 
   /**

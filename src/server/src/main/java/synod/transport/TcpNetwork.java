@@ -110,7 +110,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     this.frames = new FrameCodec(codec);
     this.compatibility = new PeerCompatibility(settings);
     Function<TransportSettings.Member, OutgoingConnection> opener =
-        peer -> new OutgoingConnection(this.loop, settings, peer, frames, compatibility, listener);
+        peer -> new OutgoingConnection(loop, settings, peer, frames, compatibility, listener);
     this.peers = new Peers(settings.self(), opener);
     this.sideLinks = new SideLinks(opener);
     peers.setMembers(TransportSettings.membersOf(settings.epoch().get()));
@@ -207,7 +207,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(on.group())
-            .channel(Sockets.serverChannel())
+            .channel(on.sockets().serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childHandler(

@@ -32,6 +32,8 @@
  * <ul>
  *   <li>Work for connections in one pass of the event loop ({@code TimeSlices}). Bound: 256 slices,
  *       and then 25 ms. At the bound: the others wait until timers and links have run.
+ *   <li>Input that one socket of Java has read ahead ({@code JavaSocket}). Bound: 32 KiB. At the
+ *       bound: the rest stays in the kernel.
  *   <li>Messages to one peer ({@code OutgoingConnection}). Bound: 24 MiB; none while it is not
  *       connected ({@code links.max-queue}). At the bound: they are dropped.
  *   <li>One incoming message ({@code IncomingConnection}). Bound: a third of the heap, so that

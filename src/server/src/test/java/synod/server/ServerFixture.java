@@ -5,6 +5,7 @@ import org.junit.jupiter.api.BeforeEach;
 import synod.replica.api.Replica;
 import synod.server.call.ServerSettings;
 import synod.transport.EventLoopThread;
+import synod.transport.Sockets;
 
 /**
  * A server with small limits on a free port, in front of a {@link SoleReplica}. It is for what only
@@ -13,7 +14,7 @@ import synod.transport.EventLoopThread;
 public abstract class ServerFixture {
   public static final int MIB = 1024 * 1024;
 
-  public final EventLoopThread loop = EventLoopThread.start("server");
+  public final EventLoopThread loop = EventLoopThread.start("server", sockets());
   public final SoleReplica sole = new SoleReplica(loop);
   public final Replica replica = sole.service();
   public Server server;
@@ -28,6 +29,11 @@ public abstract class ServerFixture {
     server.close();
     sole.close();
     loop.close();
+  }
+
+  /** The constructor calls this, so it must use no field. */
+  public Sockets sockets() {
+    return Sockets.best();
   }
 
   /** The replica, or a {@link Tap} in front of it. */

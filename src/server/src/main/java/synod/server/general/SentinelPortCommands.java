@@ -17,7 +17,7 @@ import synod.server.call.Subcommands;
 import synod.server.discovery.SentinelCommands;
 import synod.server.monitoring.InfoText;
 import synod.server.monitoring.ReplicaInfo;
-import synod.transport.Clock;
+import synod.transport.EventLoop;
 
 /**
  * The commands with which a client greets the port that is only a sentinel. Many libraries send the
@@ -33,12 +33,11 @@ public final class SentinelPortCommands {
       ServerSettings settings,
       SentinelCommands sentinel,
       Connections connections,
-      Clock clock) {
+      EventLoop loop) {
     this.replica = replica;
     this.cluster = settings.cluster();
     info.add(
-        "Server",
-        new ReplicaInfo(replica, settings, new ServerStats(clock), clock)::sentinelServer);
+        "Server", new ReplicaInfo(replica, settings, new ServerStats(loop), loop)::sentinelServer);
     info.add("Clients", () -> Map.of("connected_clients", connections.present().count()));
     info.add("Sentinel", sentinel::info);
   }

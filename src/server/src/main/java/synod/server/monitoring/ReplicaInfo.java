@@ -22,7 +22,8 @@ import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.store.caches.Caches;
 import synod.store.tables.SpaceDirectory;
-import synod.transport.Clock;
+import synod.transport.EventLoop;
+import synod.transport.Sockets;
 
 /** The sections of INFO about the process, the replica and its data. */
 public final class ReplicaInfo {
@@ -32,13 +33,14 @@ public final class ReplicaInfo {
       Set.of("redis_version", "redis_mode", "run_id", "tcp_port", "uptime_in_seconds");
 
   private final Diagnostics replica;
-  private final Clock clock;
+  private final EventLoop loop;
   private final ServerSettings settings;
   private final ServerStats stats;
   private final ProcessUsage usage = new ProcessUsage();
 
-  public ReplicaInfo(Diagnostics replica, ServerSettings settings, ServerStats stats, Clock clock) {
-    this.clock = clock;
+  public ReplicaInfo(
+      Diagnostics replica, ServerSettings settings, ServerStats stats, EventLoop loop) {
+    this.loop = loop;
     this.stats = stats;
     this.settings = settings;
     this.replica = replica;
@@ -58,11 +60,16 @@ public final class ReplicaInfo {
     lines.put("synod_version", SYNOD_VERSION);
     lines.put("os", property("os.name") + " " + property("os.version") + " " + property("os.arch"));
     lines.put("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
+    loop.realSockets().ifPresent(sockets -> lines.put("multiplexing_api", sockets.name()));
+    // redis-py parses a value with an equals sign as a map.
+    loop.realSockets()
+        .flatMap(Sockets::fallback)
+        .ifPresent(reason -> lines.put("multiplexing_fallback", reason.replace('=', ' ')));
     lines.put("process_id", ProcessHandle.current().pid());
     String run = settings.cluster() + " " + status.self() + " " + status.incarnation();
     lines.put("run_id", Sha1.hex(Bytes.utf8(run)).utf8());
     lines.put("tcp_port", settings.port());
-    lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, clock.timeOfDay()));
+    lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, loop.timeOfDay()));
     lines.put("replica_id", status.self());
     lines.put("incarnation", status.incarnation());
     lines.put("uptime_in_seconds", status.uptimeMs() / 1000);
@@ -133,7 +140,7 @@ public final class ReplicaInfo {
     StatusFields.of(replica.status())
         .forEach((name, value) -> lines.put(name.replace('.', '_'), value));
     lines.putAll(EpochCommands.leaseFields(replica));
-    lines.putAll(BackupFields.of(replica, clock.timeOfDay()));
+    lines.putAll(BackupFields.of(replica, loop.timeOfDay()));
     return lines;
   }
 

@@ -1,6 +1,7 @@
 package synod.server.net;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -19,11 +20,15 @@ import jdk.net.ExtendedSocketOptions;
  *
  * <p>A job that is sent to a vanished worker is lost. So a connection that has used a blocking
  * command is probed each second, and counts as silent long before it is closed. The sockets of Java
- * offer neither this nor the bound for unacknowledged bytes: both need epoll.
+ * do not show unanswered probes, so there the kernel closes such a connection after a few. They
+ * have no bound for unacknowledged bytes but that of the system.
  */
 final class KeepAlive {
   private static final int PROBES = 3;
   private static final int WORKER_PROBE_SECONDS = 1;
+
+  /** With fewer, a lossy network would close the connections of healthy workers. */
+  private static final int WORKER_PROBES = 4;
 
   /** The kernel counts unanswered probes in one byte. */
   private static final int MOST_PROBES = 127;
@@ -59,33 +64,39 @@ final class KeepAlive {
           .setTcpKeepCnt(PROBES)
           .setTcpUserTimeout((int) TimeUnit.SECONDS.toMillis(2L * idle));
     } else {
-      // An option that the system lacks is ignored.
-      channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idle);
-      channel
-          .config()
-          .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
-      channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+      configureJavaSocket(channel.config(), idle, interval, PROBES);
     }
   }
 
+  /** An option that the system lacks is ignored. */
+  private static void configureJavaSocket(
+      ChannelConfig config, int idle, int interval, int probes) {
+    config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idle);
+    config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), interval);
+    config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), probes);
+  }
+
   /**
-   * Probes more often from now on. The connection is not closed any sooner, because {@code
-   * TCP_USER_TIMEOUT} overrides the number of probes.
+   * Probes more often from now on. With epoll the connection is not closed any sooner, because
+   * {@code TCP_USER_TIMEOUT} overrides the number of probes.
    */
   void probeAsWorker() {
     if (isWorker || idleSeconds == 0) {
       return;
     }
     isWorker = true;
-    if (channel instanceof EpollSocketChannel socket) {
-      try {
+    try {
+      if (channel instanceof EpollSocketChannel socket) {
         socket
             .config()
             .setTcpKeepIdle(WORKER_PROBE_SECONDS)
             .setTcpKeepIntvl(Math.max(WORKER_PROBE_SECONDS, 2 * idleSeconds / MOST_PROBES));
-      } catch (ChannelException closed) {
-        isWorker = false;
+      } else {
+        configureJavaSocket(
+            channel.config(), WORKER_PROBE_SECONDS, WORKER_PROBE_SECONDS, WORKER_PROBES);
       }
+    } catch (ChannelException closed) {
+      isWorker = false;
     }
   }
 

@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import synod.server.net.TcpState.Phase;
 import synod.transport.EventLoop;
+import synod.transport.JavaSocket;
+import synod.transport.JavaSocket.Peer;
 
 /**
  * Tells calls whether their replies have reached the socket. Only the event loop uses it.
  *
  * <p>A client that has closed its side may still read, as {@code nc -N} does, or it may have gone.
  * Both look the same until they are sent something: one acknowledges it, and the other resets the
- * connection (RFC 9293, 3.6.1). So a reply to such a client counts only once it is acknowledged.
- * The sockets of Java do not show that: it needs epoll.
+ * connection (RFC 9293, 3.6.1). So a reply to such a client counts only once it is acknowledged. A
+ * {@link JavaSocket} shows only the reset, so there the reply counts if none comes in time.
  *
  * <p>Only the kernel knows whether the client has closed its side. The channel learns it by a read,
  * and a long slot or a pause may have kept the event loop from that.
@@ -24,6 +26,12 @@ import synod.transport.EventLoop;
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class Receipts {
   private static final long LOOK_MS = 5;
+
+  /** A round trip and some retransmissions. It is below the timeout of a closing connection. */
+  private static final long RESET_NANOS = Duration.ofSeconds(2).toNanos();
+
+  /** Each check of a {@link JavaSocket} opens a selector. */
+  private static final Duration RESET_CHECK = Duration.ofMillis(50);
 
   private final Channel channel;
   private final EventLoop loop;
@@ -59,15 +67,23 @@ final class Receipts {
     }
     inBuffer = List.of();
     open++;
-    boolean hadClosed = TcpState.of(channel).filter(tcp -> tcp.phase() != Phase.OPEN).isPresent();
+    boolean hadClosed = mayHaveClosed();
     written.addListener(
         done -> {
-          if (done.isSuccess() && (hadClosed || hasClosedSince())) {
-            awaitAcknowledgement(receipts);
-          } else {
+          if (!done.isSuccess() || !(hadClosed || hasClosedSince())) {
             end(receipts, done.isSuccess());
+          } else if (channel instanceof JavaSocket socket) {
+            awaitReset(socket, receipts, loop.now());
+          } else {
+            awaitAcknowledgement(receipts);
           }
         });
+  }
+
+  private boolean mayHaveClosed() {
+    return channel instanceof JavaSocket socket
+        ? socket.peer() != Peer.OPEN
+        : TcpState.of(channel).filter(tcp -> tcp.phase() != Phase.OPEN).isPresent();
   }
 
   private boolean hasClosedSince() {
@@ -82,6 +98,16 @@ final class Receipts {
       loop.after(Duration.ofMillis(LOOK_MS), () -> awaitAcknowledgement(receipts));
     } else {
       end(receipts, mayRead);
+    }
+  }
+
+  private void awaitReset(JavaSocket socket, List<Consumer<Boolean>> receipts, long writtenAt) {
+    boolean isOverdue = loop.now() - writtenAt >= RESET_NANOS;
+    Peer peer = socket.peer();
+    if (isOverdue || peer == Peer.OPEN || peer == Peer.RESET) {
+      end(receipts, peer != Peer.RESET);
+    } else {
+      loop.after(RESET_CHECK, () -> awaitReset(socket, receipts, writtenAt));
     }
   }
 

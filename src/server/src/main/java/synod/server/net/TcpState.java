@@ -5,10 +5,11 @@ import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.epoll.EpollTcpInfo;
 import java.util.Optional;
+import synod.transport.JavaSocket;
 
 /**
- * What the kernel knows of a connection: see {@code TCP_INFO} in tcp(7). The sockets of Java do not
- * tell it, so it needs epoll.
+ * What the kernel knows of a connection: see {@code TCP_INFO} in tcp(7). A {@link JavaSocket} tells
+ * only the phase, and counts as open while much unread input hides its end.
  *
  * @param hasUnacknowledged whether sent bytes wait for their acknowledgement
  * @param owesAnswer whether the peer has left a probe or a retransmission unanswered
@@ -53,7 +54,20 @@ public record TcpState(
         return Optional.of(CLOSED);
       }
     }
+    if (channel instanceof JavaSocket socket) {
+      return Optional.of(of(socket));
+    }
     return channel instanceof Source source ? Optional.of(source.tcpState()) : Optional.empty();
+  }
+
+  private static TcpState of(JavaSocket socket) {
+    Phase phase =
+        switch (socket.isOutputShutdown() ? JavaSocket.Peer.RESET : socket.peer()) {
+          case OPEN, UNKNOWN -> Phase.OPEN;
+          case CLOSED -> Phase.PEER_HAS_CLOSED;
+          case RESET -> Phase.OVER;
+        };
+    return new TcpState(phase, false, false, Long.MAX_VALUE, 0);
   }
 
   private static TcpState of(EpollTcpInfo tcp) {
@@ -73,6 +87,8 @@ public record TcpState(
 
   /** Whether {@link #of(Channel)} has a result. This costs no system call. */
   static boolean isKnown(Channel channel) {
-    return channel instanceof EpollSocketChannel || channel instanceof Source;
+    return channel instanceof EpollSocketChannel
+        || channel instanceof JavaSocket
+        || channel instanceof Source;
   }
 }

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.replica.api.Replica;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
@@ -15,8 +18,7 @@ import synod.server.Tap;
 import synod.store.KvStateMachine;
 
 /** Only the kernel knows whether a worker has closed its socket, or just its side of it. */
-@EnabledOnOs(OS.LINUX)
-final class ClosingWorkersTest extends ServerFixture {
+class ClosingWorkersTest extends ServerFixture {
 
   private final Tap tap = new Tap(replica, loop::await);
 
@@ -48,18 +50,45 @@ final class ClosingWorkersTest extends ServerFixture {
   }
 
   /** The event loop applies the slot, so it cannot see the client go before it writes the reply. */
-  @Test
-  void aClientThatClosesDuringTheSlotOfItsPopLeavesTheItem() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 6000})
+  void aClientThatClosesDuringTheSlotOfItsPopLeavesTheItem(int unreadPings) throws IOException {
     RawClient client = popping();
+    applyAfter(() -> client.send("PING\r\n".repeat(unreadPings)).close());
+    assertThatTheItemComesBack();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2000, 3500})
+  void requestsThatArriveDuringTheSlotOfAPopAreAnsweredInOrder(int count) throws IOException {
+    List<String> words = IntStream.range(0, count).mapToObj(Integer::toString).toList();
+    try (RawClient client = popping()) {
+      applyAfter(() -> client.send("ECHO " + String.join("\r\nECHO ", words) + "\r\n"));
+
+      assertEquals("[jobs, a]", client.reply());
+      for (String word : words) {
+        assertEquals(word, client.reply());
+      }
+    }
+    awaitUntil("nothing is held", () -> ask("INFO clients").contains("held_pops:0"));
+    assertEquals("[]", ask("LRANGE jobs 0 -1"));
+  }
+
+  /** Releases the pop. The event loop runs the action at the start of its slot. */
+  private void applyAfter(Executable action) {
     replica.measureWith(
         new KvStateMachine.Meter() {
+          private boolean hasRun;
+
           @Override
           public void begins() {
-            assertDoesNotThrow(client::close);
+            if (!hasRun) {
+              hasRun = true;
+              assertDoesNotThrow(action);
+            }
           }
         });
     tap.releaseAll();
-    assertThatTheItemComesBack();
   }
 
   /** The pop is on its way to the log. */
@@ -83,7 +112,7 @@ final class ClosingWorkersTest extends ServerFixture {
     awaitUntil("the item is back", () -> ask("LRANGE jobs 0 -1").equals("[a]"));
   }
 
-  private String ask(String request) throws IOException {
+  String ask(String request) throws IOException {
     try (RawClient client = new RawClient(server)) {
       return client.send(request + "\r\n").reply();
     }

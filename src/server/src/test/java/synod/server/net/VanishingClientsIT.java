@@ -25,6 +25,7 @@ import synod.server.Server;
 import synod.server.SoleReplica;
 import synod.server.call.ServerSettings;
 import synod.transport.EventLoopThread;
+import synod.transport.Sockets;
 
 /**
  * Clients on a machine whose link goes down, so that their connections neither answer nor close.
@@ -88,10 +89,14 @@ final class VanishingClientsIT {
       try (EventLoopThread loop = EventLoopThread.start("server");
           Server patient = open(loop, ServerSettings.DEFAULT_KEEP_ALIVE);
           Server strict = open(loop, Duration.ofSeconds(1));
+          EventLoopThread javaLoop = EventLoopThread.start("java", Sockets.ofJava("a test"));
+          Server withoutEpoll = open(javaLoop, ServerSettings.DEFAULT_KEEP_ALIVE);
           RawClient near = new RawClient(patient)) {
         Process worker = far(patient, "BRPOP", "jobs", "0");
         awaitUntil("the far worker waits", () -> count(patient, " flags=b ") == 1);
         near.call("BRPOP", "jobs", "0");
+        far(withoutEpoll, "BRPOP", "jobs", "0");
+        awaitUntil("another one waits", () -> count(withoutEpoll, " flags=b ") == 1);
         far(strict, "BRPOP", "jobs", "0");
         far(strict, "SUBSCRIBE", "quiet");
         far(strict, "SUBSCRIBE", "busy");
@@ -108,6 +113,9 @@ final class VanishingClientsIT {
         ask(patient, "LPUSH", "jobs", "second");
         awaitUntil("the strict server closes all", () -> count(strict, " addr=10.0.0.2:") == 0);
         assertEquals(":1", ask(patient, "LLEN", "jobs"));
+        awaitUntil("Java's socket closes", () -> count(withoutEpoll, " addr=10.0.0.2:") == 0);
+        ask(withoutEpoll, "LPUSH", "jobs", "kept");
+        assertEquals(":1", ask(withoutEpoll, "LLEN", "jobs"));
 
         setLink("up");
         String job = RawClient.frame("jobs", "second");
