@@ -40,6 +40,8 @@ record HeapOptions(String given, LongSupplier machine) {
       Pattern.compile("-XX:[+-]Use(CompressedOops|CompactObjectHeaders)\\b");
   private static final Pattern FIXED_GENERATIONS = Pattern.compile("-XX:\\+Use(Serial|Parallel)GC");
   private static final Pattern YOUNG = Pattern.compile("-Xmn|NewSize=|NewRatio=");
+  private static final Pattern START =
+      Pattern.compile("-Xm[sn]|NewSize=|(Initial|Min)HeapSize=|InitialRAMPercentage=");
   private static final String SIZE = "(\\d{1,15})([kKmMgGtT]?)\\b";
   private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC\\b");
   private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
@@ -83,6 +85,10 @@ record HeapOptions(String given, LongSupplier machine) {
   List<String> options(Share share) {
     List<String> options = new ArrayList<>();
     long heap = size(HEAP).orElseGet(() -> addSize(share, options));
+    // A heap never shrinks below its initial size, which by default is 1/64 of the machine.
+    if (size(HEAP).isEmpty() || (heap >= SMALL_START && !START.matcher(given).find())) {
+      options.add(0, "-Xms" + (SMALL_START >> 20) + "m");
+    }
     if (!COLLECTOR.matcher(given).find()) {
       options.addAll(heap <= LARGEST_SERIAL ? serial() : garbageFirst());
     } else if (heap > LARGEST_SERIAL && hasLargeYoungGeneration()) {
@@ -138,7 +144,6 @@ record HeapOptions(String given, LongSupplier machine) {
             .map(found -> (long) (memory * Double.parseDouble(found.group(1)) / 100))
             .orElseGet(() -> share.of(memory));
     long heap = Math.max(part, size(FIRST_HEAP).orElse(SMALL_START));
-    options.add("-Xms" + (SMALL_START >> 20) + "m");
     options.add("-Xmx" + (Math.max(heap, SMALL_START) >> 10) + "k");
     return heap;
   }

@@ -74,6 +74,22 @@ class HeapOptionsTest {
     assertEquals(layout, String.join(" ", options));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', true",
+    "-Xmx1g, true",
+    "-Xmx8g, true",
+    "-Xmx80m, false",
+    "-Xmx1g -Xms1g, false",
+    "-Xmx1g -Xmn200m, false",
+    "-Xmx1g -XX:InitialRAMPercentage=2, false"
+  })
+  void aHeapBeginsSmallSoThatItCanShrinkAgain(String given, boolean beginsSmall) {
+    List<String> options = new HeapOptions(given, () -> 32L << 30).options(Share.ALONE);
+
+    assertEquals(beginsSmall, options.contains("-Xms96m"));
+  }
+
   @Test
   void replicasOnOneHostShareIt(@TempDir Path directory) throws IOException, BadSettings {
     String ports = "artery-port = 255%1$d, link-port = 256%1$d, client-port = 700%1$d";
