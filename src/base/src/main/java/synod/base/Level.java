@@ -166,6 +166,9 @@ public final class Level {
   /** A full store accepts a repeated request of the owner of a lock, or of one of its waiters. */
   public static final int LOCK_REPEATS = 11;
 
+  /** A change of a long string is hashed and charged by the part that it changes. */
+  public static final int SHARED_PAGES = 11;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 11;
 

@@ -127,6 +127,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.DRAFTS;
   }
 
+  /** A stored long string costs a slot only the pages that it changes, in memory and in steps. */
+  public boolean chargesForPages() {
+    return level >= Level.SHARED_PAGES;
+  }
+
   /** The state remembers the cursors of scripts and transactions, so their scans end. */
   public boolean scansAlwaysEnd() {
     return level >= Level.ENDING_SCANS;

@@ -215,7 +215,7 @@ class AgreedLimitTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pexpire k# 100000", "getex k#", "rename k# other#", "setnx k# x"})
+  @ValueSource(strings = {"bitop not k# k#", "getex k#", "set k# x", "delifeq k# x"})
   void aSlotHoldsNoMoreThanTheHeapHasLeft(String request) {
     slot(40, i -> call("setrange k" + i + " 1000000 x"));
     announce(1, 50 * MIB, 128 * MIB);
@@ -248,7 +248,7 @@ class AgreedLimitTest {
   void aCommandThatIsCrowdedOutOfItsSlotTakesEffectOnce() {
     slot(40, i -> call("setrange k" + i + " 1000000 x"));
     announce(1, 50 * MIB, 128 * MIB);
-    String script = "eval redis.call('incr','runs')~redis.call('pexpire',KEYS[1],100000) 1 k";
+    String script = "eval redis.call('incr','runs')~redis.call('bitop','not',KEYS[1],KEYS[1]) 1 k";
     long before = state.machine().applied();
 
     slot(40, i -> call(script + i));

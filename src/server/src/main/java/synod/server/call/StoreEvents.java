@@ -159,9 +159,11 @@ public final class StoreEvents implements KvStateMachine.Follower {
     if (!any(Listener::wantsChanges)) {
       return;
     }
-    if (queuedBytes <= MAX_VALUE_BYTES) {
+    boolean isShort = queuedBytes <= MAX_VALUE_BYTES;
+    // A few bits in long strings would otherwise use up the account of all results.
+    if (isShort && events.sharedBytes() <= MAX_VALUE_BYTES) {
       post(events.memory(), listener -> listener.applied(events));
-    } else if (accounts.hasCapacity(Account.RESULTS, 0)) {
+    } else if (isShort || accounts.hasCapacity(Account.RESULTS, 0)) {
       SlotEvents bare = events.withoutValues();
       post(bare.memory(), listener -> listener.appliedWithoutValues(bare));
     } else if (!hasOverflowed) {

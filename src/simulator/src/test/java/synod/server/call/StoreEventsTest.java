@@ -13,6 +13,7 @@ import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.StateMachineFixture;
 import synod.store.keys.SlotEvents;
+import synod.store.log.Command;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
 import synod.transport.EventLoop;
@@ -94,6 +95,52 @@ final class StoreEventsTest extends SimulatedFixture {
     ask("SET", "small", "v8");
 
     for (int i = 0; i <= 8; i++) {
+      String change = watcher.reply();
+      assertTrue(change.endsWith(", v" + i + "]"), change);
+      assertEquals("[message, __keyspace@0__:small, set]", subscriber.reply());
+    }
+  }
+
+  @Test
+  void aBitInALongStringTakesLittleOfTheMemoryForClients() {
+    EventLoop loop = machine.process().orElseThrow().loop();
+    Accounts accounts = new Accounts(() -> 5 * MIB);
+    StoreEvents events = new StoreEvents(loop, accounts, new ServerStats(loop));
+    List<String> seen = new ArrayList<>();
+    events.add(new Recorder(seen, false));
+    StateMachineFixture state = new StateMachineFixture();
+    state.apply(Command.Call.of("setrange", "bits", "5000000", "x"));
+    state.machine().follow(events);
+
+    loop.await(
+        () -> {
+          state.apply(Command.Call.of("setbit", "bits", "0", "1"));
+          seen.add(accounts.used() / 1024 + " KiB");
+          events.deliver();
+        });
+
+    assertEquals(List.of("0 KiB", "bits"), seen);
+  }
+
+  @Test
+  void bitsInLongStringsDisturbNoWatcherAndNoSubscriber() {
+    startWithClientMemory(8 * MIB);
+    String bits = "for i = 1, 4 do redis.call('setbit', 'bits' .. i, ARGV[1], 1) end";
+    ask("EVAL", bits, "0", "20000000");
+    TestClient watcher = connect();
+    TestClient subscriber = connect();
+    watcher.call("SYNOD", "WATCH", "small").reply();
+    subscriber.call("SUBSCRIBE", "__keyspace@0__:small").reply();
+
+    inOneStep(
+        atLeader -> {
+          for (int i = 0; i < 3; i++) {
+            atLeader.call("EVAL", bits, "0", "" + i).reply();
+            atLeader.call("set", "small", "v" + i).reply();
+          }
+        });
+
+    for (int i = 0; i < 3; i++) {
       String change = watcher.reply();
       assertTrue(change.endsWith(", v" + i + "]"), change);
       assertEquals("[message, __keyspace@0__:small, set]", subscriber.reply());

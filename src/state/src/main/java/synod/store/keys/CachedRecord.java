@@ -6,6 +6,7 @@ import synod.commands.Lifetime;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.KeyRecord;
+import synod.store.tables.LongValue;
 import synod.store.tables.MemoryBudget;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;
@@ -28,6 +29,9 @@ abstract sealed class CachedRecord permits StagedKey {
 
   /** Of that record in the tables, if it is known. */
   private final @Nullable Place place;
+
+  /** Of that record, if it is a long string that the slot was not charged for. */
+  private @Nullable StoredPages pagesBefore;
 
   /** Only the header while there is a draft. */
   KeyRecord record;
@@ -86,13 +90,43 @@ abstract sealed class CachedRecord permits StagedKey {
 
   // ---------------------------------------------------------------- memory
 
+  /** The slot keeps this key. Returns the bytes that it is charged for that. */
+  long load() {
+    if (record.longBytes() > 0 && keys.rules().chargesForPages()) {
+      pagesBefore = new StoredPages(keys, record.longBytes());
+      return keys.budget().load(name, record.head().size());
+    }
+    return keys.budget().load(name, record.size());
+  }
+
+  /** The pages of the tables that the present value was made from, perhaps under another name. */
+  @SuppressWarnings("ReferenceEquality")
+  @Nullable StoredPages storedPages() {
+    if (draft != null) {
+      return draft.stored();
+    }
+    return record == recordBefore ? pagesBefore : null;
+  }
+
+  boolean sharesPages() {
+    return storedPages() != null;
+  }
+
+  /** The record as it is stored: a long string is {@linkplain StoredValue#summed summed}. */
+  KeyRecord marked(KeyRecord next, @Nullable Draft nextDraft) {
+    int length = nextDraft == null ? next.longBytes() : nextDraft.length();
+    return length > LongValue.PAGE && keys.rules().chargesForPages()
+        ? next.withHead(StoredValue.summed(next.head()))
+        : next;
+  }
+
   /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
   void countMemory(KeyRecord header, @Nullable Draft some, int sign) {
     if (some != null) {
       int start = header.size();
       int end = start + some.length();
       int nameBytes = space.space().prefix() + name.size();
-      keys.budget().hold(sign * ((long) some.chargedBytes() + some.length()));
+      keys.budget().hold(sign * some.heldBytes());
       keys.budget().resize(nameBytes, sign > 0 ? start : end, sign > 0 ? end : start);
     }
   }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,6 @@ import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.keys.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
-import synod.store.tables.LongValue;
 
 /**
  * The last changes of keys, so that a client that was away can go on where it stopped. Safe for use
@@ -30,10 +30,8 @@ import synod.store.tables.LongValue;
  * <pre>
  *   version (8 bytes), flags (1 byte), event, database plus 1 (varint), key,
  *   the head of the record, which is empty if the key is gone,
- *   the number of its tail in the segment (varint), or 0
+ *   the number of its tail in the {@link HistoryValues} (varint), or 0
  * </pre>
- *
- * <p>The tail of a long string shares its pages with the state, and counts in full.
  */
 public final class ChangeHistory {
   private static final int SEGMENT_BYTES = 256 << 10;
@@ -48,7 +46,14 @@ public final class ChangeHistory {
   private static final int INTERIM_DELETION = 2;
 
   private final Deque<Segment> segments = new ArrayDeque<>();
+  private final HistoryValues values = new HistoryValues();
+
+  /** The number of the tail of the last change, or 0. */
+  private long lastTail;
+
+  /** Of the segments. */
   private long bytes;
+
   private long maxBytes = 16 << 20;
 
   /** So many segments were forgotten before the oldest one that is left. */
@@ -64,15 +69,12 @@ public final class ChangeHistory {
   private final Map<String, Bytes> events = new LinkedHashMap<>();
 
   private static final class Segment {
-    private final List<LongValue> tails = new ArrayList<>(0);
-
     /** The offsets of some changes, in ascending order. */
     private final int[] index = new int[SEGMENT_BYTES / INDEX_STEP + 1];
 
     private int lastIndexed;
     private byte[] array;
     private int end;
-    private long tailBytes;
     private long lastVersion;
 
     Segment(byte[] array) {
@@ -92,10 +94,6 @@ public final class ChangeHistory {
         i--;
       }
       return index[i];
-    }
-
-    long bytes() {
-      return array.length + tailBytes;
     }
   }
 
@@ -144,6 +142,7 @@ public final class ChangeHistory {
   public synchronized void restart(long nextVersion) {
     forgotten += segments.size();
     segments.clear();
+    values.forgetBefore(Long.MAX_VALUE);
     bytes = 0;
     knownFrom = nextVersion;
     next = nextVersion;
@@ -162,40 +161,51 @@ public final class ChangeHistory {
       add(change, event, position | (interim.contains(change) ? INTERIM_DELETION : 0));
       position = 0;
     }
+    values.endSlot();
+    trim();
     next = nextVersion;
   }
 
   private void add(KeyChange change, Bytes event, int flags) {
-    LongValue tail = change.record().tail();
-    int tailBytes = tail == null ? 0 : tail.length();
-    int size = sizeOf(change, event);
-    Segment segment = withRoom(size, tailBytes);
-    if (tail != null) {
-      segment.tails.add(tail);
-      segment.tailBytes += tailBytes;
-      bytes += tailBytes;
-    }
+    lastTail = values.add(change);
+    int size = sizeOf(change, event) + ByteWriter.varintSize(lastTail);
+    Segment segment = withRoom(size);
     segment.indexNextChange();
     ByteWriter to = new ByteWriter(segment.array, segment.end);
     encode(change, event, to.putLong(change.version()).varint(flags));
-    to.varint(tail == null ? 0 : segment.tails.size());
+    to.varint(lastTail);
     segment.end += size;
     segment.lastVersion = change.version();
-    while (bytes > maxBytes && segments.size() > 1) {
-      forgetOldest();
+  }
+
+  /** Long strings go one by one, since a single segment may refer to any amount of them. */
+  private void trim() {
+    while (bytes + values.bytes() > maxBytes && !segments.isEmpty()) {
+      if (values.oldestVersion() <= segments.element().lastVersion && !values.hasOnly(lastTail)) {
+        forgetBefore(values.oldestVersion() + 1);
+      } else if (segments.size() > 1) {
+        forgetOldest();
+      } else {
+        return;
+      }
     }
   }
 
-  private Segment withRoom(int size, int tailBytes) {
+  private void forgetBefore(long version) {
+    knownFrom = Math.max(knownFrom, version);
+    values.forgetBefore(knownFrom);
+  }
+
+  private Segment withRoom(int size) {
     Segment last = segments.peekLast();
-    if (last != null && last.array.length - last.end - last.tailBytes >= size + tailBytes) {
+    if (last != null && last.array.length - last.end >= size) {
       return last;
     }
     if (last != null && last.end < last.array.length / 8 * 7) {
       bytes -= last.array.length - last.end;
       last.array = Arrays.copyOf(last.array, last.end);
     }
-    int length = size + tailBytes > SEGMENT_BYTES ? size : SEGMENT_BYTES;
+    int length = Math.max(size, SEGMENT_BYTES);
     byte[] array = {};
     while (bytes + length > maxBytes && !segments.isEmpty()) {
       array = forgetOldest();
@@ -210,8 +220,8 @@ public final class ChangeHistory {
   private byte[] forgetOldest() {
     Segment oldest = segments.remove();
     forgotten++;
-    bytes -= oldest.bytes();
-    knownFrom = oldest.lastVersion + 1;
+    bytes -= oldest.array.length;
+    forgetBefore(oldest.lastVersion + 1);
     return oldest.array;
   }
 
@@ -229,8 +239,26 @@ public final class ChangeHistory {
    * Returns the next changes of these keys, or empty if some of them are no longer known. If a
    * command has changed a key several times, its last change counts. A page has all changes of a
    * command or none, and it ends with a slot unless that is large.
+   *
+   * <p>A reader copies the values of a page at once. So the result is also empty if one command has
+   * changed several of these strings that together exceed the limit of the history.
    */
   public synchronized Optional<Page> read(Place from, Predicate<Bytes> isWanted) {
+    return readPage(from, isWanted).filter(this::isWithinLimit);
+  }
+
+  /** Only the last command of a page can be large. */
+  private boolean isWithinLimit(Page page) {
+    List<KeyChange> all = page.changes();
+    IntSummaryStatistics lengths =
+        all.stream()
+            .filter(change -> change.version() == all.get(all.size() - 1).version())
+            .mapToInt(change -> change.record().longBytes())
+            .summaryStatistics();
+    return lengths.getSum() <= Math.max(maxBytes, lengths.getMax());
+  }
+
+  private Optional<Page> readPage(Place from, Predicate<Bytes> isWanted) {
     if (from.version() < knownFrom) {
       return Optional.empty();
     }
@@ -254,14 +282,14 @@ public final class ChangeHistory {
             return Optional.of(new Page(lastOfEachCommand(found), interim, rest, end));
           }
           version = Math.max(version, next);
-          Optional<KeyChange> change =
-              decode(next, reader, segment.tails, isWanted).filter(each -> next >= from.version());
+          Optional<KeyChange> change = decode(next, reader, from, isWanted);
+          read += change.isPresent() ? change.get().record().longBytes() : 0;
           change.ifPresent(found::add);
           if ((flags & INTERIM_DELETION) != 0) {
             change.ifPresent(interim::add);
           }
         }
-        read += segment.end - start + segment.tailBytes;
+        read += segment.end - start;
       }
       number++;
     }
@@ -306,8 +334,7 @@ public final class ChangeHistory {
         + ByteWriter.bytesSize(event)
         + ByteWriter.varintSize(change.database() + 1L)
         + ByteWriter.bytesSize(change.key())
-        + ByteWriter.bytesSize(change.record().head())
-        + 1; // a segment has fewer than 128 tails
+        + ByteWriter.bytesSize(change.record().head());
   }
 
   private static void encode(KeyChange change, Bytes event, ByteWriter to) {
@@ -315,19 +342,19 @@ public final class ChangeHistory {
     to.bytes(change.record().head());
   }
 
-  /** Reads a change, and copies it only if its key is wanted. */
-  private static Optional<KeyChange> decode(
-      long version, ByteReader from, List<LongValue> tails, Predicate<Bytes> isWanted) {
+  /** Reads a change, and copies it only if its key is wanted and it is not before the start. */
+  private Optional<KeyChange> decode(
+      long version, ByteReader from, Place start, Predicate<Bytes> isWanted) {
     ByteReader event = from.readPart();
     int database = (int) from.readVarint() - 1;
     Bytes key = from.readBytes();
     ByteReader record = from.readPart();
-    int tail = (int) from.readVarint();
-    if (key.size() > 0 && !isWanted.test(key)) {
+    long tail = from.readVarint();
+    if (version < start.version() || (key.size() > 0 && !isWanted.test(key))) {
       return Optional.empty();
     }
     Bytes head = record.readRest();
-    KeyRecord whole = tail == 0 ? KeyRecord.of(head) : KeyRecord.of(head, tails.get(tail - 1));
+    KeyRecord whole = tail == 0 ? KeyRecord.of(head) : KeyRecord.of(head, values.get(tail));
     KeyChange change = new KeyChange(version, event.readRest().utf8(), database, key, whole);
     return Optional.of(change).filter(found -> found.isOfAllKeys() || isWanted.test(key));
   }

@@ -2,8 +2,10 @@ package synod.store.keys;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.store.tables.KeyRecord;
+import synod.store.tables.LongValue;
 import synod.store.tables.PagedBuffer;
 import synod.store.tables.Tables.Part;
 import synod.store.tables.Undo;
@@ -17,6 +19,7 @@ import synod.store.tables.Undo;
  *       the newest is valid, until an undo has made an older one valid again.
  *   <li>Zeros follow the value in the buffer.
  *   <li>The slot is charged for the capacity, although the buffer takes only the pages that change.
+ *       The draft of {@link StoredPages} is charged for its growth instead.
  * </ol>
  */
 final class Draft {
@@ -24,12 +27,24 @@ final class Draft {
   private final int length;
   private final int capacity;
   private final int chargedBytes;
+  private final @Nullable StoredPages stored;
 
   private Draft(PagedBuffer buffer, int length, int capacity, int chargedBytes) {
     this.buffer = buffer;
     this.length = length;
     this.capacity = capacity;
     this.chargedBytes = chargedBytes;
+    this.stored = null;
+  }
+
+  /** The buffer begins with these pages, and may grow to any length. */
+  Draft(PagedBuffer buffer, int length, StoredPages stored) {
+    this.buffer = buffer;
+    this.length = length;
+    this.capacity = Integer.MAX_VALUE;
+    // The buffer has references to the pages, and so has the record that it becomes.
+    this.chargedBytes = length - stored.length() + 2 * LongValue.bytesOfReferences(length);
+    this.stored = stored;
   }
 
   /** A value that grows gets the capacity to double, up to {@code most} bytes. */
@@ -47,6 +62,9 @@ final class Draft {
 
   /** The same value, with zeros up to a length. Empty if that is beyond its capacity. */
   Optional<Draft> grownTo(int leastLength) {
+    if (stored != null) {
+      return Optional.of(new Draft(buffer, Math.max(length, leastLength), stored));
+    }
     return leastLength > capacity
         ? Optional.empty()
         : Optional.of(new Draft(buffer, Math.max(length, leastLength), capacity, chargedBytes));
@@ -64,14 +82,26 @@ final class Draft {
     return chargedBytes;
   }
 
+  /** The same with the record that it will become. */
+  long heldBytes() {
+    return (long) chargedBytes + (stored == null ? length : 0);
+  }
+
+  @Nullable StoredPages stored() {
+    return stored;
+  }
+
   /** Copies the value. */
   Bytes value() {
     return Bytes.of(buffer.read(0, length));
   }
 
-  /** Overwrites a part of the value. */
-  void write(int offset, byte[] part, Undo undo) {
-    if (undo.isActive()) {
+  /** Overwrites a part of the value. An undo of the first write drops the whole draft. */
+  void write(int offset, byte[] part, Undo undo, boolean isFirst) {
+    if (stored != null) {
+      stored.willWrite(offset, part.length);
+    }
+    if (undo.isActive() && (stored == null || !isFirst)) {
       byte[] old = buffer.read(offset, offset + part.length);
       undo.add(old.length, () -> buffer.write(offset, old));
     }

@@ -103,7 +103,7 @@ final class KeyOrder implements Names {
     private boolean visit(Bytes key, KeyRecord stored) {
       Bytes name = space.nameOf(key);
       KeyRecord record = staged.newest(name, stored);
-      records.countVisit(key, record.size());
+      records.countVisit(key, record.bytesToRead());
       keys.expectWork(work() - workBefore);
       return visitor.test(name, record);
     }
@@ -145,7 +145,9 @@ final class KeyOrder implements Names {
       staged.write(key);
     }
     if (key.header().isPresent()) {
-      records.countSearch(key.header().size() + (mayBeNew ? key.draftBytes() : 0));
+      int ofDraft =
+          key.sharesPages() ? LongValue.bytesOfReferences(key.draftBytes()) : key.draftBytes();
+      records.countSearch(key.header().bytesToRead() + (mayBeNew ? ofDraft : 0));
     }
   }
 

@@ -65,9 +65,16 @@ public record SlotEvents(
    * @param database of the key, or {@link #ALL_DATABASES}
    * @param record {@link KeyRecord#NONE} if the key is gone
    * @param isSuperseded the record is not known any more, and a later change of the key follows
+   * @param sharesPages the record was made from a long string of the state, without a copy
    */
   public record KeyChange(
-      long version, String event, int database, Bytes key, KeyRecord record, boolean isSuperseded) {
+      long version,
+      String event,
+      int database,
+      Bytes key,
+      KeyRecord record,
+      boolean isSuperseded,
+      boolean sharesPages) {
     public static final String EXPIRED = "expired";
     public static final String EVICTED = "evicted";
 
@@ -81,15 +88,16 @@ public record SlotEvents(
     public static final int ALL_DATABASES = -1;
 
     KeyChange(long version, String event, int database, Bytes key, KeyRecord record) {
-      this(version, event, database, key, record, false);
+      this(version, event, database, key, record, false, false);
     }
 
     private KeyChange superseded() {
-      return new KeyChange(version, event, database, key, KeyRecord.NONE, true);
+      return new KeyChange(version, event, database, key, KeyRecord.NONE, true, false);
     }
 
-    private KeyChange with(KeyRecord known) {
-      return new KeyChange(version, event, database, key, known);
+    private KeyChange with(StagedKey known) {
+      return new KeyChange(
+          version, event, database, key, known.record(), false, known.sharesPages());
     }
 
     private int size() {
@@ -150,6 +158,15 @@ public record SlotEvents(
     bytes += (long) Collector.NOTIFICATION_BYTES * notifications.size();
     for (Publication message : messages) {
       bytes += (long) message.channel().name().size() + message.message().size();
+    }
+    return bytes;
+  }
+
+  /** The part of {@link #memory} for long strings that the slot has changed without a copy. */
+  public long sharedBytes() {
+    long bytes = 0;
+    for (KeyChange change : changes) {
+      bytes += change.sharesPages() ? change.size() : 0;
     }
     return bytes;
   }
@@ -289,17 +306,22 @@ public record SlotEvents(
       }
       List<Drafted> due = drafted.subList(isLast ? 0 : passedDrafts, drafted.size());
       due.removeIf(each -> !isOpen(each));
-      for (Drafted each : due) {
+      for (int i = 0; i < due.size(); i++) {
+        Drafted each = due.get(i);
         if (isLast || recordBytes + each.key().bulkyBytes() <= MAX_RECORD_BYTES) {
-          KeyChange change = each.change().with(each.key().record());
+          KeyChange change = each.change().with(each.key());
           changes.set(each.place(), change);
           recordBytes += change.size();
+          if (change.sharesPages()) {
+            // A later command may copy pages and fail. The history needs those of the tables.
+            due.set(i, new Drafted(each.key(), each.place(), change));
+          }
         }
       }
       passedDrafts = drafted.size();
     }
 
-    /** Whether the change is the last of its key, was not undone, and has no record yet. */
+    /** Whether the change is the last of its key, was not undone, and has no final record. */
     @SuppressWarnings("ReferenceEquality") // an equal one may have taken its place
     private boolean isOpen(Drafted some) {
       return some.key().lastChange() == some.place()

@@ -95,6 +95,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private Bytes copyOfValue() {
+    StoredPages stored = storedPages();
+    if (stored != null) {
+      stored.willCopy();
+    }
     return draft == null ? record.value() : draft.value();
   }
 
@@ -132,7 +136,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private void replace(KeyRecord next, @Nullable Draft nextDraft) {
-    replace(next, nextDraft, keptForUndo(nextDraft));
+    StoredPages stored = storedPages();
+    if (stored != null && (nextDraft == null || nextDraft.stored() != stored)) {
+      stored.drop();
+    }
+    replace(marked(next, nextDraft), nextDraft, keptForUndo(nextDraft));
   }
 
   /** {@code keptOfDraft}: the bytes of the present draft that only the undo log has afterwards. */
@@ -258,6 +266,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
    */
   private boolean changesInPlace(int end) {
     return changesInPlace()
+        || (sharesPages() && isPlainString())
         || (keys.undo().isNested() && isLarge(record) && isPlainString() && end <= valueLength());
   }
 
@@ -281,14 +290,23 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   /** Gives the key another header, and overwrites a part of its value. */
   private void changeInPlace(Bytes header, int offset, byte[] part) {
+    boolean isFirst = draft == null;
     Draft next = draftUpTo(offset + part.length);
     keys.addWork(part.length / keys.prices().steps().copiedBytesPerStep());
     replace(KeyRecord.of(header), next);
-    next.write(offset, part, keys.undo());
+    next.write(offset, part, keys.undo(), isFirst);
   }
 
   /** The value as a draft of at least this length. */
   private Draft draftUpTo(int end) {
+    StoredPages stored = storedPages();
+    if (stored != null) {
+      keys.copied(Math.max(0, end - valueLength()));
+      if (draft == null) {
+        stored.willEdit();
+        return new Draft(record.edit(), Math.max(end, stored.length()), stored);
+      }
+    }
     if (draft == null && sizeIfNew(record) == 0) {
       return Draft.ofLoaded(record);
     }
@@ -375,7 +393,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
     to.discardElements();
     long version = keys.nextVersion();
-    if (changesInPlace(0) && bulkyBytes() > 0) {
+    if (changesInPlace(0) && (bulkyBytes() > 0 || sharesPages())) {
       to.replace(KeyRecord.of(StoredValue.header(version, expiry(), version)), draftUpTo(0));
       replace(KeyRecord.NONE, null, 0);
     } else {

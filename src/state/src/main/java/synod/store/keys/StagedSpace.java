@@ -141,7 +141,7 @@ final class StagedSpace {
       return;
     }
     keys.put(key.name(), key);
-    long bytes = budget.load(key.name(), key.header());
+    long bytes = key.load();
     Undo undo = slot.undo();
     if (budget.needed() > SMALL_SLOT && undo.isActive() && slot.rules().boundsSlots()) {
       undo.add(0, new Unload(key, bytes));
@@ -174,7 +174,7 @@ final class StagedSpace {
 
   private StagedKey stored(Bytes name) {
     Tables.FoundKey found = slot.tables().findKey(space.table(), space.stored(name));
-    slot.copied(found.record().size());
+    slot.copied(found.record().bytesToRead());
     return new StagedKey(this, name, found.record(), found.place());
   }
 

@@ -37,6 +37,27 @@ public final class Hash64 {
     return mixRest(mix(hash, to - from), array, from, to);
   }
 
+  /** The same for the record of a key, which may be {@linkplain StoredValue#summed summed}. */
+  static long mixRecord(long hash, byte[] array, int from, int to) {
+    Optional<Bytes> header = StoredValue.summedHeader(array, from, to);
+    if (header.isEmpty()) {
+      return mix(hash, array, from, to);
+    }
+    int value = from + header.get().size();
+    return mixSummed(hash, header.get(), to - value, WordSum.of(array, value, to));
+  }
+
+  private static long mixRecord(long hash, KeyRecord record) {
+    LongValue tail = record.tail();
+    return tail != null && record.isSummed()
+        ? mixSummed(hash, record.head(), tail.length(), tail.sum())
+        : difference(hash, record, KeyRecord.NONE);
+  }
+
+  private static long mixSummed(long hash, Bytes header, int length, long sum) {
+    return mix(mix(mix(hash, header), length), sum);
+  }
+
   /** What a sum of the hashes of records gains if a key gets another value, or none. */
   static long change(long seed, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
     long hash = mix(seed, key);
@@ -52,7 +73,9 @@ public final class Hash64 {
   static long change(long seed, Bytes key, KeyRecord before, KeyRecord after) {
     long hash = mix(seed, key);
     if (before.tail() != null || after.tail() != null) {
-      return difference(hash, after, before);
+      return before.isSummed() || after.isSummed()
+          ? mixRecord(hash, after) - mixRecord(hash, before)
+          : difference(hash, after, before);
     }
     if (before.isPresent()) {
       return after.isPresent()

@@ -77,6 +77,24 @@ public final class KeyRecord {
     return tail == null ? head.size() : head.size() + tail.length();
   }
 
+  /**
+   * The length of a value of more than one page, or 0. Unlike the presence of a {@link #tail}, it
+   * is the same at all replicas.
+   */
+  public int longBytes() {
+    return tail != null && tail.length() > LongValue.PAGE ? tail.length() : 0;
+  }
+
+  /** See {@link StoredValue#summed}. */
+  boolean isSummed() {
+    return tail != null && StoredValue.isSummed(head.array(), 0);
+  }
+
+  /** The bytes that a slot reads to find the stored record, and to take it out of the digest. */
+  public int bytesToRead() {
+    return isSummed() ? head.size() : size();
+  }
+
   /** The record with a {@link #head} that {@link StoredValue} has made from the present one. */
   public KeyRecord withHead(Bytes next) {
     return new KeyRecord(next, tail);

@@ -1,6 +1,7 @@
 package synod.store.tables;
 
 import java.util.Arrays;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 
 /**
@@ -12,7 +13,7 @@ import synod.base.Bytes;
  */
 public final class LongValue {
   /** In bytes. The last page of a value may be shorter. */
-  static final int PAGE = 16 << 10;
+  public static final int PAGE = 16 << 10;
 
   static final byte[] NO_PAGE = {};
 
@@ -26,7 +27,13 @@ public final class LongValue {
 
   private final int length;
 
-  LongValue(byte[][] pages, int skipped, int length) {
+  private final Object origin;
+
+  /** The {@link WordSum}, once it is known. Only the thread that changes the tables uses it. */
+  private OptionalLong sum = OptionalLong.empty();
+
+  LongValue(byte[][] pages, int skipped, int length, Object origin) {
+    this.origin = origin;
     this.pages = pages;
     this.skipped = skipped;
     this.length = length;
@@ -40,7 +47,7 @@ public final class LongValue {
       int from = start + page * PAGE;
       pages[page] = Arrays.copyOfRange(array, from, from + Math.min(PAGE, array.length - from));
     }
-    return new LongValue(pages, 0, length);
+    return new LongValue(pages, 0, length, new Object());
   }
 
   static int pagesFor(int length) {
@@ -49,6 +56,37 @@ public final class LongValue {
 
   public int length() {
     return length;
+  }
+
+  /** The memory of the references to the pages of so many bytes. Each version has its own. */
+  public static int bytesOfReferences(int length) {
+    return Long.BYTES * pagesFor(length);
+  }
+
+  /** The same object for all values that were made from one another, and may share pages. */
+  public Object origin() {
+    return origin;
+  }
+
+  /** The bytes of the pages that it does not share with another value. */
+  public int bytesNotIn(LongValue other) {
+    int bytes = 0;
+    for (int page = 0; page < pages.length; page++) {
+      bytes += sharesPage(page, other) ? 0 : bytesOfPage(page);
+    }
+    return bytes;
+  }
+
+  /** Reads all pages, unless this value or one that it was made from has done so. */
+  long sum() {
+    if (sum.isEmpty()) {
+      setSum(WordSum.of(pages, skipped, 0, length));
+    }
+    return sum.getAsLong();
+  }
+
+  void setSum(long known) {
+    sum = OptionalLong.of(known);
   }
 
   /** The heap memory that it takes, in bytes. */
@@ -79,11 +117,11 @@ public final class LongValue {
 
   /** The same value without its first bytes, which must be few. It shares all pages. */
   LongValue skip(int bytes) {
-    return new LongValue(pages, skipped + bytes, length - bytes);
+    return new LongValue(pages, skipped + bytes, length - bytes, origin);
   }
 
   PagedBuffer edit() {
-    return new PagedBuffer(pages.clone(), skipped);
+    return new PagedBuffer(pages.clone(), skipped, origin, sum);
   }
 
   /** Copies the bytes from one index to before another into an array, beginning at {@code at}. */

@@ -144,10 +144,16 @@ public final class MemoryBudget {
   // ---------------------------------------------------------------- counting
 
   /** The slot has copied a record from the tables. Returns the bytes that it counts for. */
-  public long load(Bytes key, KeyRecord record) {
-    long bytes = (long) prices.heap().record() + key.size() + record.size();
+  public long load(Bytes key, int recordBytes) {
+    long bytes = (long) prices.heap().record() + key.size() + recordBytes;
     loaded += bytes;
     return bytes;
+  }
+
+  /** So many of the {@linkplain #hold held} bytes stay in memory even if their command fails. */
+  public void keep(long bytes) {
+    held -= bytes;
+    loaded += bytes;
   }
 
   public void unload(long bytes) {

@@ -4,6 +4,7 @@ import static synod.store.tables.LongValue.PAGE;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 
 /**
@@ -12,13 +13,19 @@ import synod.base.Bytes;
  */
 public final class PagedBuffer {
   private final int skipped;
+  private final Object origin;
 
   /** The pages that no value has. */
   private final BitSet own = new BitSet();
 
   private byte[][] pages;
 
-  PagedBuffer(byte[][] pages, int skipped) {
+  /** The {@link WordSum}. Each write updates it, if the first value had one. */
+  private OptionalLong sum;
+
+  PagedBuffer(byte[][] pages, int skipped, Object origin, OptionalLong sum) {
+    this.origin = origin;
+    this.sum = sum;
     this.pages = pages;
     this.skipped = skipped;
   }
@@ -38,11 +45,20 @@ public final class PagedBuffer {
   }
 
   public void write(int offset, byte[] part) {
+    addToSum(-1, offset, part.length);
     for (int done = 0; done < part.length; ) {
       int at = skipped + offset + done;
       int bytes = Math.min(part.length - done, PAGE - at % PAGE);
       System.arraycopy(part, done, ownPage(at / PAGE, at % PAGE + bytes), at % PAGE, bytes);
       done += bytes;
+    }
+    addToSum(1, offset, part.length);
+  }
+
+  private void addToSum(int sign, int offset, int bytes) {
+    if (sum.isPresent()) {
+      long ofPart = WordSum.of(pages, skipped, offset, offset + bytes);
+      sum = OptionalLong.of(sum.getAsLong() + sign * ofPart);
     }
   }
 
@@ -76,6 +92,8 @@ public final class PagedBuffer {
       frozen[number] = page.length > bytes ? Arrays.copyOf(page, bytes) : page;
     }
     own.clear();
-    return new LongValue(frozen, skipped, length);
+    LongValue value = new LongValue(frozen, skipped, length, origin);
+    sum.ifPresent(value::setSum);
+    return value;
   }
 }

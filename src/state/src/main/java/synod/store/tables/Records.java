@@ -1,8 +1,11 @@
 package synod.store.tables;
 
+import java.util.Arrays;
+import java.util.Optional;
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.MalformedException;
+import synod.store.tables.BPlusTree.Removal;
 import synod.store.tables.Tables.Visitor;
 
 /**
@@ -50,7 +53,10 @@ public record Records(Table table, Bytes packed) {
       int key = at + LeafNode.HEADER;
       int value = key + keyBytes(at);
       long hash = Hash64.mix(seed, packed.array(), key, value);
-      sum += Hash64.mix(hash, packed.array(), value, end(at));
+      sum +=
+          table.hasKeyRecords()
+              ? Hash64.mixRecord(hash, packed.array(), value, end(at))
+              : Hash64.mix(hash, packed.array(), value, end(at));
     }
     return sum;
   }
@@ -62,6 +68,27 @@ public record Records(Table table, Bytes packed) {
       sum += Footprint.of(keyBytes(at), valueBytes(at));
     }
     return sum;
+  }
+
+  /**
+   * Puts a {@linkplain StoredValue#summed summed} string into a tree together with its sum, so that
+   * no slot has to compute that. Returns false, and does nothing, for all other records.
+   */
+  boolean putIfSummed(BPlusTree tree) {
+    if (!table.hasKeyRecords() || packed.size() <= LongValue.PAGE || count() != 1) {
+      return false;
+    }
+    byte[] array = packed.array();
+    int record = LeafNode.HEADER + keyBytes(0);
+    Optional<Bytes> header = StoredValue.summedHeader(array, record, array.length);
+    if (header.isPresent()) {
+      int start = record + header.get().size();
+      LongValue value = LongValue.of(array, start);
+      value.setSum(WordSum.of(array, start, array.length));
+      Bytes key = Bytes.of(Arrays.copyOfRange(array, LeafNode.HEADER, record));
+      tree.put(key, header.get(), value, Removal.UNSEEN);
+    }
+    return header.isPresent();
   }
 
   private int keyBytes(int at) {

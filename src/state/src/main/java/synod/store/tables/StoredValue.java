@@ -18,8 +18,9 @@ import synod.store.encoding.ByteWriter;
  *   version     8 bytes   of the last change; the highest bit is set unless the value is a string
  *   expiry      8 bytes   time in the log in ms, 0 if the key does not expire; the highest bit is
  *                         set if a mark or a fencing token follows
- *   mark        1 byte    only with a time of day or for a lock: 0x80, plus 1 if a token follows,
- *                         plus 2 for a lock. No token begins with such a byte
+ *   mark        1 byte    only with a time of day, a lock or a sum: 0x80, plus 1 if a token
+ *                         follows, plus 2 for a lock, plus 4 if the digest has the {@link WordSum}
+ *                         of the value. No token begins with such a byte
  *   time of day varint    only with a mark: of the expiry, in ms since 1970; 0 if there is none
  *   token       8 bytes   only if it is not the version
  *   value                 of a string; otherwise
@@ -56,6 +57,7 @@ public final class StoredValue {
   private static final int MARK = 0x80;
   private static final int MARK_OF_TOKEN = 1;
   private static final int MARK_OF_LOCK = 2;
+  private static final int MARK_OF_SUM = 4;
   private static final List<DataType> TYPES = List.of(DataType.values());
 
   private StoredValue() {}
@@ -121,15 +123,19 @@ public final class StoredValue {
 
     /** Begins a record whose value has this many bytes. */
     ByteWriter write(int valueBytes) {
+      return write(valueBytes, isLock ? MARK_OF_LOCK : 0);
+    }
+
+    ByteWriter write(int valueBytes, int marks) {
       boolean hasToken = token != (version & Long.MAX_VALUE);
       int more = hasToken ? Long.BYTES : 0;
-      boolean hasMark = isLock || expiry.hasTimeOfDay();
+      boolean hasMark = marks != 0 || expiry.hasTimeOfDay();
       more += hasMark ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
       long at = expiry.isNever() ? NO_EXPIRY : expiry.at();
       ByteWriter record = new ByteWriter(HEADER + more + valueBytes);
       record.putLong(version).putLong(more > 0 ? at | Long.MIN_VALUE : at);
       if (hasMark) {
-        record.putByte(MARK + (hasToken ? MARK_OF_TOKEN : 0) + (isLock ? MARK_OF_LOCK : 0));
+        record.putByte(MARK + (hasToken ? MARK_OF_TOKEN : 0) + marks);
         record.varint(expiry.timeOfDay());
       }
       return hasToken ? record.putLong(token) : record;
@@ -215,6 +221,32 @@ public final class StoredValue {
   /** The record of a string up to its value. */
   public static Bytes header(long version, Expiry expiry, long token) {
     return encode(version, expiry, token, Bytes.EMPTY);
+  }
+
+  /**
+   * Marks the header of a long string as hashed by its {@link WordSum}. Each record tells how it is
+   * hashed, so an upgrade need not stop all replicas to hash their long strings again.
+   */
+  public static Bytes summed(Bytes header) {
+    Header old = Header.read(ByteReader.of(header));
+    return old.write(0, MARK_OF_SUM + (old.isLock() ? MARK_OF_LOCK : 0)).done();
+  }
+
+  /** Whether the record of a long string that begins at this index has that mark. */
+  static boolean isSummed(byte[] array, int from) {
+    return array[from] >= 0
+        && array[from + Long.BYTES] < 0
+        && (array[from + HEADER] & (MARK | MARK_OF_SUM)) == (MARK | MARK_OF_SUM);
+  }
+
+  /** The header of the record in a range of an array, if it is a long string with that mark. */
+  static Optional<Bytes> summedHeader(byte[] array, int from, int to) {
+    if (to - from <= LongValue.PAGE || !isSummed(array, from)) {
+      return Optional.empty();
+    }
+    ByteReader record = ByteReader.of(array, from, to);
+    Header.read(record);
+    return Optional.of(Bytes.of(Arrays.copyOfRange(array, from, to - record.remaining())));
   }
 
   /** Where the value of a string begins. The first {@link #MAX_HEADER} bytes of the record tell. */
@@ -339,6 +371,6 @@ public final class StoredValue {
    * does not depend on the order of keys, and a share can be subtracted again.
    */
   public static long digest(Bytes key, Bytes record) {
-    return Hash64.mix(Hash64.mix(0, key), record);
+    return Hash64.mixRecord(Hash64.mix(0, key), record.array(), 0, record.size());
   }
 }

@@ -83,6 +83,11 @@ public enum Table {
     return seed;
   }
 
+  /** Whether its records are {@link StoredValue}s. */
+  boolean hasKeyRecords() {
+    return this == DATA || this == OTHER_DATA;
+  }
+
   /** Whether the table is emptied when all keys are deleted. */
   public boolean isOfKeys() {
     if (this == OTHER_DATA || this == OTHER_EXPIRY || this == SPACES || this == FIELD_EXPIRY) {

@@ -487,7 +487,9 @@ public final class Tables {
    * order, since no other key lies between theirs.
    */
   public synchronized void put(Records records) {
-    adopt(records);
+    if (!records.putIfSummed(edit(records.table()))) {
+      adopt(records);
+    }
     changed();
   }
 

@@ -178,7 +178,7 @@ class ChangeHistoryTest {
 
     assertEquals(expected.toString(), from(start));
     for (int i = 0; i < 30; i++) {
-      state.call("append long x");
+      state.apply(put("long", "x".repeat(20_000)));
     }
     assertEquals("unknown", from(start));
   }

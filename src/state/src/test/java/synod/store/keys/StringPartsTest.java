@@ -15,14 +15,15 @@ import synod.commands.Expiry;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
 import synod.store.tables.KeyRecord;
+import synod.store.tables.LongValue;
 import synod.store.tables.StoredValue;
 
 /** Commands on a part of a long string. */
 final class StringPartsTest {
   private static final int LENGTH = 64_000;
 
-  /** The steps for one copy of the string. */
-  private static final int COPY = LENGTH / 64;
+  /** The steps for one copy of a page. */
+  private static final int COPY = LongValue.PAGE / 64;
 
   private final SlotFixture slot = new SlotFixture(Level.NEWEST);
 
@@ -36,16 +37,16 @@ final class StringPartsTest {
     "strlen s, 64000, 0",
     "getrange s -1 -1, x, 0",
     "pfadd s a, WRONGTYPE Key is not a valid HyperLogLog string value., 0",
-    "setbit s 400000 1, 0, 2",
-    "bitfield s incrby u8 8 1 incrby u8 16 2 get u8 #63999, [1 2 120], 2"
+    "setbit s 400000 1, 0, 1",
+    "bitfield s incrby u8 8 1 incrby u8 16 2 get u8 #63999, [1 2 120], 1"
   })
-  void copyTheStringOnlyToChangeIt(String request, String reply, int copies) {
+  void copyAPageOnlyToChangeIt(String request, String reply, int copies) {
     slot.call("setrange s " + (LENGTH - 1) + " x");
     slot.commit();
 
     assertEquals(reply, shown(slot.call(request)));
     assertEquals(copies, slot.keys().work() / COPY);
-    assertEquals(copies > 0, slot.keys().budget().needed() > LENGTH);
+    assertEquals(copies, slot.keys().budget().needed() / LongValue.PAGE);
   }
 
   @Test
