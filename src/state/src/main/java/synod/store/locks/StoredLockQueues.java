@@ -1,5 +1,9 @@
 package synod.store.locks;
 
+import static synod.store.locks.QueueKeys.keyInOrder;
+import static synod.store.locks.QueueKeys.numberIn;
+import static synod.store.locks.QueueKeys.expiryIn;
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,40 +24,29 @@ import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
 /**
- * The queues in {@link Table#LOCK_QUEUES}, as the commands of one slot see and change them. Each
- * waiter has three records:
- *
- * <pre>
- *   database, 'e', expiry, length, key, number       nothing
- *   database, 'o', length, key, SHA-1 of the owner   number
- *   database, 'q', length, key, number               expiry, its time of day, owner
- * </pre>
- *
- * <p>Database and length have 4 bytes, and the other numbers 8. A new waiter gets the number after
- * the last one of its queue.
+ * The queues in {@link Table#LOCK_QUEUES}, as the commands of one slot see and change them. A new
+ * waiter gets the number after the last one of its queue. {@link QueueKeys} shows the records.
  */
 public final class StoredLockQueues implements LockQueues {
-  private static final int BY_EXPIRY = 'e';
-  private static final int BY_OWNER = 'o';
-  private static final int IN_ORDER = 'q';
   private static final int RECORDS_OF_WAITER = 3;
 
-  /** The bytes of the database and the letter. */
-  private static final int HEAD = Integer.BYTES + 1;
-
+  private final Tables tables;
   private final LoggedTable table;
+  private final QueueKeys keys = new QueueKeys();
   private final long now;
   private final LongConsumer work;
   private final Set<DatabaseKey> due = new LinkedHashSet<>();
   private long countedWork;
 
-  private record Entry(DatabaseKey lock, long number, Waiter waiter) {}
+  private record Entry(DatabaseKey lock, long number, Waiter waiter) {
+ Bytes keyByExpiry() { return QueueKeys.byExpiry(lock, number, waiter.expiry().at()); } }
 
   /**
    * @param now the time of the slot
    * @param work is told the steps of each scan and change
    */
   public StoredLockQueues(Tables tables, Undo undo, long now, LongConsumer work) {
+    this.tables = tables;
     this.table = new LoggedTable(tables, Table.LOCK_QUEUES, undo);
     this.now = now;
     this.work = work;
@@ -72,7 +65,7 @@ public final class StoredLockQueues implements LockQueues {
             state ->
                 new StoredLockQueues(state, new Undo(), 0, steps -> {})
                     .firstToExpire()
-                    .map(StoredLockQueues::expiryIn)
+                    .map(QueueKeys::expiryIn)
                     .orElse(Lifetime.NEVER));
   }
 
@@ -215,18 +208,25 @@ public final class StoredLockQueues implements LockQueues {
 
   // ---------------------------------------------------------------- the records
 
+  /** Most locks have no queue, and need no hash. Both ways are charged the same. */
   private Optional<Entry> find(DatabaseKey lock, Bytes owner) {
+    if (!hasQueue(lock)) {
+      table.countSearch(0);
+      return Optional.empty();
+    }
     return table
-        .get(keyByOwner(lock, owner))
+        .get(keys.byOwner(lock, owner))
         .map(number -> read(lock, ByteReader.longAt(number, 0)));
   }
 
+  private boolean hasQueue(DatabaseKey lock) {
+    Bytes prefix = QueueKeys.startOfOwners(lock);
+    long rank = tables.rank(Table.LOCK_QUEUES, prefix);
+    return rank < table.size() && tables.keyAt(Table.LOCK_QUEUES, rank).startsWith(prefix);
+  }
+
   private Entry entryOf(Bytes keyByExpiry) {
-    int database = ByteReader.of(keyByExpiry).readInt();
-    int start = HEAD + Long.BYTES + Integer.BYTES;
-    int end = keyByExpiry.size() - Long.BYTES;
-    Bytes name = ByteReader.of(keyByExpiry.array(), start, end).readRest();
-    return read(new DatabaseKey(database, name), numberIn(keyByExpiry));
+    return read(QueueKeys.lockIn(keyByExpiry), numberIn(keyByExpiry));
   }
 
   private Entry read(DatabaseKey lock, long number) {
@@ -241,49 +241,14 @@ public final class StoredLockQueues implements LockQueues {
     ByteWriter record = new ByteWriter(2 * Long.BYTES + owner.size());
     record.putLong(expiry.at()).putLong(expiry.timeOfDay()).raw(owner);
     Bytes number = new ByteWriter(Long.BYTES).putLong(entry.number()).done();
-    table.put(keyByExpiry(entry), Bytes.EMPTY);
-    table.put(keyByOwner(entry.lock(), owner), number);
+    table.put(entry.keyByExpiry(), Bytes.EMPTY);
+    table.put(keys.byOwner(entry.lock(), owner), number);
     table.put(keyInOrder(entry.lock(), entry.number()), record.done());
   }
 
   private void remove(Entry entry) {
-    table.delete(keyByExpiry(entry));
-    table.delete(keyByOwner(entry.lock(), entry.waiter().owner()));
+    table.delete(entry.keyByExpiry());
+    table.delete(keys.byOwner(entry.lock(), entry.waiter().owner()));
     table.delete(keyInOrder(entry.lock(), entry.number()));
-  }
-
-  private static Bytes keyByExpiry(Entry entry) {
-    ByteWriter to = start(entry.lock(), BY_EXPIRY, 2 * Long.BYTES);
-    return withName(to.putLong(entry.waiter().expiry().at()), entry.lock())
-        .putLong(entry.number())
-        .done();
-  }
-
-  /** An owner may be as long as a value, which is too long for the key of a record. */
-  private static Bytes keyByOwner(DatabaseKey lock, Bytes owner) {
-    Bytes hash = Sha1.hex(owner);
-    return withName(start(lock, BY_OWNER, hash.size()), lock).raw(hash).done();
-  }
-
-  private static Bytes keyInOrder(DatabaseKey lock, long number) {
-    return withName(start(lock, IN_ORDER, Long.BYTES), lock).putLong(number).done();
-  }
-
-  /** {@code more}: the bytes of the key beside its head and the name of the lock. */
-  private static ByteWriter start(DatabaseKey lock, int letter, int more) {
-    ByteWriter to = new ByteWriter(HEAD + Integer.BYTES + lock.name().size() + more);
-    return to.putInt(lock.database()).putByte(letter);
-  }
-
-  private static ByteWriter withName(ByteWriter to, DatabaseKey lock) {
-    return to.putInt(lock.name().size()).raw(lock.name());
-  }
-
-  private static long expiryIn(Bytes keyByExpiry) {
-    return ByteReader.longAt(keyByExpiry, HEAD);
-  }
-
-  private static long numberIn(Bytes key) {
-    return ByteReader.longAt(key, key.size() - Long.BYTES);
   }
 }
