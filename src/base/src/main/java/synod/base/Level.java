@@ -163,6 +163,9 @@ public final class Level {
   /** The counted memory includes the objects of sessions, and idle sessions are evicted. */
   public static final int SESSION_EVICTION = 11;
 
+  /** Each free lock reaches its first waiter, and {@code SWAPDB} swaps the queues too. */
+  public static final int ALL_HAND_OVERS = 11;
+
   /** A full store accepts a repeated request of the owner of a lock, or of one of its waiters. */
   public static final int LOCK_REPEATS = 11;
 

@@ -203,6 +203,16 @@ public record Rules(int level, Prices prices) {
     return level >= Level.CACHES;
   }
 
+  /** A slot hands over as many locks as its memory allows, and later slots the rest. */
+  public boolean handsOverAllLocks() {
+    return level >= Level.ALL_HAND_OVERS;
+  }
+
+  /** {@code SWAPDB} moves the queue of a lock with its key. */
+  public boolean swapsLockQueues() {
+    return level >= Level.ALL_HAND_OVERS;
+  }
+
   /** {@code PUBLISH} neither visits nor pays for most patterns that cannot match. */
   public boolean skipsPatterns() {
     return level >= Level.COUNTED_LIMITS;

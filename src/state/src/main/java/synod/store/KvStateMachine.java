@@ -31,6 +31,7 @@ import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.SlotEvents;
+import synod.store.locks.DeferredLocks;
 import synod.store.locks.StoredLockQueues;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -256,11 +257,14 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return holdings().stream().anyMatch(each -> each.pops() > 0 && each.holder().until() < time);
   }
 
-  /** Whether the last slot has left expired, flushed or cached keys, or elements, to later ones. */
+  /**
+   * Whether the last slot has left the removal of keys or elements, or hand-overs, to later ones.
+   */
   public boolean hasBacklog() {
     return hasGarbage()
         || nextExpiry() < time()
         || hasDueHolder(time())
+        || DeferredLocks.existIn(storage.tables())
         || caches().hasBacklog()
         || (storage.tables().size(Table.IMPORTS) > 0 && applier.expiry().hasBacklog());
   }

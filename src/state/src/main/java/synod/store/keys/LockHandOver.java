@@ -2,10 +2,13 @@ package synod.store.keys;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import synod.base.DatabaseKey;
 import synod.commands.LockQueues.Waiter;
 import synod.commands.types.LockCommands;
 import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.locks.DeferredLocks;
 import synod.store.locks.StoredLockQueues;
 
 /**
@@ -17,16 +20,17 @@ import synod.store.locks.StoredLockQueues;
  *   <li>The lock gets the expiry of the waiter. That lies at least its time to live after its last
  *       request was sent (rule 13), and at most that long after the request was applied.
  *   <li>No limit refuses it: the lock takes less memory than the waiter did.
- *   <li>One step has a bound. A lock that it leaves out stays reserved for its first waiter, and
- *       follows with the next {@code SYNOD LOCK} for it. So does one whose database was swapped.
+ *   <li>The memory of the slot bounds a step. The locks that are left at the end of the slot become
+ *       {@link DeferredLocks}, and {@code SYNOD LOCK} reserves each for its first waiter.
  * </ol>
  */
 final class LockHandOver {
-  /** Each step of this class goes on until it has taken so many steps of a script. */
+  /** Each step of this class may take so many steps of a script, whatever the memory. */
   private static final long MOST_STEPS = 250_000;
 
   private final Keyspace keys;
   private final StoredLockQueues queues;
+  private final DeferredLocks deferred;
 
   /** So many changes of the slot were searched for locks that have ended. */
   private int searched;
@@ -37,6 +41,7 @@ final class LockHandOver {
   LockHandOver(Keyspace keys) {
     this.keys = keys;
     this.queues = keys.lockQueues();
+    this.deferred = new DeferredLocks(keys.tables(), keys.undo());
   }
 
   /** The waiters of dead clients must not take memory while their lock stays held. */
@@ -50,7 +55,11 @@ final class LockHandOver {
 
   /** Empty if no lock has to be handed over. */
   Optional<Due> next() {
-    for (Optional<DatabaseKey> lock = nextEnded(); lock.isPresent(); lock = nextEnded()) {
+    return nextOf(this::nextEnded).or(() -> nextOf(deferred::take));
+  }
+
+  private Optional<Due> nextOf(Supplier<Optional<DatabaseKey>> locks) {
+    for (Optional<DatabaseKey> lock = locks.get(); lock.isPresent(); lock = locks.get()) {
       Optional<Due> due = dueAt(lock.get());
       if (due.isPresent()) {
         return due;
@@ -84,9 +93,27 @@ final class LockHandOver {
     long mostWork = keys.work() + MOST_STEPS;
     for (Optional<Due> due = Optional.of(first);
         due.isPresent();
-        due = keys.work() < mostWork ? next() : Optional.empty()) {
+        due = keys.work() < mostWork || hasMemory() ? next() : Optional.empty()) {
       give(due.get());
     }
+  }
+
+  /** A quarter stays for the next commands of the slot. */
+  private boolean hasMemory() {
+    return keys.rules().handsOverAllLocks()
+        && keys.budget().needed() < keys.budget().room() / 4 * 3;
+  }
+
+  /** The slot ends. */
+  void deferRest() {
+    Stream.generate(() -> nextOf(this::nextEnded))
+        .takeWhile(Optional::isPresent)
+        .forEachOrdered(due -> deferred.add(due.orElseThrow().lock()));
+  }
+
+  /** What the deferred locks add to the digest. */
+  long digestChange() {
+    return deferred.digestChange();
   }
 
   private void give(Due due) {

@@ -189,6 +189,9 @@ final class StagedDatabases implements Databases {
     if (slot.heldPops().mayHaveAny()) {
       slot.heldPops().swap(one, other);
     }
+    if (slot.rules().swapsLockQueues() && slot.side().hasLockWaiters()) {
+      slot.lockQueues().swap(one, other);
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.SWAPPED, one);
     slot.events().allChanged(slot.nextVersion(), KeyChange.SWAPPED, other);
   }

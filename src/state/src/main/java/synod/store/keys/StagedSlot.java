@@ -10,6 +10,7 @@ import synod.commands.RefusalCode;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.store.caches.Caches;
+import synod.store.locks.DeferredLocks;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.members.StoredEpoch;
@@ -37,6 +38,7 @@ public final class StagedSlot {
   private final Batch batch;
   private final ExpiryIndex expiry;
   private final Keyspace keys;
+  private final boolean hasDeferredLocks;
   private @Nullable LockHandOver locks;
   private int commands;
   private boolean wasCrowdedOut;
@@ -49,6 +51,7 @@ public final class StagedSlot {
     this.batch = batch;
     this.expiry = helpers.expiry();
     this.keys = new Keyspace(tables, helpers, before, batch);
+    this.hasDeferredLocks = DeferredLocks.existIn(tables);
   }
 
   /** The keys after the commands so far. */
@@ -128,7 +131,7 @@ public final class StagedSlot {
 
   /** Gives the locks that have ended since the last call to their next owners. */
   public void handOverLocks() {
-    if (!keys.side().hasLockWaiters() || commands >= MOST_OWN_VERSIONS) {
+    if (!(keys.side().hasLockWaiters() || hasDeferredLocks) || commands >= MOST_OWN_VERSIONS) {
       return;
     }
     Optional<LockHandOver.Due> due = locks().next();
@@ -234,6 +237,9 @@ public final class StagedSlot {
 
   /** Writes all keys, and adds the new summary to the records of the sessions. */
   public StateSummary finish(Changes changes) {
+    if (keys.side().hasLockWaiters() && keys.rules().handsOverAllLocks()) {
+      locks().deferRest();
+    }
     keys.events().copyDrafts(true);
     long digest = keys.databases().finish();
     long sessions = before.sessions() + changes.sessionDigestChange() + keys.side().digestChange();
@@ -245,6 +251,7 @@ public final class StagedSlot {
       keys.limit().enter(Epoch.decode(batch.commands()));
     }
     sessions += keys.limit().write();
+    sessions += locks == null ? 0 : locks.digestChange();
     CachedKeys cached = keys.cached();
     sessions += cached == null ? 0 : cached.caches().write();
     StateSummary after =

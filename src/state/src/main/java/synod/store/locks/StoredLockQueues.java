@@ -1,9 +1,9 @@
 package synod.store.locks;
 
+import static synod.store.locks.QueueKeys.expiryIn;
 import static synod.store.locks.QueueKeys.keyInOrder;
 import static synod.store.locks.QueueKeys.numberIn;
-import static synod.store.locks.QueueKeys.expiryIn;
-import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +15,6 @@ import synod.base.DatabaseKey;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.commands.LockQueues;
-import synod.commands.Sha1;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.LoggedTable;
@@ -39,7 +38,10 @@ public final class StoredLockQueues implements LockQueues {
   private long countedWork;
 
   private record Entry(DatabaseKey lock, long number, Waiter waiter) {
- Bytes keyByExpiry() { return QueueKeys.byExpiry(lock, number, waiter.expiry().at()); } }
+    Bytes keyByExpiry() {
+      return QueueKeys.byExpiry(lock, number, waiter.expiry().at());
+    }
+  }
 
   /**
    * @param now the time of the slot
@@ -117,7 +119,7 @@ public final class StoredLockQueues implements LockQueues {
     return first;
   }
 
-  /** The next lock for which {@link #dueOwnerOf} has found a waiter. */
+  /** The next lock for which {@link #dueOwnerOf} has found a waiter, or whose queue has moved. */
   public Optional<DatabaseKey> takeDue() {
     Optional<DatabaseKey> lock = due.stream().findFirst();
     lock.ifPresent(due::remove);
@@ -178,6 +180,30 @@ public final class StoredLockQueues implements LockQueues {
       rank = rankOf(ByteReader.of(key).readInt() + 1);
     }
     return keys;
+  }
+
+  /** Two databases are swapped. The same transaction may have released any of their locks. */
+  public void swap(int one, int other) {
+    List<Entry> entries = removeAllOf(one);
+    entries.addAll(removeAllOf(other));
+    for (Entry entry : entries) {
+      DatabaseKey old = entry.lock();
+      DatabaseKey lock = new DatabaseKey(old.database() == one ? other : one, old.name());
+      add(new Entry(lock, entry.number(), entry.waiter()));
+      due.add(lock);
+    }
+    countWork();
+  }
+
+  private List<Entry> removeAllOf(int database) {
+    List<Entry> entries = new ArrayList<>();
+    long first = rankOf(database);
+    for (long left = rankOf(database + 1) - first; left > 0; left -= RECORDS_OF_WAITER) {
+      Entry entry = entryOf(table.keyAt(first));
+      remove(entry);
+      entries.add(entry);
+    }
+    return entries;
   }
 
   /** The database is flushed. */

@@ -47,6 +47,8 @@ public enum Table {
   VERSION_OFFSET(36),
   /** By database, then by expiry, by owner and in order: {@code StoredLockQueues}. */
   LOCK_QUEUES(37),
+  /** By database and name: {@code DeferredLocks}. */
+  DEFERRED_LOCKS(38),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

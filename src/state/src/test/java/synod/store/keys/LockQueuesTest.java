@@ -247,13 +247,51 @@ class LockQueuesTest {
   }
 
   @Test
-  void afterASwapTheNextRequestHandsTheLockOver() {
+  void aSwapMovesTheQueuesOfBothDatabasesWithTheirLocks() {
     join("bob", 9000);
+    join("cy", 8000);
+    transaction("select 1", "synod lock k dee px 9000", "synod lock k eve px 7000 wait");
+
     call("swapdb 0 1");
+    call("synod unlock k dee");
+    assertEquals("eve 7000", state.describe("k"));
 
-    assertEquals("[bob 9000]", call("synod lock k cy px 9000"));
-
+    call("swapdb 1 0");
+    assertEquals(2, join("cy", 8000));
+    call("synod unlock k ann");
     assertEquals("bob 9000", state.describe("k"));
+  }
+
+  @Test
+  void aLockThatIsReleasedAndSwappedAtOnceIsHandedOverInItsNewDatabase() {
+    transaction("select 1", "synod lock k dee px 9000", "synod lock k eve px 7000 wait");
+
+    transaction("select 1", "synod unlock k dee", "swapdb 0 1");
+
+    assertEquals("eve 7000", state.describe("k"));
+  }
+
+  @Test
+  void aSwapThatIsUndoneLeavesTheQueue() {
+    join("bob", 9000);
+
+    call("eval redis.call('swapdb',0,1)~return~string.rep('x',2^29) 0");
+
+    assertEquals(2, join("cy", 9000));
+  }
+
+  @Test
+  void afterASwapOfLevel10TheNextRequestHandsTheLockOver() {
+    StateMachineFixture old = new StateMachineFixture();
+
+    Stream.of(
+            "synod lock k ann px 9000",
+            "synod lock k bob px 9000 wait",
+            "swapdb 0 1",
+            "synod lock k cy px 9000")
+        .forEach(request -> old.applyAt(Level.ALL_HAND_OVERS - 1, command(request)));
+
+    assertEquals("bob 9000", old.describe("k"));
   }
 
   /** More of them have expired than one slot removes. Bob waits behind them. */
