@@ -39,6 +39,7 @@ import synod.replica.hosting.GatheredRequests;
 import synod.replica.hosting.Roles;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.resources.DiskGuard;
+import synod.replica.resources.Growth;
 import synod.replica.resources.OldMemoryLimit;
 import synod.storage.Backups;
 import synod.store.Audit;
@@ -127,7 +128,8 @@ final class ReplicaService implements Replica, AutoCloseable {
         space
             .refusal(command)
             .or(() -> oldLimit.refusal(command))
-            .or(() -> health.largeWrites().refusal(command));
+            .or(() -> health.largeWrites().refusal(command))
+            .filter(no -> no.cause() == Cause.DISK_FULL || !Growth.addsNothing(command, machine));
     Optional<Command> admitted =
         refusal.isEmpty()
             ? Optional.of(command)

@@ -4,9 +4,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import synod.commands.Arguments;
-import synod.commands.table.RedisCommands;
-import synod.commands.usage.Usage;
 import synod.replica.platform.Disk;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
@@ -128,16 +125,6 @@ public final class DiskGuard {
     if (lastFree < LAST_RESERVE && !(command instanceof Command.OfPops.Report)) {
       return Optional.of(NotDone.of(Cause.DISK_FULL));
     }
-    return isShort() && addsData(command) ? Optional.of(shortage()) : Optional.empty();
-  }
-
-  static boolean addsData(Command command) {
-    if (command instanceof SessionRequest.Execute execute) {
-      return addsData(execute.numbered().command());
-    }
-    return command instanceof Command.Call call
-        && RedisCommands.find(new Arguments(call.arguments()))
-            .filter(known -> known.usage().kind() == Usage.Kind.ADD)
-            .isPresent();
+    return isShort() && Growth.mayAddData(command) ? Optional.of(shortage()) : Optional.empty();
   }
 }

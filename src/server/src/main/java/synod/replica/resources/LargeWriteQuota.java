@@ -32,7 +32,7 @@ public final class LargeWriteQuota {
   }
 
   public Optional<NotDone> refusal(Command command) {
-    return isFull.getAsBoolean() && DiskGuard.addsData(command) && !take(CommandCodec.size(command))
+    return isFull.getAsBoolean() && Growth.mayAddData(command) && !take(CommandCodec.size(command))
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : Optional.empty();
   }

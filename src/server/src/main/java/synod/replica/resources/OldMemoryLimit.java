@@ -22,7 +22,7 @@ public record OldMemoryLimit(KvStateMachine machine, LongSupplier limit) {
   }
 
   public Optional<NotDone> refusal(Command command) {
-    return room() != Room.FREE && DiskGuard.addsData(command)
+    return room() != Room.FREE && Growth.mayAddData(command)
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : Optional.empty();
   }

@@ -80,6 +80,22 @@ final class LockQueueTest extends SimulatedFixture {
   }
 
   @Test
+  void aShortDiskKeepsAWaiterAndRefusesANewOne() {
+    TestClient client = connect();
+    client.ask("SELECT 1");
+    client.ask("SYNOD LOCK k ann PX 60000");
+    client.ask("SYNOD LOCK k bob PX 60000 WAIT");
+    machine.fillDisk();
+    pass(3000);
+
+    assertTrue(client.ask("SYNOD LOCK k cy PX 60000 WAIT").startsWith("-MISCONF"));
+    assertTrue(client.ask("SYNOD LOCK other bob PX 60000").startsWith("-MISCONF"));
+    assertEquals("ann", items(client.ask("SYNOD LOCK k bob PX 60000 WAIT")).get(0));
+    client.ask("SYNOD UNLOCK k ann");
+    assertTrue(client.ask("SYNOD LOCK k bob PX 60000 WAIT").startsWith(":"));
+  }
+
+  @Test
   void level9NamesTheCommandThatPermitsAQueue() {
     startAtLevel(Level.LOCK_QUEUES - 1);
 

@@ -38,7 +38,7 @@ final class SimulatedDisk implements Disk {
   @Override
   public long free() {
     boolean isShort = !world.isCalm() && random.nextInt(100) < world.settings().get(Knob.REFUSED);
-    return isShort ? SHORT_SPACE : Long.MAX_VALUE;
+    return isShort || replica.isDiskShort() ? SHORT_SPACE : Long.MAX_VALUE;
   }
 
   @Override

@@ -48,6 +48,7 @@ public final class SimulatedReplica implements Storage.Listener {
   private int starts;
   private int proposerIncarnation;
   private boolean diskHangs;
+  private boolean isDiskShort;
   private long diskDelay;
   private long backgroundBusyUntil;
 
@@ -293,6 +294,15 @@ public final class SimulatedReplica implements Storage.Listener {
     diskHangs = true;
   }
 
+  /** From now on the disk lacks the space for commands that add data. */
+  public void fillDisk() {
+    isDiskShort = true;
+  }
+
+  boolean isDiskShort() {
+    return isDiskShort;
+  }
+
   /** From now on each sync takes up to that much longer. */
   void slow(long micros) {
     diskDelay = micros;
@@ -306,6 +316,7 @@ public final class SimulatedReplica implements Storage.Listener {
   /** Makes the disk work as it should. */
   void mend() {
     diskHangs = false;
+    isDiskShort = false;
     diskDelay = 0;
     storage.mend();
   }
