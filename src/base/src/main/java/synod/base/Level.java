@@ -166,6 +166,9 @@ public final class Level {
   /** Each free lock reaches its first waiter, and {@code SWAPDB} swaps the queues too. */
   public static final int ALL_HAND_OVERS = 11;
 
+  /** Tags that fill a cache give way to new keys one by one. */
+  public static final int GRADUAL_TAGS = 11;
+
   /** A full store accepts a repeated request of the owner of a lock, or of one of its waiters. */
   public static final int LOCK_REPEATS = 11;
 

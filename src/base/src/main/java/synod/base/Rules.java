@@ -213,6 +213,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ALL_HAND_OVERS;
   }
 
+  /** The surplus tags of a cache go as other keys need their memory, and not all at once. */
+  public boolean evictsTagsGradually() {
+    return level >= Level.GRADUAL_TAGS;
+  }
+
   /** {@code PUBLISH} neither visits nor pays for most patterns that cannot match. */
   public boolean skipsPatterns() {
     return level >= Level.COUNTED_LIMITS;

@@ -2,6 +2,7 @@ package synod.store.caches;
 
 import java.util.Optional;
 import synod.base.Bytes;
+import synod.base.Rules;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteSink;
 import synod.store.log.EvictionPolicy;
@@ -11,6 +12,9 @@ import synod.store.log.EvictionPolicy;
  * the slot that has copied it changes it.
  */
 public final class Cache {
+  private static final int HAS_UNSEEN = 1;
+  private static final int HAS_TIME = 2;
+
   private final int database;
   private final Bytes prefix;
   private final boolean isNamed;
@@ -28,8 +32,14 @@ public final class Cache {
   /** So many of the keys are {@linkplain CacheEntry#isTag tags}. */
   private long tags;
 
-  /** So many of these have to go: see {@link #lost}. */
+  /** So many of these give way to other keys: see {@link #needsMemory}. */
   private long surplusTags;
+
+  /**
+   * All keys but the tags were created at this time of the log or later; 0 if that is unknown. So a
+   * tag that was last used before it lists none of them.
+   */
+  long itemsSince;
 
   /** The index may lack the keys from this name on. Empty if it is complete. */
   Optional<Bytes> unseen = Optional.empty();
@@ -104,14 +114,26 @@ public final class Cache {
     return !hasOnlyTags() ? keys - tags : isCounting() ? 0 : tags;
   }
 
-  boolean isTooLarge() {
-    return (maxBytes > 0 && bytes > maxBytes) || surplusTags > 0;
+  boolean isTooLarge(Rules rules) {
+    return (maxBytes > 0 && bytes > maxBytes) || (surplusTags > 0 && !rules.evictsTagsGradually());
   }
 
   /**
-   * This entry was evicted for another one. If tags have displaced all other keys, half of them go.
+   * A key has to go. If tags have displaced all other keys but one, half of them become surplus.
    * Otherwise each new key would be evicted at once.
    */
+  void needsMemory() {
+    if (keys - tags <= 1) {
+      surplusTags = tags / 2;
+    }
+  }
+
+  /** While the cache counts, the entry of a tag may lack its last use. */
+  boolean hasSurplusTags() {
+    return surplusTags > 0 && !isCounting();
+  }
+
+  /** Replaces {@link #needsMemory} without {@link Rules#evictsTagsGradually}, after an eviction. */
   void lost(CacheEntry entry) {
     if (!entry.isTag() && hasOnlyTags() && surplusTags == 0) {
       surplusTags = tags / 2;
@@ -138,6 +160,7 @@ public final class Cache {
     keys = 0;
     tags = 0;
     surplusTags = 0;
+    itemsSince = 0;
     bytes = 0;
     indexBytes = 0;
     unseen = Optional.of(prefix);
@@ -152,6 +175,7 @@ public final class Cache {
     copy.keys = keys;
     copy.tags = tags;
     copy.surplusTags = surplusTags;
+    copy.itemsSince = itemsSince;
     copy.bytes = bytes;
     copy.indexBytes = indexBytes;
     copy.unseen = unseen;
@@ -162,8 +186,12 @@ public final class Cache {
   void encode(ByteSink to) {
     to.varint(database).bytes(prefix).putByte(isNamed ? 1 : 0).putByte(policy.code());
     to.varint(id).varint(maxBytes).varint(evicted).varint(keys).varint(bytes).varint(indexBytes);
-    to.varint(unseenBytes).putByte(unseen.isPresent() ? 1 : 0);
+    to.varint(unseenBytes)
+        .putByte((unseen.isPresent() ? HAS_UNSEEN : 0) | (itemsSince > 0 ? HAS_TIME : 0));
     unseen.ifPresent(to::bytes);
+    if (itemsSince > 0) {
+      to.varint(itemsSince);
+    }
     if (policy.keepsTags()) {
       to.varint(tags).varint(surplusTags);
     }
@@ -183,7 +211,9 @@ public final class Cache {
     cache.bytes = from.readVarint();
     cache.indexBytes = from.readVarint();
     cache.unseenBytes = from.readVarint();
-    cache.unseen = from.readByte() == 1 ? Optional.of(from.readBytes()) : Optional.empty();
+    int flags = from.readByte();
+    cache.unseen = (flags & HAS_UNSEEN) != 0 ? Optional.of(from.readBytes()) : Optional.empty();
+    cache.itemsSince = (flags & HAS_TIME) != 0 ? from.readVarint() : 0;
     if (cache.policy.keepsTags()) {
       cache.tags = from.readVarint();
       cache.surplusTags = from.readVarint();

@@ -114,8 +114,14 @@ final class CacheIndex {
 
   /** So many of the {@link Cache#candidates} from a hash on, or all of them. */
   List<Found> sample(Cache cache, long hash, int count) {
-    int most = (int) Math.min(count, cache.candidates());
-    boolean ofTags = cache.hasOnlyTags();
+    return sampleOf(cache, cache.hasOnlyTags(), hash, (int) Math.min(count, cache.candidates()));
+  }
+
+  List<Found> sampleOfTags(Cache cache, long hash, int count) {
+    return sampleOf(cache, true, hash, (int) Math.min(count, cache.tags()));
+  }
+
+  private List<Found> sampleOf(Cache cache, boolean ofTags, long hash, int most) {
     List<Found> sample = new ArrayList<>(most);
     collect(key(CacheEntry.place(cache.id, hash), ofTags, Bytes.EMPTY), most, sample);
     if (sample.size() < most) {

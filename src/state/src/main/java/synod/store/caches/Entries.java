@@ -45,8 +45,15 @@ final class Entries {
     }
     Optional<CacheEntry> old = index.get(cache, name);
     CacheEntry next = entry(cache, key.get(), old.map(this::usedOnce));
+    if (!next.isTag() && hasOnlyKnownTags(cache) && keys.rules().evictsTagsGradually()) {
+      cache.itemsSince = keys.now();
+    }
     index.put(cache, name, old, next);
     return Optional.of(next);
+  }
+
+  private static boolean hasOnlyKnownTags(Cache cache) {
+    return cache.tags() > 0 && cache.hasOnlyTags() && !cache.isCounting();
   }
 
   /** The key is deleted, or may not be evicted any more. */

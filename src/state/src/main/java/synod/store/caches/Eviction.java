@@ -58,7 +58,7 @@ final class Eviction {
   /** Evicts as far as it is needed and the quota lasts. */
   void run() {
     for (Cache cache : caches.all()) {
-      while (cache.isTooLarge() && quota.isLeft() && mayLose(cache)) {
+      while (cache.isTooLarge(keys.rules()) && quota.isLeft() && mayLose(cache)) {
         displace(victims.among(List.of(cache)));
       }
     }
@@ -129,8 +129,14 @@ final class Eviction {
   }
 
   private void displace(Victim victim) {
-    evict(victim);
-    victim.cache().lost(victim.entry());
+    Cache cache = victim.cache();
+    if (keys.rules().evictsTagsGradually()) {
+      cache.needsMemory();
+      evict(victim.entry().isTag() ? victim : victims.surplusTagOf(cache).orElse(victim));
+    } else {
+      evict(victim);
+      cache.lost(victim.entry());
+    }
   }
 
   /** The entry may be older than its key while the cache {@linkplain Cache#isCounting counts}. */
@@ -162,7 +168,8 @@ final class Eviction {
         mayFindMore |= cache.isCounting();
       }
       caches.hasBacklog |=
-          cache.isCounting() || ((cache.isTooLarge() || isOverLimit()) && mayLose(cache));
+          cache.isCounting()
+              || ((cache.isTooLarge(keys.rules()) || isOverLimit()) && mayLose(cache));
     }
     // The keys that may be evicted can all be among those that are not counted yet.
     long credit = keys.limit() / DEBT_PART - caches.debt;

@@ -1,6 +1,7 @@
 package synod.store.caches;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.store.caches.CacheIndex.Found;
@@ -68,6 +69,16 @@ final class Victims {
       }
     }
     return sample.victim();
+  }
+
+  /** The least valuable tag of a sample, if it is surplus and lists no key of the cache. */
+  Optional<Victim> surplusTagOf(Cache cache) {
+    if (!cache.hasSurplusTags()) {
+      return Optional.empty();
+    }
+    Sample sample = new Sample(cache.policy().order());
+    index.sampleOfTags(cache, random(), GROUP).forEach(found -> sample.add(cache, found));
+    return Optional.of(sample.victim()).filter(tag -> tag.entry().time() < cache.itemsSince);
   }
 
   /** The position of the cache of a random key. */

@@ -13,8 +13,8 @@
  *   <li>The state and the log alone decide which key is evicted, and when. A replica counts the
  *       reads of its clients, but they matter only once the log has their summary.
  *   <li>Only a key of a cache is evicted. A lock never is, nor a key that an import holds.
- *   <li>Under the default policy, a cache loses a tag only while it has no other key that it may
- *       evict. So no item outlives a tag that has listed it.
+ *   <li>Under the default policy, a cache loses a tag only if each other key that it may evict is
+ *       newer than the last use of that tag. So no item outlives a tag that has listed it.
  *   <li>Memory that eviction can free counts as free when a command is admitted.
  *   <li>The work of a slot is bounded. If eviction falls behind, commands are deferred and not
  *       refused.

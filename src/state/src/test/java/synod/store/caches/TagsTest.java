@@ -82,6 +82,39 @@ class TagsTest {
     assertTrue(state.count(1, "item", 30) > 25);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 1", "0, 20", "50000, 1", "50000, 20"})
+  void newItemsEvictOnlyTheSetsWhoseMemoryTheyNeed(long size, int items) {
+    state.addCache(1, "", size);
+    state.writeAll(1, "sadd friends# member", 1000);
+    state.finishBacklog();
+    long full = state.onlyCache().bytes();
+
+    state.writeAll(1, "set item# " + VALUE, items);
+    state.finishBacklog();
+
+    assertEquals(items, state.count(1, "item", items));
+    assertEquals((double) full, (double) state.onlyCache().bytes(), 200.0 * (items + 1));
+  }
+
+  /** The second {@code SADD} changes nothing, since the tag still lists an earlier item. */
+  @Test
+  void aSurplusTagStaysOnceItListsAnItemAgain() {
+    state.addCache(1, "", 5000);
+    state.writeAll(1, "sadd tag# item", 100);
+    state.write(1, "set item " + VALUE);
+    List<String> tags =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "tag" + i)
+            .filter(tag -> state.read(1, "exists " + tag).equals("1"))
+            .toList();
+    tags.forEach(tag -> state.write(1, "sadd " + tag + " item"));
+
+    state.write(1, "set more " + VALUE);
+
+    assertEquals(tags.size(), state.count(1, "tag", 100));
+  }
+
   @Test
   void aCacheOfSetsStaysFullAndKeepsThoseThatAreRead() {
     state.addCache(1, "", 0);
