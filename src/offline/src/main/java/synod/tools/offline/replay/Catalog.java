@@ -83,16 +83,28 @@ public final class Catalog {
    * the histories beside it count too: clients may hold their fencing tokens.
    */
   public long highestSlotExcept(long clusterId) {
+    return withSpansBeside()
+        .filter(span -> span.history().clusterId() != clusterId)
+        .mapToLong(span -> span.range().last().slot())
+        .max()
+        .orElse(0);
+  }
+
+  /** The histories that may be of the same store as this one, also those beside the directory. */
+  List<BackupHistory> ofSameStore(BackupHistory history) {
+    return withSpansBeside()
+        .map(Span::history)
+        .filter(other -> history.cluster().isEmpty() || other.cluster().equals(history.cluster()))
+        .toList();
+  }
+
+  private Stream<Span> withSpansBeside() {
     Path parent = directory.getParent();
     List<Span> beside =
         isOneHistory() && parent != null && Files.isReadable(parent)
             ? spansOf(BackupDirectory.histories(parent, ofAnotherUser -> {}))
             : List.of();
-    return Stream.concat(spans.stream(), beside.stream())
-        .filter(span -> span.history().clusterId() != clusterId)
-        .mapToLong(span -> span.range().last().slot())
-        .max()
-        .orElse(0);
+    return Stream.concat(spans.stream(), beside.stream());
   }
 
   private boolean isOneHistory() {

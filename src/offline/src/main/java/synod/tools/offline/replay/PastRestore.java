@@ -2,24 +2,42 @@ package synod.tools.offline.replay;
 
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import synod.backup.BackupHistory;
 import synod.base.StoreException;
 import synod.tools.offline.directories.BackupRestore;
 
 /**
  * The restore of a past state, and the id of its new cluster. That cluster continues above every
- * slot in the backup directory, so it repeats no fencing token that was given out after the
- * restored slot.
+ * slot and version in the backup directory, so it repeats no fencing token that was given out after
+ * the restored slot.
  */
 public final class PastRestore {
   private final Catalog catalog;
+  private final ReachedVersions versions;
   private final PastState state;
   private final BackupRestore restoration;
 
   /** Replays the backups, as {@link PastState#at} does. */
   public PastRestore(Catalog catalog, RestoreTarget target, Consumer<String> notes) {
     this.catalog = catalog;
-    this.state = PastState.at(target, catalog, notes);
+    Span span = PastState.spanOf(target, catalog, notes);
+    this.versions = versionsAfter(target, span, catalog, notes);
+    this.state = PastState.in(span, target, catalog.times(), notes);
     this.restoration = new BackupRestore(state.tables());
+  }
+
+  /** The newest state of a history tells its versions itself. */
+  private static ReachedVersions versionsAfter(
+      RestoreTarget target, Span span, Catalog catalog, Consumer<String> notes) {
+    ReachedVersions versions = new ReachedVersions(notes);
+    BackupHistory own = span.history();
+    if (!(target instanceof RestoreTarget.Newest)) {
+      versions.add(own);
+    }
+    ReachedVersions.newestOf(catalog.ofSameStore(own))
+        .filter(newest -> newest.clusterId() != own.clusterId())
+        .ifPresent(versions::add);
+    return versions;
   }
 
   public PastState state() {
@@ -36,6 +54,8 @@ public final class PastRestore {
    * @throws StoreException if the cluster would not continue above the backups
    */
   public long clusterId(OptionalLong given, BackupRestore.Known known) {
-    return restoration.clusterId(given, known.withSlot(catalog.highestSlotExcept(given.orElse(0))));
+    long own = given.orElse(0);
+    long reached = Math.max(catalog.highestSlotExcept(own), versions.slotExcept(own));
+    return restoration.clusterId(given, known.withSlot(reached));
   }
 }

@@ -35,11 +35,17 @@ public record PastState(BackupHistory history, RestorePoint point, Tables tables
    * @throws NotRestorable if the target cannot be reached
    */
   public static PastState at(RestoreTarget target, Catalog catalog, Consumer<String> notes) {
-    Times times = catalog.times();
+    return in(spanOf(target, catalog, notes), target, catalog.times(), notes);
+  }
+
+  static Span spanOf(RestoreTarget target, Catalog catalog, Consumer<String> notes) {
     if (target instanceof RestoreTarget.Time until) {
-      times.assumption(until.time()).ifPresent(notes);
+      catalog.times().assumption(until.time()).ifPresent(notes);
     }
-    Span span = catalog.find(target);
+    return catalog.find(target);
+  }
+
+  static PastState in(Span span, RestoreTarget target, Times times, Consumer<String> notes) {
     RestoreTarget end =
         target instanceof RestoreTarget.Newest
             ? new RestoreTarget.Slot(span.range().last().slot())

@@ -1,5 +1,6 @@
 package synod.tools.offline.restore;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ import synod.tools.offline.directories.DirectorySwap;
 import synod.tools.offline.replay.Catalog;
 import synod.tools.offline.replay.PastRestore;
 import synod.tools.offline.replay.PastState;
+import synod.tools.offline.replay.ReachedVersions;
 import synod.tools.offline.replay.RestoreTarget;
 
 /**
@@ -46,6 +48,9 @@ public final class RestoreCommand {
   private final Surroundings around;
   private final Map<Path, Owner> owners = new LinkedHashMap<>();
 
+  /** The continuous backups may show tokens that are far above those of a backup file. */
+  private final ReachedVersions besideFile;
+
   /** The state to restore. {@code past} is empty for a backup file. */
   private record Source(BackupRestore restoration, Optional<PastRestore> past) {}
 
@@ -54,6 +59,7 @@ public final class RestoreCommand {
     this.settings = settings;
     this.arguments = RestoreOptions.parse(arguments, settings, around);
     this.around = around;
+    this.besideFile = new ReachedVersions(around.errors()::println);
     for (ReplicaId id : this.arguments.replicas()) {
       owners.put(settings.dataOf(id), new Owner(settings.cluster(), id, settings.members()));
     }
@@ -99,6 +105,10 @@ public final class RestoreCommand {
   private Source read() {
     Path backup = arguments.backup();
     if (arguments.target() instanceof RestoreTarget.Newest && !BackupDirectory.isOne(backup)) {
+      if (Files.isRegularFile(backup)) {
+        KnownBackups configured = KnownBackups.of(settings, List.of(), unreadable -> {});
+        ReachedVersions.newestOf(configured.histories()).ifPresent(besideFile::add);
+      }
       return new Source(
           BackupRestore.read(backup, roomForKeys(), arguments.clusterId()), Optional.empty());
     }
@@ -129,7 +139,7 @@ public final class RestoreCommand {
     long id =
         source.past().isPresent()
             ? source.past().get().clusterId(given, known)
-            : restoration.clusterId(given, known);
+            : restoration.clusterId(given, known.withSlot(besideFile.slotExcept(given.orElse(0))));
     return given.orElseGet(() -> restoration.sign(id, firstOwner()));
   }
 

@@ -27,6 +27,7 @@ import synod.base.StoreException;
 import synod.store.StateRepair;
 import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 import synod.tools.console.shell.Times;
 import synod.tools.offline.directories.BackupRestore;
@@ -36,6 +37,7 @@ import synod.tools.offline.replay.NotRestorable.Reason;
 final class PastRestoreTest {
   private static final BackupRestore.Known LATER = at(START.plusSeconds(300));
   private static final RestoreTarget NEWEST = new RestoreTarget.Newest();
+  private static final long FENCE = 5_000_000_000_000_000_000L;
   private static final int IN_HEADER = 20;
   private static final int IN_BODY = -1;
 
@@ -302,6 +304,45 @@ final class PastRestoreTest {
     var behind = at(START.plusSeconds(150));
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.empty(), behind));
     assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL), LATER));
+  }
+
+  private static void assertStaysAboveFence(PastRestore past) {
+    assertThrows(StoreException.class, () -> past.clusterId(OptionalLong.empty(), LATER));
+    var tooLow = new BackupRestore.Known(LATER.now(), OptionalLong.of(1), 0);
+    long next = BackupRestore.nextSlot(past.clusterId(OptionalLong.empty(), tooLow));
+    assertTrue(StoredValue.version(next, 0) > FENCE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"synod fence #", "eval redis.call('synod','fence',ARGV[1]) 0 #"})
+  void aRestoreToBeforeAFenceContinuesAboveIt(String request) throws IOException {
+    long fenced = history.slot(request.replace("#", "" + FENCE));
+    assertStaysAboveFence(restore(directory, slot(4)));
+
+    Path snapshot = history.snapshot();
+    WrittenHistory.damage(snapshot, 100);
+    assertStaysAboveFence(restore(directory, slot(4)));
+
+    WrittenHistory.damage(snapshot, 100); // flips the bit back
+    Files.delete(history.log(fenced));
+    assertStaysAboveFence(restore(directory, after(4000)));
+  }
+
+  @Test
+  void aFenceInALaterHistoryCountsToo() throws IOException {
+    restoredAt(START.plusSeconds(100)).slot("synod fence " + FENCE);
+
+    assertStaysAboveFence(restore(history.folder(), NEWEST));
+  }
+
+  @Test
+  void damageAfterAFenceGivesAWarningAndDoesNotHideIt() throws IOException {
+    history.slot("synod fence " + FENCE);
+    Path last = history.log(history.slot("set a 1"));
+    WrittenHistory.damage(last, IN_BODY);
+
+    assertStaysAboveFence(restore(directory, slot(4)));
+    assertNames(last, notes.get(0));
   }
 
   /** The history of the store that a restore with this id makes of a state. */

@@ -107,6 +107,16 @@ class RestoreTest extends OperatorFixture {
     assertEquals(Set.of("k1"), replicas.serving().orElseThrow().keys());
   }
 
+  @Test
+  void aFileFromBeforeAFenceNeedsATokenIfTheContinuousBackupsShowTheFence() throws Exception {
+    replicas.serving().orElseThrow().backups().slot("synod fence 5000000000000000000");
+    site.lose(1, 2, 3);
+    site.configure(HandReplicas.ALL, "backup.directory = backups");
+
+    site.type("restore " + nightly).is(3, "--above", "reaches 50000000000");
+    restore("--above 5000000000000000000").is(0);
+  }
+
   /** A backup with a job, and 1 MB of cached keys. */
   private void backUpACache() throws IOException {
     StateMachineFixture state = new StateMachineFixture();
