@@ -62,6 +62,9 @@ import synod.store.log.Outcome.NotDone;
  * <p><b>Large answers.</b> While clients have not taken unexpectedly large answers and memory is
  * short, commands wait, for half of their timeout at most. An answer that finds no memory is lost.
  *
+ * <p><b>After a pause</b> of its process, the commands of connections wait until the server knows
+ * which clients have left. The gateway gives their commands up, and sends the others.
+ *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its
  * clients have to find the new members before this replica is switched off.
@@ -94,6 +97,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   private BusyReplicas busy = BusyReplicas.NONE;
   private BooleanSupplier leaseAllowsRead = () -> false;
   private BooleanSupplier isShortOfMemoryForAnswers = () -> false;
+  private BooleanSupplier isWakingUp = () -> false;
+  private boolean wasWakingUp;
   private boolean isPaused;
   private LongSupplier timeUnderLease = () -> 0;
   private Ballot leader = Ballot.NONE;
@@ -164,6 +169,12 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** From now on commands wait while their answers might find no memory. */
   public Gateway waitingWhile(BooleanSupplier isShort) {
     isShortOfMemoryForAnswers = isShort;
+    return this;
+  }
+
+  /** From now on it is told when its process wakes from a pause. */
+  public Gateway wakingUpWhile(BooleanSupplier condition) {
+    isWakingUp = condition;
     return this;
   }
 
@@ -288,13 +299,25 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (reads.needSlot()) {
       addEmptyCommand(reads.takeForSlot());
     }
-    isPaused =
-        commands.hasUnsent()
-            && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2)
-            && isShortOfMemoryForAnswers.getAsBoolean();
+    followWakeup();
+    isPaused = commands.hasUnsent() && mustWait();
     while (!isPaused && commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
+    }
+  }
+
+  private boolean mustWait() {
+    return (wasWakingUp && commands.hasAnyOfAConnection())
+        || (commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2)
+            && isShortOfMemoryForAnswers.getAsBoolean());
+  }
+
+  private void followWakeup() {
+    boolean before = wasWakingUp;
+    wasWakingUp = isWakingUp.getAsBoolean();
+    if (before && !wasWakingUp) {
+      commands.giveUpAbandoned();
     }
   }
 
@@ -409,6 +432,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     now = time;
     members.tick(now, leader, out);
     boolean wasHeld = commands.isHeld();
+    followWakeup();
     giveUp(isMember(out));
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);

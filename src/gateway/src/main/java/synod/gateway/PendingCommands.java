@@ -312,6 +312,31 @@ final class PendingCommands implements InterimState.Observer {
     }
   }
 
+  boolean hasAnyOfAConnection() {
+    for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
+      if (sent.get(number).riders().hasConnection()) {
+        return true;
+      }
+    }
+    return unsent.stream().anyMatch(command -> command.riders().hasConnection());
+  }
+
+  /** Ends the commands of clients that have left, as their timeouts would. */
+  void giveUpAbandoned() {
+    for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
+      if (sent.get(number).riders().isAbandoned()) {
+        giveUp(number, sent.get(number), NO_ANSWER);
+      }
+    }
+    List<Pending> abandoned =
+        unsent.stream().filter(command -> command.riders().isAbandoned()).toList();
+    unsent.removeIf(command -> command.riders().isAbandoned());
+    for (Pending command : abandoned) {
+      unsentBytes -= command.size();
+      conclude(command, NotDone.of(Cause.BEHIND));
+    }
+  }
+
   /** Ends all commands, because no further answer will arrive. */
   void stop() {
     giveUpSent(NEVER, STOPPING);
@@ -322,14 +347,18 @@ final class PendingCommands implements InterimState.Observer {
 
   private void giveUpSent(long now, String reason) {
     long number = sent.next(givenUpBelow);
-    while (number < sent.end() && sent.get(number).deadline() <= now) {
+    while (number < sent.end()
+        && (sent.get(number).deadline() <= now || sent.get(number).isGiveUp())) {
+      givenUpBelow = number + 1;
       giveUp(number, sent.get(number), reason);
       number = sent.next(givenUpBelow);
     }
   }
 
   private void giveUp(long number, Pending command, String reason) {
-    givenUpBelow = number + 1;
+    if (command.isGiveUp()) {
+      return;
+    }
     sent.put(number, new Pending(giveUp, GIVE_UP_BYTES, NEVER, outcome -> {}, command.riders()));
     bytes += GIVE_UP_BYTES;
     conclude(command, new Outcome.Unknown(session(), number, reason));

@@ -71,7 +71,9 @@ public final class Pipeline {
   /** All passed reads that have not ended. */
   private final Deque<Read> passed = new ArrayDeque<>(2);
 
+  private final Riders noRiders = new Riders(this, 0);
   private long lastNumber;
+  private boolean isAbandoned;
 
   /** The newest frozen state, until all passed reads have ended. No write passes meanwhile. */
   private InterimState.@Nullable Kept frozen;
@@ -129,7 +131,7 @@ public final class Pipeline {
 
   /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
   public Riders riders() {
-    return passed.isEmpty() ? Riders.NONE : new Riders(this, passed.getLast().number);
+    return passed.isEmpty() ? noRiders : new Riders(this, passed.getLast().number);
   }
 
   /** The memory that only the frozen states of its reads keep by now. */
@@ -140,8 +142,18 @@ public final class Pipeline {
         .orElse(0);
   }
 
+  /** The client has left. After a pause, the gateway gives its writes up. */
+  public void abandon() {
+    isAbandoned = true;
+  }
+
+  public boolean isAbandoned() {
+    return isAbandoned;
+  }
+
   /** Ends all reads, because the connection has closed. */
   public void close() {
+    abandon();
     unpassed.clear();
     List.copyOf(passed).forEach(Read::end);
   }

@@ -7,7 +7,7 @@ import synod.store.log.Outcome;
 
 /** The reads that ride on one write: those of its {@link Pipeline} up to a number. */
 public final class Riders {
-  /** For a write that no unfinished read precedes. */
+  /** For a write that belongs to no connection. */
   public static final Riders NONE = new Riders(new Pipeline(new Accounts(() -> 0).newClient()), 0);
 
   private final Pipeline pipeline;
@@ -20,6 +20,15 @@ public final class Riders {
 
   boolean isEmpty() {
     return last == 0;
+  }
+
+  boolean hasConnection() {
+    return this != NONE;
+  }
+
+  /** Whether the client of the write has left. */
+  boolean isAbandoned() {
+    return pipeline.isAbandoned();
   }
 
   /** The write is about to run. */
