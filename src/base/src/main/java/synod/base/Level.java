@@ -175,6 +175,9 @@ public final class Level {
   /** A change of a long string is hashed and charged by the part that it changes. */
   public static final int SHARED_PAGES = 11;
 
+  /** Users have generations, and the write of a client that names no user is checked too. */
+  public static final int USER_GENERATIONS = 11;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 11;
 

@@ -198,6 +198,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.REVOKED_RIGHTS;
   }
 
+  /** A client's write that names no user runs as {@code default}, unless that needs a password. */
+  public boolean checksAnonymousWrites() {
+    return level >= Level.USER_GENERATIONS;
+  }
+
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;

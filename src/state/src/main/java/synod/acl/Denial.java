@@ -11,6 +11,9 @@ public record Denial(Reason reason, String user, String object) {
   /** The error for a request that has begun, and whose user is gone or off. */
   public static final String NO_USER = "NOPERM the user of this connection was deleted or disabled";
 
+  /** The error for a client that has to log in. */
+  public static final String NO_LOGIN = "NOAUTH Authentication required.";
+
   /** As {@code ACL LOG} names it, in the order of the checks. */
   public enum Reason {
     DATABASE,

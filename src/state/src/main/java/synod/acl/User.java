@@ -9,8 +9,16 @@ import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.usage.Usage;
 
-/** A user of the server: how it logs in, and what it may do. */
-public record User(String name, Login login, Rights rights) {
+/**
+ * A user of the server: how it logs in, and what it may do.
+ *
+ * @param generation changes when the user is created or turned on. A replica that learns several
+ *     changes at once can thus tell that the user was deleted or off between them
+ */
+public record User(String name, Login login, Rights rights, long generation) {
+  /** Precedes the generation in a stored record. No rule begins with it. */
+  private static final String GENERATION = "generation:";
+
   /** The user of clients that do not log in. It always exists. */
   public static final String DEFAULT = "default";
 
@@ -33,17 +41,22 @@ public record User(String name, Login login, Rights rights) {
 
   /** A new user, which may do nothing. */
   public static User create(String name) {
-    return new User(name, new Login(false, false, List.of()), Rights.NONE);
+    return new User(name, new Login(false, false, List.of()), Rights.NONE, 0);
   }
 
   /** A user that may do everything, with one password, or without any. */
   public static User unlimited(String name, Optional<String> password) {
     return new User(
-        name, new Login(true, password.isEmpty(), password.stream().toList()), Rights.ALL);
+        name, new Login(true, password.isEmpty(), password.stream().toList()), Rights.ALL, 0);
   }
 
-  /** Reads the rules that {@link #rules} has written. */
+  /** Reads the text of {@link #rules} or {@link #stored}. */
   public static User parse(String name, String rules) {
+    if (rules.startsWith(GENERATION)) {
+      int end = rules.indexOf(' ');
+      return parse(name, rules.substring(end + 1))
+          .withGeneration(Long.parseLong(rules.substring(GENERATION.length(), end)));
+    }
     User user = create(name);
     List<Bytes> arguments = Arrays.stream(rules.split(" ", -1)).map(Bytes::utf8).toList();
     for (Bytes rule : UserRules.withWholeSelectors(arguments)) {
@@ -67,11 +80,11 @@ public record User(String name, Login login, Rights rights) {
   }
 
   User with(Login other) {
-    return new User(name, other, rights);
+    return new User(name, other, rights, generation);
   }
 
   User with(Rights other) {
-    return new User(name, login, other);
+    return new User(name, login, other, generation);
   }
 
   /** Returns the reason why the user may not make a request. */
@@ -85,6 +98,15 @@ public record User(String name, Login login, Rights rights) {
     login.passwords().forEach(hash -> rules.add("#" + hash));
     rules.add(rights.toString());
     return String.join(" ", rules);
+  }
+
+  /** The record of this user in the state. */
+  public String stored() {
+    return generation == 0 ? rules() : GENERATION + generation + " " + rules();
+  }
+
+  public User withGeneration(long other) {
+    return new User(name, login, rights, other);
   }
 
   /** The flags of {@code ACL GETUSER}. */

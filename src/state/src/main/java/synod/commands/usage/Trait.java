@@ -36,6 +36,8 @@ public enum Trait {
   OF_CONNECTION,
   /** It changes nothing, although its kind is {@code EXCLUSIVE}. */
   ONLY_ASKS,
+  /** It opens, ends or asks a session. The log does not know its user. */
+  USES_SESSION,
   /** It works without a user. */
   NEEDS_NO_LOGIN,
   /** A subscriber may use it in RESP2, where other replies could be taken for messages. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.acl.Denial;
 import synod.acl.User;
+import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
@@ -17,6 +18,7 @@ import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
+import synod.store.tables.Table;
 
 /**
  * What the present command of a slot may do: its limits, and the rights of its user. The user has
@@ -31,6 +33,9 @@ final class CallRights {
   private Room room = NO_CALLS.room();
   private boolean usesReserve;
   private boolean adds;
+
+  /** Whether the rights of a user limit the command. */
+  private boolean hasUser;
 
   /** The user that {@link #limits} name, once it was asked for. */
   private @Nullable User user;
@@ -48,7 +53,16 @@ final class CallRights {
     room = ofCommand.room().tighter(ofState);
     adds = false;
     user = null;
+    hasUser = limits.user().size() > 0 ? !limits.user().equals(UserId.RESCUE) : isAnonymousWrite();
     usesReserve = false;
+  }
+
+  /** A store without users skips the check. */
+  private boolean isAnonymousWrite() {
+    return limits.areOfClient()
+        && !keys.isReadOnly()
+        && keys.tables().size(Table.USERS) > 0
+        && keys.rules().checksAnonymousWrites();
   }
 
   /**
@@ -88,7 +102,7 @@ final class CallRights {
 
   /** Refuses a whole request if its user is gone or off. */
   void checkUser() {
-    if (limits.user().size() > 0 && keys.rules().checksUsers()) {
+    if (hasUser && keys.rules().checksUsers()) {
       user = user();
     }
   }
@@ -107,7 +121,7 @@ final class CallRights {
 
   /** Refuses a call that the user may not make. */
   void check(Usage usage, Arguments arguments) {
-    if (limits.user().size() > 0) {
+    if (hasUser) {
       denial(usage, arguments)
           .ifPresent(
               denial -> {
@@ -118,7 +132,7 @@ final class CallRights {
 
   /** The error for a command of a transaction whose user has lost the right meanwhile. */
   Optional<Reply> refusalOfQueued(List<Bytes> call, Rules rules) {
-    if (!rules.sharesEdgeCases() || limits.user().size() == 0) {
+    if (!rules.sharesEdgeCases() || !hasUser) {
       return Optional.empty();
     }
     return denialIfValid(new Arguments(call), rules)
@@ -138,7 +152,7 @@ final class CallRights {
     return usage(parsed, rules)
         .map(
             usage ->
-                limits.user().size() == 0
+                !hasUser
                     || !usage.accepts(arguments.size()) // it fails for that reason
                     || denial(usage, parsed).isEmpty());
   }
@@ -157,8 +171,7 @@ final class CallRights {
   }
 
   boolean mayReadAll() {
-    return limits.user().size() == 0
-        || (running != null && user().rights().allowReadOfAll(database(), running));
+    return !hasUser || (running != null && user().rights().allowReadOfAll(database(), running));
   }
 
   private Optional<Denial> denial(Usage usage, Arguments arguments) {
@@ -174,7 +187,7 @@ final class CallRights {
   }
 
   private boolean isUnlimited() {
-    return limits.user().size() == 0 || user().rights().areUnlimited();
+    return !hasUser || user().rights().areUnlimited();
   }
 
   private User user() {
@@ -186,6 +199,12 @@ final class CallRights {
 
   /** A read is not in the log, so it follows the newest rule at every level. */
   private User findUser() {
+    if (limits.user().size() == 0) {
+      return keys.users()
+          .findDefault(keys.tables())
+          .filter(found -> found.login().needsNoPassword())
+          .orElseThrow(() -> new CommandError(Denial.NO_LOGIN));
+    }
     if (!keys.rules().checksUsers() && !keys.isReadOnly()) {
       return StoredUsers.find(limits.user(), keys.side().users());
     }

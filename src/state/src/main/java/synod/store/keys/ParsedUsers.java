@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import synod.acl.User;
+import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.store.tables.Table;
@@ -17,34 +18,47 @@ import synod.store.tables.Tables;
  */
 public final class ParsedUsers {
   private static final Bytes DEFAULT_NAME = Bytes.utf8(User.DEFAULT);
-  private static final Optional<User> DEFAULT =
-      Optional.of(User.unlimited(User.DEFAULT, Optional.empty()));
+  private static final Parsed DEFAULT =
+      new Parsed(
+          Bytes.EMPTY, Optional.of(User.unlimited(User.DEFAULT, Optional.empty())), DEFAULT_NAME);
+  private static final Parsed MISSING = new Parsed(Bytes.EMPTY, Optional.empty(), Bytes.EMPTY);
 
   /** Has at most one entry more than the state had users when the last one was added. */
   private final Map<Bytes, Parsed> byName = new TreeMap<>();
 
-  private record Parsed(Bytes rules, Optional<User> user) {}
+  private record Parsed(Bytes rules, Optional<User> user, Bytes id) {}
 
-  /** Empty if the user is deleted or off. Without a record, {@code default} may do everything. */
-  Optional<User> findEnabled(Bytes name, Tables tables) {
+  /** Finds a user by its {@link UserId}. Empty if it is deleted or off, or has been since. */
+  Optional<User> findEnabled(Bytes id, Tables tables) {
+    Parsed found = find(UserId.name(id), tables);
+    return found.id().equals(id) ? found.user() : Optional.empty();
+  }
+
+  /** Empty if it is off. Without a record, {@code default} may do everything. */
+  Optional<User> findDefault(Tables tables) {
+    return find(DEFAULT_NAME, tables).user();
+  }
+
+  private Parsed find(Bytes name, Tables tables) {
     long stored = tables.size(Table.USERS);
     Optional<Bytes> rules = stored == 0 ? Optional.empty() : tables.get(Table.USERS, name);
     if (rules.isEmpty()) {
-      return name.equals(DEFAULT_NAME) ? DEFAULT : Optional.empty();
+      return name.equals(DEFAULT_NAME) ? DEFAULT : MISSING;
     }
     return parsed(name, rules.get(), stored);
   }
 
-  private synchronized Optional<User> parsed(Bytes name, Bytes rules, long stored) {
+  private synchronized Parsed parsed(Bytes name, Bytes rules, long stored) {
     Parsed known = byName.get(name);
     if (known == null || !known.rules().equals(rules)) {
       if (byName.size() > stored) {
         byName.clear();
       }
-      known = new Parsed(rules, parse(name, rules));
+      Optional<User> user = parse(name, rules);
+      known = new Parsed(rules, user, user.map(UserId::of).orElse(name));
       byName.put(name, known);
     }
-    return known.user();
+    return known;
   }
 
   /** A user whose rules this version does not understand is off, as it is at the server. */

@@ -41,8 +41,8 @@ public sealed interface Command {
    * @param maxKeyBytes longer keys are refused
    * @param maxValueBytes longer values are refused
    * @param room at the client's replica
-   * @param user the name of the user whose rights apply to the command and all that it calls; empty
-   *     if nothing is checked
+   * @param user the id of the user whose rights apply to the command and all that it calls; empty
+   *     if nothing is checked, or for a client that has not logged in
    * @param database in which the command begins
    * @param databases the command may name the databases below this number
    */
@@ -65,6 +65,11 @@ public sealed interface Command {
     /** Limits for a user that may do everything. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow) {
       this(maxKeyBytes, maxValueBytes, mayGrow, Bytes.EMPTY);
+    }
+
+    /** A server limits the keys of its clients, and not those of its own commands. */
+    public boolean areOfClient() {
+      return maxKeyBytes != NONE.maxKeyBytes;
     }
 
     /** The same for another database. */

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.Arguments;
@@ -112,7 +113,7 @@ record RanCommand(Command command, long version, List<Call> calls) {
     } else if (command instanceof Command.Transaction transaction) {
       name = transaction.limits().user();
     }
-    return name.size() == 0 ? Optional.empty() : Optional.of(name);
+    return name.size() == 0 ? Optional.empty() : Optional.of(UserId.name(name));
   }
 
   private static String shown(Call call) {
