@@ -55,6 +55,10 @@ final class CutOffWatch {
     return isolation.contact();
   }
 
+  boolean lacksQuorum() {
+    return isolation.lacksQuorum();
+  }
+
   void healed() {
     isolation.restart();
   }

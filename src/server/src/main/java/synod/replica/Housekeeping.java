@@ -93,7 +93,7 @@ final class Housekeeping {
   }
 
   private boolean hasUnfinishedWork() {
-    return lacksLeader() || board.openSlots() > 0;
+    return lacksLeader() || board.openSlots() > 0 || parts.isWakingUp();
   }
 
   /** A replica that was removed hears of no leader, and needs none. */
@@ -103,6 +103,7 @@ final class Housekeeping {
 
   private void tick() {
     long now = parts.loop().nowMs();
+    parts.wakeup().tick(parts.loop().now());
     roles.tick();
     health.checkPauses();
     cuts.check(now);

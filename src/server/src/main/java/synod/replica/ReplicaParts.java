@@ -6,6 +6,7 @@ import synod.heap.Accounts;
 import synod.heap.HeapPlan;
 import synod.paxos.ReplicaId;
 import synod.paxos.lease.ReadLease;
+import synod.replica.api.Wakeup;
 import synod.replica.peers.Membership;
 import synod.replica.peers.PeerChecks;
 import synod.replica.platform.Platform;
@@ -22,7 +23,8 @@ record ReplicaParts(
     PeerChecks checks,
     ReadLease lease,
     OwnCapacity capacity,
-    Accounts accounts) {
+    Accounts accounts,
+    Wakeup wakeup) {
   static ReplicaParts of(ReplicaId self, Settings settings, Platform platform) {
     ReplicaStorage storage = platform.storage();
     KvStateMachine machine = storage.machine();
@@ -34,7 +36,8 @@ record ReplicaParts(
         new PeerChecks(self, storage, membership, platform.loop()),
         new ReadLease(storage.clock().source(), machine::applied, machine::begun),
         new OwnCapacity(settings, platform.heap()),
-        new Accounts(() -> new HeapPlan(platform.heap(), machine.memory()).clients()));
+        new Accounts(() -> new HeapPlan(platform.heap(), machine.memory()).clients()),
+        new Wakeup(settings.liveness().suspect()));
   }
 
   ReplicaStorage storage() {
@@ -43,6 +46,10 @@ record ReplicaParts(
 
   EventLoop loop() {
     return platform.loop();
+  }
+
+  boolean isWakingUp() {
+    return wakeup.isInProgress(loop().now());
   }
 
   /** The configuration with the present members. */

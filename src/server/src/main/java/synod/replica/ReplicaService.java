@@ -34,6 +34,7 @@ import synod.paxos.ReplicaId;
 import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.BackupSource;
 import synod.replica.api.Replica;
+import synod.replica.api.Wakeup;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.GatheredRequests;
 import synod.replica.hosting.Roles;
@@ -247,6 +248,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
+  public boolean lacksQuorum() {
+    return cuts.lacksQuorum();
+  }
+
+  @Override
   public Subscription followCuts(Runnable follower) {
     return cuts.follow(follower);
   }
@@ -254,6 +260,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public void giveUpPending() {
     roles.gateway().tell(new ControlMessage.GiveUp());
+  }
+
+  @Override
+  public Wakeup wakeup() {
+    return parts.wakeup();
   }
 
   @Override
@@ -412,6 +423,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public int level() {
     return machine.level();
+  }
+
+  @Override
+  public long applied() {
+    return machine.applied();
   }
 
   @Override

@@ -66,7 +66,9 @@ final class RoleEnvironment implements Environment, MemberView {
   Gateway gateway() {
     Gateway gateway = factory().gateway(session(), this, parts.capacities());
     parts.storage().machine().observeWith(gateway.observer());
-    return gateway.waitingWhile(parts.accounts()::isShortOfMemoryForAnswers);
+    return gateway
+        .waitingWhile(parts.accounts()::isShortOfMemoryForAnswers)
+        .wakingUpWhile(parts::isWakingUp);
   }
 
   /** Connects a new one to the state machine. */

@@ -17,6 +17,7 @@ import synod.server.auth.AccessControl;
 import synod.server.auth.AclCommands;
 import synod.server.auth.Logins;
 import synod.server.auth.Passwords;
+import synod.server.auth.RightsHold;
 import synod.server.auth.StartupHold;
 import synod.server.auth.Users;
 import synod.server.call.CommandTable;
@@ -39,6 +40,7 @@ import synod.server.discovery.ClusterCommands;
 import synod.server.discovery.CutOffHold;
 import synod.server.discovery.ReplicationRole;
 import synod.server.discovery.SentinelCommands;
+import synod.server.discovery.WakeupHold;
 import synod.server.general.ClientCommands;
 import synod.server.general.CommandCommands;
 import synod.server.general.ConnectionCommands;
@@ -97,6 +99,7 @@ final class ServerParts implements AutoCloseable {
   private final RunningSettings running;
   private final AccessControl access;
   private final Logins logins;
+  private final RightsHold rightsHold;
   private final StoreAccess store;
   private final ConnectionHandler.Shared shared;
   private final StoreEvents events;
@@ -142,6 +145,7 @@ final class ServerParts implements AutoCloseable {
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
     this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
+    this.rightsHold = new RightsHold(replica, replica, events, users);
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     var reads = new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop));
@@ -177,6 +181,10 @@ final class ServerParts implements AutoCloseable {
     replica.measureWith(costs);
     followers.addAll(List.of(replica.followStore(events), sentinel.announceLeaders(events)));
     followers.add(new CutOffHold(replica, connections, holds, blocked::refuse).follow());
+    holds.addPermanent(rightsHold);
+    var afterPauses = new WakeupHold(replica.wakeup(), connections, loop);
+    holds.addPermanent(afterPauses);
+    followers.add(afterPauses.follow());
     access.users().skipped();
     startupHold.tryAgain();
   }
@@ -193,7 +201,10 @@ final class ServerParts implements AutoCloseable {
   }
 
   private void updateRights() {
-    connections.all().forEach(each -> access.update(each, startupHold));
+    for (Connection each : connections.all()) {
+      rightsHold.confirm(each.client());
+      access.update(each);
+    }
   }
 
   /** Fills the table of commands. */
@@ -308,6 +319,7 @@ final class ServerParts implements AutoCloseable {
   @Override
   public void close() {
     followers.forEach(Subscription::close);
+    rightsHold.close();
     logins.close();
     blocked.close();
     audit.close();

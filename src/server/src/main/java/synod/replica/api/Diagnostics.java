@@ -61,6 +61,11 @@ public interface Diagnostics {
   /** Ends each pending command and read as its timeout would. None of them is sent again. */
   default void giveUpPending() {}
 
+  Wakeup wakeup();
+
+  /** Whether this replica cannot expect a quorum soon, so an operator may have to repair it. */
+  boolean lacksQuorum();
+
   Status status();
 
   /**

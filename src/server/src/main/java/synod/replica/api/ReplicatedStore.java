@@ -24,6 +24,9 @@ public interface ReplicatedStore {
   /** The {@link synod.base.Level} of the log; 0 before its first slot. */
   int level();
 
+  /** The last slot that this replica has applied. */
+  long applied();
+
   /** Replicates and applies a command. The callback is called exactly once. */
   default void write(Command command, Consumer<Outcome> then) {
     write(command, Riders.NONE, then);
@@ -56,6 +59,11 @@ public interface ReplicatedStore {
             then.accept(outcome);
           }
         });
+  }
+
+  /** A {@link #read} that the server needs for itself, to learn the latest users. */
+  default void catchUp(Consumer<Outcome> then) {
+    read(then);
   }
 
   /** The bounds of a session that a client opens here. */

@@ -38,6 +38,7 @@ public final class Isolation {
 
   private OptionalLong checkedAt = OptionalLong.empty();
   private long inDoubtMs;
+  private long unservedMs;
   private long withLeaderOutOfReachMs;
 
   /** What the replica knows of the others at this moment. */
@@ -70,6 +71,7 @@ public final class Isolation {
       }
     }
     running.removeIf(peer -> peer.equals(self) || !voters.contains(peer) || view.hasEnded(peer));
+    unservedMs = isServed() ? 0 : unservedMs + passed;
     inDoubtMs = isInDoubt() ? inDoubtMs + passed : 0;
     if (isServed() || !othersMayServe()) {
       withLeaderOutOfReachMs = 0;
@@ -94,6 +96,14 @@ public final class Isolation {
         (isInDoubt && inDoubtMs >= suspectMs)
             || withLeaderOutOfReachMs >= PATIENCE_WITH_LEADER * suspectMs;
     return hasLasted ? Contact.CUT_OFF : isInDoubt ? Contact.IN_DOUBT : Contact.IN_TOUCH;
+  }
+
+  /** Whether it is cut off, too many others have ended, or an election takes unusually long. */
+  public boolean lacksQuorum() {
+    long alive = view.voters().replicas().stream().filter(voter -> !view.hasEnded(voter)).count();
+    return alive < view.voters().quorums().phase2()
+        || contact() == Contact.CUT_OFF
+        || (!isServed() && unservedMs >= PATIENCE_WITH_LEADER * suspectMs);
   }
 
   private boolean isServed() {

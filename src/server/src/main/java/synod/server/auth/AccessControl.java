@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import synod.acl.Denial;
 import synod.acl.User;
+import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
@@ -16,6 +17,7 @@ import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
+import synod.server.call.Login;
 import synod.transport.Clock;
 
 /**
@@ -24,16 +26,13 @@ import synod.transport.Clock;
  * <p>Invariant: a client has the rights that its user has at this replica now. The replica may lag,
  * so a request for data is checked twice. A read is checked again once it is confirmed ({@link
  * #refusalOfBegun}), and a write where it is applied ({@link #userOfWrite}). Both then meet every
- * change that was acknowledged before they began. {@code ACL SETUSER} and {@code ACL DELUSER} are
- * checked as reads are.
+ * change that was acknowledged before they began. Log-ins and the commands of the server wait
+ * before their check instead: see {@link RightsHold}.
  *
  * <p>These are checked only against what the replica has applied:
  *
  * <ul>
- *   <li>Writes, until the replica has applied {@link Level#REVOKED_RIGHTS} and the first user of
- *       the store. The writes of a store without users thus name none.
- *   <li>The other commands of the server, such as {@code CONFIG}, {@code SUBSCRIBE} and {@code
- *       SYNOD STALE}.
+ *   <li>Writes, until the replica has applied {@link Level#REVOKED_RIGHTS}.
  *   <li>The right to {@code SYNOD DO} and to the {@code EXEC} of a write, as opposed to the
  *       commands in them, and the right to the saved answer of a command that is repeated.
  * </ul>
@@ -54,6 +53,7 @@ public final class AccessControl {
   private final CommandTable commands;
   private final boolean isProtected;
   private final AccessLog log;
+  private final Clock clock;
 
   /**
    * @param isProtected whether clients from other machines need a password
@@ -61,6 +61,7 @@ public final class AccessControl {
   public AccessControl(Users users, CommandTable commands, boolean isProtected, Clock clock) {
     this.log = new AccessLog(clock);
     this.users = users;
+    this.clock = clock;
     this.commands = commands;
     this.isProtected = isProtected;
   }
@@ -121,8 +122,8 @@ public final class AccessControl {
    * @param admitted the user at that time. The client may have logged in as another one by now
    */
   public Optional<Reply> refusalOfBegun(Call call, User admitted) {
-    Optional<User> now = findEnabled(admitted.name(), call.client());
-    if (now.isEmpty()) {
+    Optional<User> now = findEnabled(admitted, call.client());
+    if (now.isEmpty() || call.client().user().isEmpty()) {
       return Optional.of(new Reply.Failure(Denial.NO_USER));
     }
     Optional<Denial> denial =
@@ -131,21 +132,35 @@ public final class AccessControl {
     return denial.map(denied -> new Reply.Failure(denied.error()));
   }
 
-  private Optional<User> findEnabled(String name, Client client) {
-    return users.find(name, client.isLocal()).filter(user -> user.login().isOn());
+  /** Empty if the user has been deleted or off since, even if it is back. */
+  private Optional<User> findEnabled(User before, Client client) {
+    return users
+        .find(before.name(), client.isLocal())
+        .filter(user -> user.login().isOn() && user.generation() == before.generation());
   }
 
-  /** The name under which the store reads for a client; empty if the state cannot limit it. */
-  public Bytes userOfRead(Client client) {
-    Bytes name = client.userName();
-    boolean isRescue = users.isRescue(client.user().orElseThrow().name(), client.isLocal());
-    return isRescue ? Bytes.EMPTY : name;
+  /** The {@link UserId} under which the store reads for a client; empty if it checks nothing. */
+  public Bytes userOfRead(Client client, int level) {
+    Bytes id = client.userId();
+    if (!users.isRescue(client)) {
+      return id;
+    }
+    return level >= Level.USER_GENERATIONS ? UserId.RESCUE : Bytes.EMPTY;
   }
 
-  /** The name that a log of this level keeps with a command; empty if it checks nothing. */
+  /**
+   * The same for a write. From {@link Level#USER_GENERATIONS} on, a write without an id runs only
+   * while the user default needs no password. So a new connection need not wait for a quorum, and
+   * the log of a store without passwords names no users.
+   */
   public Bytes userOfWrite(Client client, int level) {
+    Bytes id = userOfRead(client, level);
+    Login login = client.login();
+    if (level >= Level.USER_GENERATIONS) {
+      return login.isAnonymous() && !(login.isConfirmed() && users.areStored()) ? Bytes.EMPTY : id;
+    }
     boolean isChecked = users.areStored() && level >= Level.REVOKED_RIGHTS;
-    return isChecked || !client.mayDoEverything() ? userOfRead(client) : Bytes.EMPTY;
+    return isChecked || !client.mayDoEverything() ? id : Bytes.EMPTY;
   }
 
   /** A queued command follows the {@code SELECT} before it. The store checks it once more. */
@@ -165,7 +180,7 @@ public final class AccessControl {
   /** Checks a request of a user. A command without its subcommand answers an error, or its help. */
   Optional<Denial> check(User user, CommandSpec spec, List<Bytes> arguments, int database) {
     CommandSpec resolved = spec.resolve(arguments);
-    return resolved.subcommands().isPresent()
+    return resolved.subcommands().isPresent() || spec.has(Trait.NEEDS_NO_LOGIN, arguments)
         ? Optional.empty()
         : user.check(
             new User.Request(
@@ -214,24 +229,21 @@ public final class AccessControl {
   public void begin(Client client) {
     Optional<User> user = users.find(User.DEFAULT, false).filter(AccessControl::isOpenToAll);
     client.setUser(isClosedTo(client) ? Optional.empty() : user);
+    client.login().begin(clock.now(), true);
   }
 
   /**
    * Gives a client the present rights of its user. A password that was changed ends no connection.
-   * But before this replica has caught up, the client may have used one that was changed long ago.
+   * But a provisional log-in may have come after that change.
    */
-  public void update(Connection connection, StartupHold catchUp) {
+  public void update(Connection connection) {
     Client client = connection.client();
     Optional<User> before = client.user();
     if (before.isPresent()) {
-      Optional<User> now = findEnabled(before.get().name(), client);
+      Optional<User> now = findEnabled(before.get(), client);
       boolean isOutdated =
-          !catchUp.isDone() && !now.map(User::login).equals(before.map(User::login));
-      if (isOutdated) {
-        begin(client);
-      } else {
-        client.setUser(now);
-      }
+          !client.login().isConfirmed() && !now.map(User::login).equals(before.map(User::login));
+      client.setUser(isOutdated ? Optional.empty() : now);
       if (isOutdated || !now.map(User::rights).equals(before.map(User::rights))) {
         connection.rightsChanged();
       }
@@ -239,10 +251,12 @@ public final class AccessControl {
   }
 
   /** Returns false if the user has changed while the password was checked. */
-  boolean enter(Client client, User user) {
+  boolean enter(Call call, User user) {
+    Client client = call.client();
     Optional<User> now = users.find(user.name(), client.isLocal());
     boolean isSame = now.equals(Optional.of(user));
     if (isSame) {
+      client.login().begin(call.arrivedAt(), false);
       client.setUser(now);
     }
     return isSame;

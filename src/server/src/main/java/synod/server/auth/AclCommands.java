@@ -118,9 +118,16 @@ public final class AclCommands {
         () -> withRules(user, rules, commands),
         changed -> {
           requireLevel(changed, commands);
-          Optional<Bytes> after = Optional.of(Bytes.utf8(changed.rules()));
+          String stored = changed.withGeneration(generationAfter(user)).stored();
+          Optional<Bytes> after = Optional.of(Bytes.utf8(stored));
           replace(call, new Command.ChangeUser(Bytes.utf8(name), before, after), attempt);
         });
+  }
+
+  /** A user that is missing or off has no connections. The slot exceeds its earlier generations. */
+  private long generationAfter(User before) {
+    boolean isNew = !before.login().isOn() && replica.level() >= Level.USER_GENERATIONS;
+    return isNew ? replica.applied() : before.generation();
   }
 
   /** Hashes the passwords among the rules. */

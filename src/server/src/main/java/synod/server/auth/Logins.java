@@ -192,7 +192,7 @@ public final class Logins implements AutoCloseable {
   }
 
   private boolean enter(Call call, Optional<User> user) {
-    return user.isPresent() && access.enter(call.client(), user.get());
+    return user.isPresent() && access.enter(call, user.get());
   }
 
   private Optional<User> userOf(Guess guess) {

@@ -14,6 +14,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
 import synod.replica.api.ReplicatedStore;
+import synod.server.call.Client;
 import synod.server.call.ServerSettings;
 import synod.server.call.StoreEvents;
 
@@ -125,8 +126,13 @@ public final class Users implements StoreEvents.Listener {
   }
 
   /** Whether the name stands for {@link #RESCUE}, and not for a stored user. */
-  boolean isRescue(String name, boolean isLocal) {
+  private boolean isRescue(String name, boolean isLocal) {
     return rescue.isPresent() && isLocal && name.equals(RESCUE);
+  }
+
+  boolean isRescue(Client client) {
+    return rescue.isPresent()
+        && client.user().filter(user -> isRescue(user.name(), client.isLocal())).isPresent();
   }
 
   /** Whether the state has the record of any user. */

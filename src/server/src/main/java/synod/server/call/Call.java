@@ -55,6 +55,7 @@ public final class Call {
   private final long arrivedAt;
   private long workBegan;
   private boolean rejected;
+  private boolean isConfirmed;
   private boolean isSilent;
   private int protocol;
   private int database;
@@ -237,8 +238,14 @@ public final class Call {
 
   /** Notes what a command of this call has cost, and what it has cleared. */
   void hasRun(Outcome.Done done) {
+    whole.isConfirmed = true;
     whole.cost = done.cost() > 0 ? done.cost() : whole.cost;
     whole.clearings = done.clearings().isEmpty() ? whole.clearings : done.clearings();
+  }
+
+  /** Whether a quorum has confirmed a read of this call, or chosen a write. */
+  public boolean isConfirmed() {
+    return isConfirmed;
   }
 
   public long cost() {

@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import synod.acl.Denial;
 import synod.acl.Rights;
 import synod.acl.User;
+import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
@@ -40,7 +42,8 @@ public final class Client {
   private boolean touchesKeys = true;
   private boolean mayOnlyAskReadiness;
   private Optional<User> user = Optional.empty();
-  private Bytes userName = Bytes.EMPTY;
+  private Bytes userId = Bytes.EMPTY;
+  private final Login login = new Login();
   private boolean isUnlimited;
   private Replies replies = Replies.ALL;
   private String name = "";
@@ -256,8 +259,12 @@ public final class Client {
 
   public void setUser(Optional<User> next) {
     user = next;
-    userName = next.map(one -> Bytes.utf8(one.name())).orElse(Bytes.EMPTY);
+    userId = next.map(UserId::of).orElse(Bytes.EMPTY);
     isUnlimited = next.filter(one -> one.rights().areUnlimited()).isPresent();
+  }
+
+  public Login login() {
+    return login;
   }
 
   public boolean mayDoEverything() {
@@ -269,15 +276,15 @@ public final class Client {
   }
 
   public static CommandError notLoggedIn() {
-    return new CommandError("NOAUTH Authentication required.");
+    return new CommandError(Denial.NO_LOGIN);
   }
 
   /** Throws a {@link CommandError} if the client has to log in. */
-  public Bytes userName() {
+  public Bytes userId() {
     if (user.isEmpty()) {
       throw notLoggedIn();
     }
-    return userName;
+    return userId;
   }
 
   /** Which requests get a reply. */

@@ -22,7 +22,7 @@ public interface Connection {
 
   boolean isSubscriber();
 
-  /** The arrival of the current batch of requests: requests of one read share it. */
+  /** The time of the last read. Each request that is parsed by now had arrived then. */
   long readAt();
 
   /** The fields of CLIENT LIST. */

@@ -39,7 +39,7 @@ public final class SessionCommands {
   public List<CommandSpec> specs() {
     return List.of(
         spec("session", -3, Kind.EXCLUSIVE, "OPEN | RESUME id | CLOSE id", this::session)
-            .with(Trait.OF_CONNECTION),
+            .with(Trait.OF_CONNECTION, Trait.USES_SESSION),
         spec(
                 "do",
                 -4,
@@ -55,8 +55,8 @@ public final class SessionCommands {
                 call ->
                     call.answer(Reply.error("SYNOD CALL needs SYNOD DO and a number before it")))
             .with(Trait.CARRIES_COMMANDS),
-        spec(
-            "outcome", 4, Kind.REMOVE, "session number: done, not-done or expired", this::outcome));
+        spec("outcome", 4, Kind.REMOVE, "session number: done, not-done or expired", this::outcome)
+            .with(Trait.USES_SESSION));
   }
 
   private static CommandSpec spec(

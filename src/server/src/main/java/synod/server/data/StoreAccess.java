@@ -167,7 +167,7 @@ public final class StoreAccess {
 
   /** The user may be limited by the time the read runs, and then must not see all keys. */
   CallLimits limitsOfRead(Call call) {
-    return limits(call, access.userOfRead(call.client()));
+    return limits(call, access.userOfRead(call.client(), replica.level()));
   }
 
   private CallLimits limits(Call call, Bytes user) {

@@ -98,6 +98,9 @@ public final class CommandExecutor implements Dispatcher {
   /** Updates the statistics once the reply of a call has been written. */
   @Override
   public void answered(Call call) {
+    if (call.isConfirmed()) {
+      call.client().login().confirmUpTo(call.arrivedAt());
+    }
     monitor.answered(call);
     costs.answered(call);
     locks.answered(call);

@@ -72,6 +72,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** This connection's event loop is inside a batch of reads, and flushes at its end. */
   private boolean inBatch;
 
+  /** The rights that allowed its feed have changed, and it is about to close. */
+  private boolean isMuted;
+
   private boolean isScheduled;
 
   private long readAt;
@@ -191,11 +194,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (!inBatch) {
-      inBatch = true;
-      readAt = loop().now();
-      timeouts.hasRead(readAt);
-    }
+    inBatch = true;
+    readAt = loop().now();
+    timeouts.hasRead(readAt);
     ByteBuf bytes = (ByteBuf) message;
     shared.stats().bytesIn.add(bytes.readableBytes());
     if (input.hasEnded()) {
@@ -299,7 +300,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       startRequests();
       writeInvalidations();
     } while (writer.writeReplies(requests));
-    if (feed != null) {
+    if (feed != null && !isMuted) {
       writer.writeEvents(feed, client.protocol());
     }
     if (subscriptions != null
@@ -357,7 +358,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   /** It leaves memory for the requests that start when the client reads again. */
   private boolean readsAhead() {
-    return (writer.isBlocked() || client.isWaiting())
+    return (writer.isBlocked() || client.isWaiting() || shared.holds().needsInput())
         && memory.admitOrQueue(Account.INPUT, shared.settings().limits().maxPipelinedBytes());
   }
 
@@ -438,13 +439,18 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void rightsChanged() {
+    boolean wasListening = isListening();
+    if (wasListening) {
+      isMuted = true;
+      subscriptions().mute();
+    }
     post(
         () -> {
           if (client.tracker().isPresent()) {
             client.tracker().get().distrust();
             process();
           }
-          if (client.user().isEmpty() || isListening()) {
+          if (client.user().isEmpty() || wasListening || isListening()) {
             requests
                 .lastStarted()
                 .ifPresentOrElse(call -> call.afterAnswer(endInput()), channel::close);

@@ -74,6 +74,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     }
   }
 
+  /** The client gets no further message, although its connection may still owe replies. */
+  public void mute() {
+    isClosed = true;
+  }
+
   private void disconnect(String why) {
     if (!isClosed) {
       isClosed = true;
@@ -84,7 +89,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
 
   @Override
   public boolean hasNext() {
-    return isConfirmed() && (!messages.isEmpty() || watches.hasNext());
+    return !isClosed && isConfirmed() && (!messages.isEmpty() || watches.hasNext());
   }
 
   /** Whether the client has got the replies to all changes of its subscriptions. */

@@ -77,8 +77,7 @@ final class RevokedRightsTest extends SimulatedFixture {
         "SET k other",
         "EVAL return(1) 0",
         "PUBLISH news text",
-        "BLPOP jobs 0",
-        "ACL SETUSER bob on"
+        "BLPOP jobs 0"
       })
   void aUserThatIsDeletedOrOffIsRefused(String request) {
     for (String change : new String[] {"DELUSER bob", "SETUSER bob off"}) {
@@ -113,6 +112,17 @@ final class RevokedRightsTest extends SimulatedFixture {
     assertEquals(noRight("bob", command), bob.reply());
     assertEquals(noRight("bob", command), bob.ask(request));
     assertNothingChanged();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DELUSER bob", "SETUSER bob off"})
+  void aUserCannotBringItselfBack(String change) {
+    TestClient bob = bob(ALL);
+
+    sendAfter(change, bob, "ACL SETUSER bob on nopass");
+
+    assertTrue(bob.isClosedByServer());
+    assertFalse(operator.ask("ACL LIST").contains("bob on"));
   }
 
   @Test

@@ -1,0 +1,84 @@
+package synod.server.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.paxos.ReplicaId;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+import synod.tools.sim.net.Line;
+import synod.tools.sim.script.WorldSettings;
+
+/** The writes of clients that leave a replica while it is paused. */
+final class LateWritesTest extends SimulatedFixture {
+  private static final long PAUSE_MS = 3_000;
+
+  @Override
+  public WorldSettings worldSettings() {
+    return threeReplicas();
+  }
+
+  private String askElsewhere(String request) {
+    return connect(machine(1), Line.FAST).ask(request);
+  }
+
+  private void assertANewerWriteStays() {
+    assertEquals("+OK", askElsewhere("SET k new"));
+    pass(2 * PAUSE_MS);
+    assertEquals("new", askElsewhere("GET k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET k old",
+        "GET k;DEL k",
+        "AUTH default any;SET k old",
+        "MULTI;SET k old;EXEC",
+        "ACL SETUSER default -get"
+      })
+  void aRequestOfAClientThatHasLeftDoesNotStart(String requests) {
+    TestClient client = connect();
+    machine.pause(1_000 * PAUSE_MS);
+    client.send(requests.replace(";", "\r\n") + "\r\n").close();
+
+    assertANewerWriteStays();
+  }
+
+  @Test
+  void theEndOfAConnectionIsFoundBehindMoreThanTheKernelHolds() {
+    TestClient client = connect(machine, new Line(1 << 10, 1 << 10, 20, 0));
+    machine.pause(1_000 * PAUSE_MS);
+    client.send("SET k old\r\n".repeat(1_000)).closeItsSide();
+
+    assertANewerWriteStays();
+  }
+
+  @Test
+  void aWriteInFlightIsRetriedOnlyIfItsClientHasStayed() {
+    world.network().cut(machine.self(), new ReplicaId(1));
+    TestClient before = connect().call("INCR", "n");
+    TestClient leaving = connect().call("SET", "k", "old");
+    TestClient after = connect().call("INCR", "n");
+    machine.pause(1_000 * PAUSE_MS);
+    world.network().heal();
+    leaving.close();
+
+    assertANewerWriteStays();
+    assertEquals(":1", before.reply());
+    assertEquals(":2", after.reply());
+  }
+
+  @Test
+  void aClientThatClosesItsSideIsServedAfterAShortPauseAndAfterTheWakeup() {
+    machine.pause(1_000 * PAUSE_MS);
+    pass(PAUSE_MS + 1_000);
+    machine.pause(300_000);
+    TestClient client = connect().call("SET", "k", "v");
+    client.closeItsSide();
+
+    assertEquals("+OK", client.reply());
+  }
+}
