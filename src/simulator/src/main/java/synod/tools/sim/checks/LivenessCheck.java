@@ -251,6 +251,8 @@ public final class LivenessCheck {
       case 7 ->
           new CutOffCheck(clients.network()).check(random.nextBoolean() ? leader : others.get(0));
       case 6 -> comesBack(others.get(0), others.get(1));
+      case 8 -> new PauseCheck(clients.network(), random).acrossChangesOfUsers();
+      case 9 -> new PauseCheck(clients.network(), random).besideClientsThatGiveUp();
       default -> operatorChangesLeader(leader, others.get(0));
     }
   }

@@ -88,6 +88,9 @@
  *       worlds with {@code habits}.
  *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;
  *       no lock or place ends early. Checked after each slot, in worlds with {@code locks}.
+ *   <li>I42: a replica that wakes from a pause grants nothing by rights that were taken meanwhile.
+ *       Checked in the scenario {@code old-rights}.
+ *   <li>I43: it starts no write of a client that has left. Checked in {@code late-writes}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

@@ -15,6 +15,12 @@ final class LeaderScenarios {
     return draft.set(Knob.RETAIN, 0, 3).set(Knob.SKEW, 0, 50, 300).until(draft.between(500, 1_000));
   }
 
+  /** A client that stays at a paused replica has the timeout of a real server. */
+  static Script pauses(long seed, int fault) {
+    Script script = ordeal(seed, fault);
+    return script.with(script.settings().with(Knob.TIMEOUT, 10_000));
+  }
+
   static Script slowSnapshot(long seed) {
     Script script = ordeal(seed, 6);
     return script.with(script.settings().with(Knob.RETAIN, 3));

@@ -86,6 +86,10 @@ public enum Scenario {
   HAND_OVER(seed -> LeaderScenarios.ordeal(seed, 5)),
   /** A replica is cut off while it has clients. */
   CUT_OFF(seed -> LeaderScenarios.ordeal(seed, 7)),
+  /** Users lose their rights while a replica is paused. */
+  OLD_RIGHTS(seed -> LeaderScenarios.pauses(seed, 8)),
+  /** Clients give up at a paused replica, and write elsewhere. */
+  LATE_WRITES(seed -> LeaderScenarios.pauses(seed, 9)),
   /** A replica needs a snapshot that takes long to write. */
   SLOW_SNAPSHOT(LeaderScenarios::slowSnapshot),
   /** Ballots follow each other while answers to the earlier ones are in flight. */
