@@ -91,9 +91,16 @@ final class Addresses {
             || given.stream().anyMatch(present::contains);
     if (members.epoch() > epoch) {
       epoch = members.epoch();
-      count = present.size();
       left.clear();
       follow(present, random);
+    }
+    if (members.epoch() == epoch) {
+      // A replica can restart with another setting, so this changes within an epoch.
+      List<String> hidden =
+          members.hidden().stream().filter(one -> !given.contains(asGiven(one))).toList();
+      first.removeAll(hidden);
+      reserve.removeAll(hidden);
+      count = Math.max(1, present.size() - hidden.size());
     }
     boolean leaves = epoch > 0 && members.epoch() == epoch && !members.hasSelf() && left.add(at);
     if (leaves) {

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * @param epoch grows with each change of the members; 0 before the first one
  * @param self the id of the replica that has answered
  * @param addresses for clients, each as {@code host:port}, by the ids of the members
+ * @param hidden the addresses that a client uses only if it was given them
  */
-record MemberList(long epoch, String self, Map<String, String> addresses) {
+record MemberList(long epoch, String self, Map<String, String> addresses, List<String> hidden) {
   private static final String MEMBER = "member.";
   private static final Pattern ADDRESS =
       Pattern.compile("host=(?<host>\\S+) .*\\bclient=(?<port>[0-9]{1,5})\\b.*");
@@ -45,9 +46,15 @@ record MemberList(long epoch, String self, Map<String, String> addresses) {
                 .or(() -> address(ADDRESS, text))
                 .filter(address -> name.startsWith(MEMBER))
                 .ifPresent(address -> addresses.put(name.substring(MEMBER.length()), address)));
+    List<String> hidden =
+        addresses.entrySet().stream()
+            .filter(one -> fields.getOrDefault(MEMBER + one.getKey(), "").contains(" hidden=yes"))
+            .map(Map.Entry::getValue)
+            .toList();
     return NUMBER.matcher(epoch).matches() && !addresses.isEmpty()
         ? Optional.of(
-            new MemberList(Long.parseLong(epoch), fields.getOrDefault("self", ""), addresses))
+            new MemberList(
+                Long.parseLong(epoch), fields.getOrDefault("self", ""), addresses, hidden))
         : Optional.empty();
   }
 

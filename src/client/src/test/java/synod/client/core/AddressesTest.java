@@ -22,7 +22,7 @@ class AddressesTest {
     for (String address : addresses) {
       all.put(address.replaceAll(".*[.:](?=[0-9]+$)", ""), address);
     }
-    return new MemberList(epoch, "" + self, all);
+    return new MemberList(epoch, "" + self, all, List.of());
   }
 
   private static List<String> next(Addresses addresses, int count) {
@@ -49,6 +49,20 @@ class AddressesTest {
     addresses.skip();
 
     assertEquals(List.of("a:2", "a:1"), next(addresses, 2));
+  }
+
+  @Test
+  void aHiddenMemberIsUsedOnlyIfItWasGiven() {
+    Addresses addresses = new Addresses(List.of("A:2"));
+    MemberList all = members(1, 2, "a:1", "a:2", "a:3", "a:4");
+    addresses.learn(all, "A:2", random);
+    addresses.worked("a:3");
+
+    var hiding = new MemberList(1, "2", all.addresses(), List.of("a:2", "a:3", "a:4"));
+    assertFalse(addresses.learn(hiding, "A:2", random));
+
+    assertEquals(List.of("A:2", "a:1", "A:2", "a:1"), next(addresses, 4));
+    assertEquals(2, addresses.count());
   }
 
   @Test

@@ -54,6 +54,18 @@ class MemberListTest {
   }
 
   @Test
+  void readsWhichMembersAreHidden() {
+    List<Object> reply =
+        arguments(
+            "epoch", "1",
+            "member.1", "host=a client=7001 votes=yes",
+            "member.2", "host=b client=7001 votes=no",
+            "member.3", "host=c client=7001 votes=no announce_host=x announce_port=3 hidden=yes");
+
+    assertEquals(List.of("x:3"), MemberList.read(reply, "a:7001").orElseThrow().hidden());
+  }
+
+  @Test
   void readsTheAddressesForClients() {
     List<Object> reply = reply(3, "10.0.0.1:7001", "::1:7002");
     reply.addAll(arguments("self", "10.0.0.1:7001"));
