@@ -239,8 +239,13 @@ public record Settings(
    *     sentinel; 0 if there is no such port
    * @param followersAreReplicas whether only the leader calls itself a master
    * @param cluster whether {@code CLUSTER} answers
+   * @param hidesNonVoting whether clients are led only to voters
    */
-  public record Discovery(int sentinelPortOffset, boolean followersAreReplicas, boolean cluster) {
+  public record Discovery(
+      int sentinelPortOffset,
+      boolean followersAreReplicas,
+      boolean cluster,
+      boolean hidesNonVoting) {
     /** The port at which a member listens only as a sentinel. */
     public OptionalInt sentinelPort(Member member) {
       return sentinelPortOffset == 0

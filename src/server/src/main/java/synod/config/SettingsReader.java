@@ -295,7 +295,8 @@ final class SettingsReader {
         keys.count("discovery.sentinel-port-offset", 0, 0, 65_534),
         keys.text("discovery.follower-role", "master", "master|replica", "master or replica")
             .equals("replica"),
-        keys.flag("discovery.cluster", true));
+        keys.flag("discovery.cluster", true),
+        keys.flag("discovery.hide-non-voting", false));
   }
 
   private Settings.Commands commands() {

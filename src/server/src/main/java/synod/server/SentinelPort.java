@@ -50,7 +50,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty);
     int offset = settings.discovery().sentinelPortOffset();
-    this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, offset);
+    this.sentinel = new SentinelCommands(replica, settings, pubSub, offset);
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     var holds = new Holds();

@@ -40,7 +40,10 @@ public final class ServerConfiguration {
         access(settings, self),
         server.keepAlive(),
         new ServerSettings.Discovery(
-            discovery.sentinelPortOffset(), discovery.followersAreReplicas(), discovery.cluster()),
+            discovery.sentinelPortOffset(),
+            discovery.followersAreReplicas(),
+            discovery.cluster(),
+            discovery.hidesNonVoting()),
         server.databases(),
         server.dropsOrphans() ? Orphans.DROP : Orphans.RETURN);
   }

@@ -155,7 +155,7 @@ final class ServerParts implements AutoCloseable {
     this.notifications = new NotificationSetting(replica);
     PubSub pubSub = new PubSub(replica.changes(), subscribers, notifications::now);
     this.tracking = new Tracking(replica, memory, loop);
-    this.sentinel = new SentinelCommands(replica, settings.cluster(), pubSub, 0);
+    this.sentinel = new SentinelCommands(replica, settings, pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);
     this.shared =
         new ConnectionHandler.Shared(
@@ -250,7 +250,7 @@ final class ServerParts implements AutoCloseable {
     commands.addBelow("synod", metrics.specs());
     commands.addBelow("synod", config.belowSynod());
     commands.addBelow("synod", eviction.belowSynod());
-    commands.addBelow("synod", new MemberCommands(replica).specs());
+    commands.addBelow("synod", new MemberCommands(replica, settings.discovery()).specs());
     commands.addBelow("synod", new EpochCommands(replica, replica).specs());
     commands.addBelow("synod", new ExplainCommands(replica, replica, locks, connections).specs());
     var numbered = new NumberedTransactions(replica, store, events, commands, audit);

@@ -22,6 +22,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
+import synod.server.call.ServerSettings;
 
 /**
  * The subcommands of {@code SYNOD} that show and change the members of the cluster:
@@ -46,9 +47,11 @@ public final class MemberCommands {
   private static final Duration UNTIL_CLIENTS_KNOW = Duration.ofSeconds(2);
 
   private final Administration replica;
+  private final ServerSettings.Discovery discovery;
 
-  public MemberCommands(Administration replica) {
+  public MemberCommands(Administration replica, ServerSettings.Discovery discovery) {
     this.replica = replica;
+    this.discovery = discovery;
   }
 
   public List<CommandSpec> specs() {
@@ -77,9 +80,10 @@ public final class MemberCommands {
     fields.put("newest_level", String.valueOf(Level.NEWEST));
     Status status = replica.status();
     fields.put("applied", String.valueOf(status.applied()));
-    epoch
-        .members()
-        .forEach(one -> fields.put("member." + one.id(), line(one, status) + announced(one)));
+    for (Member one : epoch.members()) {
+      String hidden = discovery.hides(one) ? " hidden=yes" : "";
+      fields.put("member." + one.id(), line(one, status) + announced(one) + hidden);
+    }
     replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
     if (replica.clusterId() != 0) {
       fields.put("cluster_id", String.format(Locale.ROOT, "%016x", replica.clusterId()));

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import synod.commands.Databases;
 import synod.commands.HeldPops.Orphans;
+import synod.paxos.Epoch;
 import synod.tls.PemFiles;
 
 /**
@@ -147,9 +148,19 @@ public record ServerSettings(
    *     a sentinel; 0 if there is no such port
    * @param followersAreReplicas whether only the leader calls itself a master
    * @param cluster whether {@code CLUSTER} answers
+   * @param hidesNonVoting whether clients are led only to voters
    */
-  public record Discovery(int sentinelPortOffset, boolean followersAreReplicas, boolean cluster) {
-    public static final Discovery DEFAULTS = new Discovery(0, false, true);
+  public record Discovery(
+      int sentinelPortOffset,
+      boolean followersAreReplicas,
+      boolean cluster,
+      boolean hidesNonVoting) {
+    public static final Discovery DEFAULTS = new Discovery(0, false, true, false);
+
+    /** Whether only clients that were given its address should use this member. */
+    public boolean hides(Epoch.Member member) {
+      return hidesNonVoting && !member.votes();
+    }
   }
 
   public ServerSettings {

@@ -45,10 +45,10 @@ public final class ClusterCommands {
   private static final int MAX_KEYS = 10_000;
 
   private final Diagnostics replica;
+  private final ServerSettings.Discovery discovery;
   private final ReplicatedStore data;
   private final StoreAccess store;
   private final boolean hasTls;
-  private final boolean isEnabled;
 
   public ClusterCommands(
       Diagnostics replica, ReplicatedStore data, StoreAccess store, ServerSettings settings) {
@@ -56,7 +56,7 @@ public final class ClusterCommands {
     this.data = data;
     this.store = store;
     this.hasTls = settings.access().encryption().isPresent();
-    this.isEnabled = settings.discovery().cluster();
+    this.discovery = settings.discovery();
   }
 
   public List<CommandSpec> specs() {
@@ -84,7 +84,7 @@ public final class ClusterCommands {
         ofConnection(
             "asking",
             "Does nothing: no slot ever moves",
-            call -> call.answer(isEnabled ? Reply.OK : disabled().reply())));
+            call -> call.answer(discovery.cluster() ? Reply.OK : disabled().reply())));
   }
 
   private CommandSpec about(String name, int arity, String summary, Consumer<Call> handler) {
@@ -93,7 +93,7 @@ public final class ClusterCommands {
             arity,
             summary,
             call -> {
-              if (!isEnabled || call.client().quirks().trustsClusterCommands()) {
+              if (!discovery.cluster() || call.client().quirks().trustsClusterCommands()) {
                 throw disabled();
               }
               handler.accept(call);
@@ -132,7 +132,7 @@ public final class ClusterCommands {
     if (replica.contact() != Contact.IN_TOUCH) {
       throw new CommandError("MASTERDOWN this replica is cut off (MASTERDOWN): ask another one");
     }
-    return Topology.of(replica);
+    return Topology.of(replica, discovery);
   }
 
   /** As in Redis, without the replicas that are down. */
@@ -177,11 +177,21 @@ public final class ClusterCommands {
 
   private void nodes(Call call) {
     Topology topology = topology();
-    call.answer(
-        new Reply.Verbatim(
-            topology.nodes().stream()
-                .map(node -> line(node, topology))
-                .collect(Collectors.joining())));
+    String lines =
+        topology.nodes().stream().map(node -> line(node, topology)).collect(Collectors.joining());
+    boolean isHidden =
+        replica.members().member(replica.self()).filter(discovery::hides).isPresent();
+    call.answer(new Reply.Verbatim(isHidden ? lines + ownLineWithoutAddress(topology) : lines));
+  }
+
+  /** Lettuce refuses an answer in which no node is {@code myself}. */
+  private String ownLineWithoutAddress(Topology topology) {
+    return String.format(
+        Locale.ROOT,
+        "%s :0@0 myself,slave,noaddr,nofailover %s 0 0 %d connected\n",
+        Topology.nameOf(replica.self()),
+        topology.master().name(),
+        topology.round());
   }
 
   private String line(Node node, Topology topology) {
@@ -213,7 +223,7 @@ public final class ClusterCommands {
   }
 
   private void info(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = Topology.of(replica, discovery);
     boolean serves = topology.hasLeader() && replica.contact() == Contact.IN_TOUCH;
     int served = serves ? HashSlot.COUNT : 0;
     Map<String, Object> lines = new LinkedHashMap<>();

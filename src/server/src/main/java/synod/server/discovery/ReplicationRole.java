@@ -21,21 +21,21 @@ import synod.server.discovery.Topology.Node;
  */
 public final class ReplicationRole {
   private final Diagnostics replica;
-  private final boolean followersAreReplicas;
+  private final ServerSettings.Discovery discovery;
 
-  public ReplicationRole(Diagnostics replica, ServerSettings.Discovery settings) {
+  public ReplicationRole(Diagnostics replica, ServerSettings.Discovery discovery) {
     this.replica = replica;
-    this.followersAreReplicas = settings.followersAreReplicas();
+    this.discovery = discovery;
   }
 
   /** {@code master} is empty if this replica is one, and only then it has {@code replicas}. */
   private record Claim(Optional<Node> master, List<Node> replicas) {}
 
   private Claim claim() {
-    if (!followersAreReplicas) {
+    if (!discovery.followersAreReplicas()) {
       return new Claim(Optional.empty(), List.of());
     }
-    Topology topology = Topology.of(replica);
+    Topology topology = Topology.of(replica, discovery);
     return topology.master().id().equals(replica.self())
         ? new Claim(Optional.empty(), topology.replicas().stream().filter(Node::isUp).toList())
         : new Claim(Optional.of(topology.master()), List.of());
@@ -54,7 +54,7 @@ public final class ReplicationRole {
 
   private Reply role() {
     Claim claim = claim();
-    Reply offset = new Reply.Int(followersAreReplicas ? replica.status().applied() : 0);
+    Reply offset = new Reply.Int(discovery.followersAreReplicas() ? replica.status().applied() : 0);
     if (claim.master().isPresent()) {
       Node master = claim.master().get();
       return Reply.array(

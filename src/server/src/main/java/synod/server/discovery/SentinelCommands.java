@@ -15,6 +15,7 @@ import synod.diagnostics.Subscription;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
+import synod.server.call.ServerSettings;
 import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
 import synod.server.discovery.Topology.Node;
@@ -29,18 +30,22 @@ import synod.server.pubsub.PubSub;
  */
 public final class SentinelCommands {
   private final Diagnostics replica;
+  private final ServerSettings.Discovery discovery;
   private final String cluster;
   private final SentinelEvents events;
 
   /** From the client port of a member to the port at which it answers as this sentinel does. */
   private final int portOffset;
 
-  public SentinelCommands(Diagnostics replica, String cluster, PubSub pubSub, int portOffset) {
+  public SentinelCommands(
+      Diagnostics replica, ServerSettings settings, PubSub pubSub, int portOffset) {
     this.portOffset = portOffset;
     this.replica = replica;
-    this.cluster = cluster;
+    this.discovery = settings.discovery();
+    this.cluster = settings.cluster();
     this.events =
-        new SentinelEvents(cluster, Topology.of(replica), this::sentinelPort, pubSub::publish);
+        new SentinelEvents(
+            cluster, Topology.of(replica, discovery), this::sentinelPort, pubSub::publish);
   }
 
   public CommandSpec spec() {
@@ -106,7 +111,7 @@ public final class SentinelCommands {
   }
 
   private Topology toNameMaster(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = Topology.of(replica, discovery);
     events.hasNamedMaster(topology, call.connection());
     return topology;
   }
@@ -140,7 +145,7 @@ public final class SentinelCommands {
   }
 
   private void replicas(Call call) {
-    Topology topology = Topology.of(replica);
+    Topology topology = Topology.of(replica, discovery);
     call.answer(
         new Reply.Array(
             topology.replicas().stream().map(node -> describeReplica(node, topology)).toList()));
@@ -149,14 +154,14 @@ public final class SentinelCommands {
   private void sentinels(Call call) {
     call.answer(
         new Reply.Array(
-            Topology.of(replica).nodes().stream()
+            Topology.of(replica, discovery).nodes().stream()
                 .filter(node -> !node.id().equals(replica.self()))
                 .map(this::describeSentinel)
                 .toList()));
   }
 
   private void quorum(Call call) {
-    long up = votersUp(Topology.of(replica));
+    long up = votersUp(Topology.of(replica, discovery));
     int needed = replica.members().quorums().phase1();
     String text = String.format(Locale.ROOT, "%d usable Sentinels. ", up);
     call.answer(
@@ -174,7 +179,7 @@ public final class SentinelCommands {
 
   /** The section Sentinel of {@code INFO}. */
   public Map<String, Object> info() {
-    Topology topology = Topology.of(replica);
+    Topology topology = Topology.of(replica, discovery);
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("sentinel_masters", 1);
     lines.put("sentinel_tilt", 0);
@@ -262,6 +267,6 @@ public final class SentinelCommands {
 
   /** Tells the subscribers at this replica what has changed since the last call. */
   public void publishChanges() {
-    events.publishChanges(Topology.of(replica));
+    events.publishChanges(Topology.of(replica, discovery));
   }
 }

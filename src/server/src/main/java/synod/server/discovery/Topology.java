@@ -9,6 +9,7 @@ import synod.diagnostics.Status;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.replica.api.Diagnostics;
+import synod.server.call.ServerSettings;
 
 /**
  * The members as clients with Sentinel or Cluster support see them: one master, and its replicas.
@@ -21,7 +22,7 @@ import synod.replica.api.Diagnostics;
  * others. Redisson would forget those, and never ask them again. So one that hears nobody, as after
  * a long slot, calls nobody down.
  *
- * @param nodes in the order of the ring
+ * @param nodes in the order of the ring, without hidden members
  * @param hasLeader whether the master leads
  * @param round the number of the last election that this replica knows of
  */
@@ -61,7 +62,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
     return String.format(Locale.ROOT, "%040d", id.number());
   }
 
-  static Topology of(Diagnostics replica) {
+  static Topology of(Diagnostics replica, ServerSettings.Discovery discovery) {
     Status status = replica.status();
     Optional<ReplicaId> leader = status.leader();
     boolean hearsNobody =
@@ -73,6 +74,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
             : id -> !id.equals(replica.self());
     List<Node> nodes =
         replica.members().members().stream()
+            .filter(member -> !discovery.hides(member))
             .map(
                 member ->
                     new Node(
@@ -94,7 +96,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
     return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
-  /** A replica that is no member takes no commands. */
+  /** A replica that is hidden or no member must not name itself. */
   private static Node anyUp(List<Node> nodes) {
     return nodes.stream().filter(Node::isUp).findFirst().orElse(nodes.get(0));
   }

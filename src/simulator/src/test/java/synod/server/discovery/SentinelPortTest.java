@@ -39,7 +39,7 @@ final class SentinelPortTest extends SimulatedFixture {
     var access =
         new ServerSettings.Access(true, Optional.of("pw"), Optional.empty(), Optional.empty());
     return ExampleSettings.withDiscovery(
-        limits(), access, new ServerSettings.Discovery(19378, true, false));
+        limits(), access, new ServerSettings.Discovery(19378, true, false, false));
   }
 
   private String askSentinel(String request) {
