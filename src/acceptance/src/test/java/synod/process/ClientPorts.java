@@ -25,7 +25,7 @@ public interface ClientPorts extends RealCluster {
   default Optional<Status> statusAfterARead(int id) {
     try (Jedis jedis = connect(id)) {
       jedis.sendCommand(SYNOD, "READY");
-      return Optional.of(status(id));
+      return Optional.of(StatusParser.parse(fields(jedis, "STATUS")));
     } catch (JedisException notYet) {
       return Optional.empty();
     }
@@ -38,13 +38,17 @@ public interface ClientPorts extends RealCluster {
   /** An answer of {@code SYNOD} that consists of names and values. */
   default Map<String, String> fields(int id, String argument) {
     try (Jedis jedis = connect(id)) {
-      Map<String, String> fields = new LinkedHashMap<>();
-      Iterator<?> answer = ((List<?>) jedis.sendCommand(SYNOD, argument)).iterator();
-      while (answer.hasNext()) {
-        fields.put(text(answer.next()), text(answer.next()));
-      }
-      return fields;
+      return fields(jedis, argument);
     }
+  }
+
+  private static Map<String, String> fields(Jedis jedis, String argument) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    Iterator<?> answer = ((List<?>) jedis.sendCommand(SYNOD, argument)).iterator();
+    while (answer.hasNext()) {
+      fields.put(text(answer.next()), text(answer.next()));
+    }
+    return fields;
   }
 
   private static String text(Object bytes) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ import redis.clients.jedis.exceptions.JedisException;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.fixtures.FreePorts;
+import synod.fixtures.Waits;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
@@ -40,6 +42,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
       List.of("-Duser.language=fa", "-Duser.country=IR");
   private static final int STARTS = 3;
   private static final int PATIENCE_MS = 30_000;
+  private static final Duration YIELD = Duration.ofSeconds(1);
 
   private final Map<Integer, ReplicaProcess> running = new ConcurrentSkipListMap<>();
   private final Map<Integer, Path> elsewhere = new ConcurrentSkipListMap<>();
@@ -78,7 +81,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   }
 
   /** As above, but that only some of them are started. */
-  public void startIn(Path home, String more, List<Integer> some) {
+  private void startIn(Path home, String more, List<Integer> some) {
     directory = home;
     settings = more;
     first = some;
@@ -94,9 +97,21 @@ public final class Processes implements ClientPorts, AutoCloseable {
 
   /** As above, with more lines of configuration. */
   public void startThree(Path home, String more) {
+    startSomeOfThree(home, more, THREE);
+  }
+
+  /** As above, but starts only some of the three. */
+  public void startSomeOfThree(Path home, String more, List<Integer> some) {
     ids = THREE;
+    members = THREE;
     abroad = 2;
-    startOnly(home, ids, more);
+    startIn(home, more, some);
+  }
+
+  /** Starts a sole replica, for a test whose faults hit only clients. */
+  public void startOne(Path home) {
+    ids = List.of(1);
+    startOnly(home, ids);
   }
 
   /** The replicas that this cluster has or may get. */
@@ -144,6 +159,14 @@ public final class Processes implements ClientPorts, AutoCloseable {
 
   private boolean allLive() {
     return running.values().stream().allMatch(ReplicaProcess::isAlive);
+  }
+
+  /**
+   * Waits while a replica starts, for about a second at most. Background load calls this between
+   * its requests. It would otherwise slow the start down, and so run for longer itself.
+   */
+  public void yieldToStarts() {
+    Waits.holdsWithin(YIELD, YIELD, () -> !isAnyStarting());
   }
 
   private String configuration(List<Integer> replicas, String more) {

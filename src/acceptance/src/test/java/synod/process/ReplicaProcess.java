@@ -28,7 +28,8 @@ public final class ReplicaProcess implements AutoCloseable {
   private final Path output;
   private final int linesBefore;
   private final Process process;
-  private volatile boolean hasStarted;
+  private boolean hasStarted;
+  private long searchedBytes;
 
   private ReplicaProcess(int id, Path output, ProcessBuilder builder) throws IOException {
     this.id = id;
@@ -145,8 +146,9 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Whether it runs, and has not yet logged that it takes clients. */
-  boolean isStarting() {
-    if (!hasStarted && isAlive()) {
+  synchronized boolean isStarting() {
+    if (!hasStarted && output.toFile().length() != searchedBytes) {
+      searchedBytes = output.toFile().length();
       hasStarted = output().stream().anyMatch(line -> line.contains(" takes clients on "));
     }
     return !hasStarted && isAlive();

@@ -32,8 +32,7 @@ public final class Writers implements AutoCloseable {
   /** Without it, they take the processors from the replicas that a test waits for. */
   private static final long PAUSE_NANOS = 5_000_000;
 
-  /** After a refused connection, and while a replica starts: that needs the processors most. */
-  private static final long LONG_PAUSE_NANOS = 100_000_000;
+  private static final long REFUSED_PAUSE_NANOS = 100_000_000;
 
   private final Processes processes;
   private final List<Integer> through;
@@ -69,11 +68,12 @@ public final class Writers implements AutoCloseable {
       } catch (JedisConnectionException e) {
         lost.incrementAndGet();
         close(connections.remove(replica));
-        LockSupport.parkNanos(LONG_PAUSE_NANOS);
+        LockSupport.parkNanos(REFUSED_PAUSE_NANOS);
       } catch (RuntimeException e) {
         failures.add(writer + " through " + replica + ": " + e);
       }
-      LockSupport.parkNanos(processes.isAnyStarting() ? LONG_PAUSE_NANOS : PAUSE_NANOS);
+      LockSupport.parkNanos(PAUSE_NANOS);
+      processes.yieldToStarts();
     }
     connections.values().forEach(Jedis::close);
   }

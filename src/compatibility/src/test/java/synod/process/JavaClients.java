@@ -146,6 +146,7 @@ final class JavaClients implements LeaderTrouble.Clients {
         added.incrementAndGet();
         if (!isFaultNear) {
           LockSupport.parkNanos(PAUSE.toNanos());
+          processes.yieldToStarts();
         }
       }
     } catch (CompletionException e) {
@@ -165,6 +166,7 @@ final class JavaClients implements LeaderTrouble.Clients {
           held.add(new HeldLocks.Held("lock", Thread.currentThread().getName(), from, until));
         }
         release(lock);
+        processes.yieldToStarts();
       }
     } catch (Exception e) {
       failures.add(e.toString());

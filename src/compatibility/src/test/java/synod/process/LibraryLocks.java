@@ -147,6 +147,7 @@ final class LibraryLocks implements LeaderTrouble.Clients {
         pause(50);
       }
       pause(25);
+      processes.yieldToStarts();
     }
   }
 

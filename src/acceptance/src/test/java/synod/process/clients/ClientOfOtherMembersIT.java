@@ -80,6 +80,7 @@ final class ClientOfOtherMembersIT {
       while (!isEnding.get()) {
         client.increment("sum", 1).join();
         added.incrementAndGet();
+        processes.yieldToStarts();
       }
     } catch (CompletionException e) {
       failures.add(e.toString());

@@ -22,7 +22,7 @@ final class PausedLeaderIT {
   void knowsThatItLeadsNoLonger(@TempDir Path directory) throws Exception {
     try (Processes replicas = new Processes();
         WatchedStorage storage = new WatchedStorage()) {
-      replicas.startThree(directory);
+      replicas.startOne(directory);
       String[] cluster = {replicas.addresses(), storage.address().toString()};
       try (Program anna = start("anna", directory, cluster);
           Program bert = start("bert", directory, cluster)) {

@@ -58,7 +58,7 @@ final class SplitClusterIT {
 
   @BeforeAll
   void startReplicas(@TempDir Path directory) {
-    replicas.startThree(directory);
+    replicas.startOne(directory);
   }
 
   @AfterAll

@@ -21,7 +21,7 @@ import synod.process.Processes;
 @Tag("full")
 class TopIT {
   private static final Pattern SERVING =
-      Pattern.compile("serving: leader (\\d), quorum (\\d) of 5");
+      Pattern.compile("serving: leader (\\d), quorum (\\d) of 3");
 
   @TempDir Path directory = Path.of("");
 
@@ -29,22 +29,22 @@ class TopIT {
   void aPersonCrashesTheLeadersProposerAndKillsItAndSeesTheElection() throws Exception {
     Tools.need("tmux", "tmux");
     try (Processes processes = new Processes()) {
-      processes.startIn(directory);
+      processes.startThree(directory);
       try (Tmux terminal = Tmux.open(directory.resolve("tmux"), console(processes))) {
         terminal.await("the prompt", "synod>$");
         terminal.keys("top", "Enter");
-        terminal.await("five that serve", "serving: leader \\d, quorum 5 of 5");
+        terminal.await("three that serve", "serving: leader \\d, quorum 3 of 3");
         int leader = leader(terminal.screen());
 
         terminal.keys(String.valueOf(leader), "c", "p");
         terminal.await("the crash", leader + "  proposer crashed: ");
         terminal.await("the restart", leader + "  proposer restarted");
-        terminal.await("five that serve again", "serving: leader \\d, quorum 5 of 5");
+        terminal.await("three that serve again", "serving: leader \\d, quorum 3 of 3");
 
         terminal.keys("k", "y");
         terminal.await("the dead process", leader + ". +down");
         terminal.await("an election", "starts an election with a token");
-        terminal.await("four that serve", "serving: leader \\d, quorum 4 of 5");
+        terminal.await("two that serve", "serving: leader \\d, quorum 2 of 3");
         assertTrue(leader(terminal.screen()) != leader, terminal::screen);
 
         terminal.run("resize-window", "-x", "80", "-y", "24");
@@ -76,7 +76,7 @@ class TopIT {
   /** The console, with a launcher that kills the processes of this test. */
   private String console(Processes processes) throws IOException {
     String pids =
-        Processes.ALL.stream()
+        Processes.THREE.stream()
             .map(id -> id + ") kill -9 " + processes.process(id).pid() + " ;;")
             .collect(Collectors.joining(" "));
     Path launcher = directory.resolve("launcher.sh");

@@ -33,16 +33,19 @@ import synod.process.Processes;
 import synod.tools.diagram.Ladder;
 import synod.tools.diagram.Merge;
 
-/** A trace of five processes: every arrow has two ends, and they match. */
+/** A trace of three processes: every arrow has two ends, and they match. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TraceIT {
+  /** Each one through a follower draws at least three arrows. */
+  private static final int PUTS = 50;
+
   private final Processes processes = new Processes();
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    processes.startIn(directory);
+    processes.startThree(directory);
   }
 
   @AfterAll
@@ -90,8 +93,8 @@ class TraceIT {
   @Test
   @Order(1)
   void everyArrowOfACrashOfTheProposerHasTwoEndsThatMatch() {
-    int leader = processes.awaitLeader(Processes.ALL);
-    List<Feed> feeds = Processes.ALL.stream().map(Feed::new).toList();
+    int leader = processes.awaitLeader(Processes.THREE);
+    List<Feed> feeds = Processes.THREE.stream().map(Feed::new).toList();
     processes.set(1, "before", "the crash");
 
     processes.synod(leader, "CRASH", "proposer");
@@ -99,6 +102,9 @@ class TraceIT {
 
     Await.until("the crash is told", () -> tells(feeds, "RoleCrashed"), processes::lastLines);
     Await.until("phase 1 is told", () -> tells(feeds, "Recovered"), processes::lastLines);
+    for (int i = 0; i < PUTS; i++) {
+      processes.set(processes.others(leader).get(i % 2), "key", "value");
+    }
     List<Entry> receiving = all(feeds);
     Await.until(
         "all that had come by then was told to have been sent",
@@ -178,8 +184,8 @@ class TraceIT {
   @Test
   void theConsoleWritesDiagramLadderAndLogAndRefusesWhatItCannotWrite(@TempDir Path directory)
       throws Exception {
-    processes.awaitLeader(Processes.ALL);
-    processes.process(5).kill();
+    processes.awaitLeader(Processes.THREE);
+    processes.process(3).kill();
 
     ConsoleRun svg = trace("1s", directory.resolve("t.svg"));
     ConsoleRun ladder = trace("1s", directory.resolve("t.txt"));
@@ -188,7 +194,7 @@ class TraceIT {
     ConsoleRun nowhere = trace("1s", directory.resolve("none/t.svg"));
 
     assertEquals(0, svg.exitCode(), svg.output());
-    assertTrue(svg.output().contains("replica 5 is down"), svg.output());
+    assertTrue(svg.output().contains("replica 3 is down"), svg.output());
     DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(directory.resolve("t.svg").toFile());

@@ -69,6 +69,7 @@ final class Bursts implements AutoCloseable {
           while (!ending.get()) {
             burst(jedis.getConnection());
             LockSupport.parkNanos(PAUSE_NANOS);
+            processes.yieldToStarts();
           }
         } catch (JedisConnectionException broken) {
           LockSupport.parkNanos(REFUSED_PAUSE_NANOS);

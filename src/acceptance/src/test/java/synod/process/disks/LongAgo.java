@@ -101,7 +101,7 @@ final class LongAgo implements AutoCloseable {
   private static DataDirectory open(Path path, int id) {
     return DataDirectory.open(
         path,
-        Processes.owner("synod", id),
+        Processes.owner("synod", id, Processes.THREE),
         new DataDirectory.Options(
             false,
             0,

@@ -31,8 +31,9 @@ class LongAwayIT {
   private static final int SLOTS = Integer.getInteger("away.slots", 100_000);
   private static final int KEYS = Integer.getInteger("away.keys", Math.max(50_000, SLOTS / 10));
   private static final int LEFT_AT = 1_000;
-  private static final int ONE = 5;
-  private static final long QUIET_SECONDS = 5;
+  private static final int ONE = 3;
+  private static final List<Integer> OTHERS = List.of(1, 2);
+  private static final long QUIET_SECONDS = 2;
 
   private final Processes processes = new Processes();
   private final Away away = new Away(processes);
@@ -41,8 +42,8 @@ class LongAwayIT {
   void comesBackWhileTheOthersServe(@TempDir Path directory) throws IOException {
     build(directory);
     try (processes) {
-      processes.startIn(directory, "", Processes.ALL.subList(0, ONE - 1));
-      int leader = processes.awaitLeader(Processes.ALL.subList(0, ONE - 1));
+      processes.startSomeOfThree(directory, "", OTHERS);
+      int leader = processes.awaitLeader(OTHERS);
       try (Puts puts = new Puts(processes, leader)) {
         long quiet = puts.longestMsWithin(QUIET_SECONDS);
         long began = System.nanoTime();
@@ -76,7 +77,7 @@ class LongAwayIT {
       ago.apply(LEFT_AT);
       ago.give(ONE, directory.resolve("data-" + ONE));
       ago.apply(LEFT_AT + SLOTS);
-      for (int id = 1; id < ONE; id++) {
+      for (int id : OTHERS) {
         ago.give(id, directory.resolve("data-" + id));
       }
     }

@@ -10,7 +10,7 @@ import redis.clients.jedis.Jedis;
 import synod.process.Processes;
 import synod.process.Threads;
 
-/** One client that puts without a pause through one replica: how long each put took. */
+/** One client that times its puts through one replica. It pauses only while a replica starts. */
 final class Puts implements AutoCloseable {
   private final Processes processes;
   private final int replica;
@@ -31,6 +31,7 @@ final class Puts implements AutoCloseable {
         jedis.set("put-" + n % 1000, "value " + n);
         long ended = System.nanoTime();
         took.put(ended, ended - began);
+        processes.yieldToStarts();
       }
     }
   }
