@@ -2,6 +2,7 @@ package synod.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,13 +11,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import synod.tools.console.ConsoleSession;
 import synod.tools.transfer.ConsoleProcess;
 
 /** The console as run-cluster.sh starts it, for one command; or that script itself. */
 public record ConsoleRun(int exitCode, String output) {
+  private static final String LAUNCHER = "run-cluster.sh";
   private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
 
+  /** Runs the command in the JVM of the tests. The output lacks the standard error. */
   public static ConsoleRun of(Processes processes, String command) {
+    var output = new ByteArrayOutputStream();
+    ConsoleSession console =
+        ConsoleProcess.of(addresses(processes), LAUNCHER, directory(processes).toString(), output);
+    try {
+      return new ConsoleRun(console.run("exec", List.of(command)), output.toString(UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Runs the command in a JVM of its own. */
+  public static ConsoleRun forked(Processes processes, String command) {
     ProcessBuilder builder = console(processes, "exec");
     builder.command().add(command);
     return of(builder);
@@ -28,7 +44,7 @@ public record ConsoleRun(int exitCode, String output) {
   }
 
   private static ProcessBuilder console(Processes processes, String mode) {
-    return new ProcessBuilder(command(processes, Path.of("run-cluster.sh"), mode));
+    return new ProcessBuilder(command(processes, Path.of(LAUNCHER), mode));
   }
 
   /** Starts a console that kills and starts replicas through {@code launcher}. */
@@ -47,7 +63,7 @@ public record ConsoleRun(int exitCode, String output) {
 
   /** {@code ./run-cluster.sh words...}, which knows the processes of this test for its own. */
   public static ConsoleRun script(Processes processes, String... arguments) {
-    List<String> line = new ArrayList<>(List.of(HOME.resolve("run-cluster.sh").toString()));
+    List<String> line = new ArrayList<>(List.of(HOME.resolve(LAUNCHER).toString()));
     line.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().put("SYNOD_CONF", processes.conf().toString());

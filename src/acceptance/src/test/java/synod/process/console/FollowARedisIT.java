@@ -100,7 +100,7 @@ class FollowARedisIT {
   }
 
   private ConsoleRun console(String command) {
-    return ConsoleRun.of(processes, command);
+    return ConsoleRun.forked(processes, command);
   }
 
   /** Waits until the store has rounds that the program has not begun yet. */
