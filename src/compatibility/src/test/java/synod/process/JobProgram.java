@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -42,6 +44,16 @@ final class JobProgram implements AutoCloseable {
   private final Library library;
   private final Path output;
   private final Process process;
+
+  /** The lines of the output that report no run. */
+  private final List<String> said = new ArrayList<>();
+
+  private final BitSet ran = new BitSet();
+
+  /** The number of the job, for each run that was not its first. */
+  private final List<Integer> repeated = new ArrayList<>();
+
+  private long bytesRead;
   private int added;
 
   /** The library decides whether the ports are sentinels or one server. */
@@ -80,48 +92,39 @@ final class JobProgram implements AutoCloseable {
   }
 
   void awaitAdded() {
-    await("adds its jobs", () -> lines().contains("added " + added));
+    await("adds its jobs", () -> said.contains("added " + added));
   }
 
   /** Returns as soon as the workers are past the jobs in which they have paused. */
   void awaitBusy() {
     int behindThem = library.batch() - library.workers();
     Await.closely(
-        library.name() + " is busy", whileAlive(() -> open().size() < behindThem), this::evidence);
+        library.name() + " is busy", whileAlive(() -> open() < behindThem), this::evidence);
   }
 
   /** Returns when one more job has run, or none is left. */
   void awaitProgress() {
-    int before = Math.max(1, open().size());
-    await("runs the rest of its jobs", () -> open().size() < before);
+    int before = Math.max(1, open());
+    await("runs the rest of its jobs", () -> open() < before);
   }
 
   /** Waits for as long as the workers make progress. */
   void awaitEachJob() {
-    while (!open().isEmpty()) {
+    while (open() > 0) {
       awaitProgress();
     }
   }
 
-  /** The jobs that have not run yet. */
-  List<Integer> open() {
-    int[] runs = runs();
-    return IntStream.range(0, added).filter(job -> runs[job] == 0).boxed().toList();
+  /** How many jobs have not run yet. */
+  private int open() {
+    readNewLines();
+    return added - ran.cardinality();
   }
 
   /** How many runs in this batch were not the first of their job. The first batch is 0. */
   int repeats(int batch) {
-    return Arrays.stream(runs(), batch * library.batch(), (batch + 1) * library.batch())
-        .map(runs -> Math.max(0, runs - 1))
-        .sum();
-  }
-
-  private int[] runs() {
-    int[] runs = new int[added];
-    lines().stream()
-        .filter(line -> line.startsWith(RAN))
-        .forEach(line -> runs[Integer.parseInt(line.substring(RAN.length()))]++);
-    return runs;
+    readNewLines();
+    return (int) repeated.stream().filter(job -> job / library.batch() == batch).count();
   }
 
   private void tell(String line) {
@@ -140,14 +143,15 @@ final class JobProgram implements AutoCloseable {
   private BooleanSupplier whileAlive(BooleanSupplier condition) {
     return () -> {
       assertTrue(process.isAlive(), this::evidence);
-      assertFalse(lines().contains(WORKER_ENDED), this::evidence);
+      readNewLines();
+      assertFalse(said.contains(WORKER_ENDED), this::evidence);
       return condition.getAsBoolean();
     };
   }
 
   String evidence() {
-    List<Integer> open = open();
-    List<String> said = lines().stream().filter(line -> !line.startsWith(RAN)).toList();
+    readNewLines();
+    List<Integer> open = IntStream.range(0, added).filter(job -> !ran.get(job)).boxed().toList();
     return String.join(
         "\n",
         library.name() + " has not run " + open.size() + " of " + added + " jobs",
@@ -155,14 +159,29 @@ final class JobProgram implements AutoCloseable {
         String.join("\n", said.subList(Math.max(0, said.size() - LAST_LINES), said.size())));
   }
 
-  /** Without a last line that is still being written. */
-  private List<String> lines() {
-    try {
-      String text = Files.readString(output, ISO_8859_1);
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+  /** Leaves a last line that is still being written for the next call. */
+  private void readNewLines() {
+    try (InputStream in = Files.newInputStream(output)) {
+      in.skipNBytes(bytesRead);
+      String text = new String(in.readAllBytes(), ISO_8859_1);
+      int end = text.lastIndexOf('\n') + 1;
+      bytesRead += end;
+      text.substring(0, end).lines().forEach(this::record);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private void record(String line) {
+    if (!line.startsWith(RAN)) {
+      said.add(line);
+      return;
+    }
+    int job = Objects.checkIndex(Integer.parseInt(line.substring(RAN.length())), added);
+    if (ran.get(job)) {
+      repeated.add(job);
+    }
+    ran.set(job);
   }
 
   @Override
