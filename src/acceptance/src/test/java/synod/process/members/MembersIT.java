@@ -66,14 +66,14 @@ class MembersIT {
 
   /** An empty directory stands for a new machine. */
   @Test
-  void fiveMachinesAreReplacedInTurn(@TempDir Path directory) {
+  void machinesAreReplacedFiveTimesInTurn(@TempDir Path directory) {
     try (Processes processes = new Processes()) {
-      processes.startIn(directory);
+      processes.startThree(directory);
       Away away = new Away(processes);
       try (Writers writers = new Writers(processes, "replace")) {
         writers.awaitMoreThan(ENOUGH);
         List<Long> gaps = new ArrayList<>();
-        for (int id : Processes.ALL) {
+        for (int id : List.of(1, 2, 3, 1, 2)) {
           away.wipe(id);
           processes.start(id);
           away.untilBack(id);
@@ -81,9 +81,9 @@ class MembersIT {
           long began = System.nanoTime();
           Await.until(
               id + " answers another member, which replaces it",
-              () -> processes.changes(id % 5 + 1, "REPLACE", "" + id),
+              () -> processes.changes(id % 3 + 1, "REPLACE", "" + id),
               processes::lastLines);
-          processes.awaitSettled(Processes.ALL);
+          processes.awaitSettled(Processes.THREE);
           writers.awaitMoreThan(ENOUGH);
           long gap = writers.longestGapMsSince(began);
           System.out.println("replica " + id + " replaced, longest gap " + gap + " ms");
