@@ -57,8 +57,11 @@ class VersionsIT {
 
         rollTo(current);
         rollTo(released);
-        rollTo(next);
-        refusesToFinishBesideAnOldReplica(released, next);
+        if (!next.equals(current)) {
+          restart(1, next);
+          restart(1, released);
+        }
+        rollAndTryToFinishEarly(next);
         finish();
 
         new Away(processes).endEqual(writers);
@@ -93,9 +96,10 @@ class VersionsIT {
     load.forEach(Runnable::run);
   }
 
-  private void refusesToFinishBesideAnOldReplica(Version released, Version next) {
+  /** Restarts all replicas. Before the last one, the cluster must refuse to finish. */
+  private void rollAndTryToFinishEarly(Version next) {
     int old = processes.awaitLeader(processes.ids());
-    restart(old, released);
+    processes.others(old).forEach(id -> restart(id, next));
 
     int asked = processes.others(old).get(0);
     String refusal =
