@@ -105,6 +105,7 @@ class FiveProcessesIT extends ChangingLeaders {
     int exit = processes.process(id).terminate();
 
     assertEquals(SIGTERM_EXIT, exit, processes::lastLines);
+    assertIsNotPausedNorResumed(id);
     processes.start(id);
     processes.awaitSettled(Processes.ALL);
     assertEquals(Optional.of("over a stop"), processes.get(id, "kept"));
@@ -148,18 +149,17 @@ class FiveProcessesIT extends ChangingLeaders {
 
   @Test
   @Tag("full")
-  void whatDoesNotRunIsNotPausedNorResumed() {
+  void anUnknownReplicaIsNotPaused() {
     ConsoleRun unknown = ConsoleRun.script(processes, "pause", "9");
     assertEquals(2, unknown.exitCode(), unknown::output);
     assertTrue(unknown.output().contains("no replica '9' is configured"), unknown::output);
+  }
 
-    processes.process(5).terminate();
+  private void assertIsNotPausedNorResumed(int id) {
     for (String what : List.of("pause", "resume")) {
-      ConsoleRun none = ConsoleRun.script(processes, what, "5");
+      ConsoleRun none = ConsoleRun.script(processes, what, String.valueOf(id));
       assertEquals(1, none.exitCode(), none::output);
-      assertTrue(none.output().contains("replica 5 does not run"), none::output);
+      assertTrue(none.output().contains("replica " + id + " does not run"), none::output);
     }
-    processes.start(5);
-    processes.awaitSettled(Processes.ALL);
   }
 }
