@@ -43,12 +43,15 @@ class AwayIT {
   }
 
   @Test
-  void aReplicaComesBackByTheStateWhileWritesGoOn() {
+  void aReceiverThatIsKilledMidwayGoesOnWhereItWasWhileWritesGoOn() {
     try (Writers writers = new Writers(processes, "away")) {
       int one = away.aFollower();
       away.send(List.of(one));
       long began = System.nanoTime();
+      processes.start(one);
+      away.untilReceived(one, SOME);
 
+      processes.process(one).kill();
       processes.start(one);
       away.untilBack(one);
 
@@ -59,6 +62,7 @@ class AwayIT {
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began),
           gap);
       assertTrue(gap < LONGEST_GAP_MS, () -> gap + " ms without a put");
+      assertTold(one, "goes on receiving the state");
       assertTookOver(one);
       away.endEqual(writers);
     }
@@ -76,24 +80,6 @@ class AwayIT {
       two.forEach(away::untilBack);
 
       two.forEach(this::assertTookOver);
-      away.endEqual(writers);
-    }
-  }
-
-  @Test
-  void aReceiverThatIsKilledMidwayGoesOnWhereItWas() {
-    try (Writers writers = new Writers(processes, "receiver")) {
-      int one = away.aFollower();
-      away.send(List.of(one));
-      processes.start(one);
-      away.untilReceived(one, SOME);
-
-      processes.process(one).kill();
-      processes.start(one);
-      away.untilBack(one);
-
-      assertTold(one, "goes on receiving the state");
-      assertTookOver(one);
       away.endEqual(writers);
     }
   }
