@@ -1,5 +1,6 @@
 package synod.process.disks;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +18,6 @@ import synod.diagnostics.RoleName;
 import synod.process.Await;
 import synod.process.Away;
 import synod.process.Processes;
-import synod.process.Stores;
 import synod.process.Writers;
 
 /**
@@ -45,33 +45,54 @@ class ReadmitIT {
   }
 
   @Test
-  void aWipedReplicaLearnsAndDoesNotVoteUntilItIsReadmitted() {
-    int leader = processes.awaitLeader(Processes.ALL);
-    List<Integer> others = processes.others(leader);
-    int wiped = others.get(0);
-    List<Integer> two = others.subList(1, 3);
+  void aWipedReplicaLearnsAndDoesNotVoteUntilItIsReadmittedWhileAnotherIsAway() {
+    int wiped = away.aFollower();
     wipeAndStart(wiped);
     away.untilBack(wiped);
+    // A busy machine may have elected another meanwhile.
+    int leader = processes.awaitLeader(Processes.ALL);
+    List<Integer> two =
+        processes.others(leader).stream().filter(id -> id != wiped).limit(2).toList();
+    assertEquals("OK", outcomeOfASet(leader, "decided by the voters"));
+
     two.forEach(id -> processes.process(id).kill());
 
     String outcome = outcomeOfASet(leader, "decided by nobody");
-    processes.start(two.get(0));
-    processes.awaitServing(two.get(0));
-    processes.start(two.get(1));
-    processes.awaitServing(two.get(1));
-    processes.awaitLeader(Processes.ALL);
-    readmit(wiped);
-    awaitState(wiped, "voting");
-    two.forEach(id -> processes.process(id).kill());
-
     assertTrue(outcome.startsWith("UNKNOWN"), outcome);
+
+    int absent = two.get(1);
+    processes.start(two.get(0));
+    away.untilBack(two.get(0));
+    for (int id : processes.others(absent)) {
+      Await.until(
+          id + " answers", () -> processes.statusAfterARead(id).isPresent(), processes::lastLines);
+    }
+    try (Writers writers = new Writers(processes, "missing")) {
+      writers.awaitMoreThan(ENOUGH);
+      readmit(wiped);
+      awaitState(wiped, "voting");
+      writers.awaitMoreThan(ENOUGH);
+      processes.start(absent);
+      away.untilBack(absent);
+
+      killTwoWithTheLeader(wiped, absent, writers);
+      away.endEqual(writers);
+    }
+  }
+
+  /** The next leader needs the readmitted replica, and the one that has missed the change. */
+  private void killTwoWithTheLeader(int readmitted, int missed, Writers writers) {
+    List<Integer> two =
+        processes.others(readmitted).stream().filter(id -> id != missed).limit(2).toList();
+    processes.makeLeader(two.get(0));
+    two.forEach(id -> processes.process(id).kill());
+    writers.awaitMoreThan(ENOUGH);
     Await.until(
         "it counts again",
-        () -> outcomeOfASet(wiped, "with its vote").equals("OK"),
+        () -> outcomeOfASet(readmitted, "with its vote").equals("OK"),
         processes::lastLines);
     two.forEach(processes::start);
     two.forEach(away::untilBack);
-    Stores.areEqual(processes);
   }
 
   @Test
@@ -86,27 +107,6 @@ class ReadmitIT {
 
       awaitState(one, "voting");
       away.untilBack(one);
-      killTheLeader(writers);
-      away.endEqual(writers);
-    }
-  }
-
-  @Test
-  void aReplicaIsReadmittedWhileAnotherIsAway() {
-    try (Writers writers = new Writers(processes, "missing")) {
-      int one = away.aFollower();
-      int other = processes.others(processes.awaitLeader(Processes.ALL)).get(1);
-      writers.awaitMoreThan(ENOUGH);
-      wipeAndStart(one);
-      away.untilBack(one);
-      processes.process(other).kill();
-
-      readmit(one);
-
-      awaitState(one, "voting");
-      writers.awaitMoreThan(ENOUGH);
-      processes.start(other);
-      away.untilBack(other);
       killTheLeader(writers);
       away.endEqual(writers);
     }
