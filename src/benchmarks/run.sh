@@ -20,6 +20,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
   waiters              the hand-over of a lock among 30 and among 3,000 waiters
+  endless [waits|short]  waits beside endless scripts, and the speed of short ones
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
 
@@ -86,7 +87,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | hits | scale | shapes | zones | queues)
+  redis | disk | hits | scale | shapes | zones | queues | endless)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -219,6 +219,7 @@ class ArchitectureTest {
         "admin",
         "pubsub",
         "data",
+        "scripts",
         "tracking",
         "auth",
         "audit",
@@ -413,6 +414,8 @@ class ArchitectureTest {
           "server/auth/Passwords",
           // A bounded queue of events, with the threads that report them.
           "server/monitoring/EventFeed",
+          // Whether a trial is cancelled, with the thread that runs it.
+          "server/scripts/Trials",
           // The queue of tasks for its thread.
           "server/monitoring/MetricsFile",
           // The options of the collector, with other replicas in the process.

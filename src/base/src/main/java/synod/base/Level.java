@@ -178,6 +178,9 @@ public final class Level {
   /** Users have generations, and the write of a client that names no user is checked too. */
   public static final int USER_GENERATIONS = 11;
 
+  /** A script has a small budget in the log, until a trial has shown that it ends. */
+  public static final int SCRIPT_TRIALS = 11;
+
   /** The highest level that this version knows. It stamps its batches with this one. */
   public static final int NEWEST = 11;
 

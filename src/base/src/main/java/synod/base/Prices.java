@@ -320,7 +320,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
   }
 
   /**
-   * What a script earns by the steps that its arguments and its commands take.
+   * What a script gets beyond the limits of a command. At level 10 it earns that by the steps that
+   * its arguments and its commands take.
    *
    * @param steps the steps that it earns for each of them. It may then compare each item of a reply
    *     with each other one

@@ -152,7 +152,12 @@ public record Rules(int level, Prices prices) {
 
   /** A script earns steps and memory beyond the limits of a command. */
   public boolean givesScriptsCredit() {
-    return level >= Level.LONG_SCRIPTS;
+    return level >= Level.LONG_SCRIPTS && !postponesScripts();
+  }
+
+  /** A command can carry the budget of its scripts, and is postponed if they exceed it. */
+  public boolean postponesScripts() {
+    return level >= Level.SCRIPT_TRIALS;
   }
 
   /** Scripts have the table {@code coroutine}. */

@@ -33,6 +33,7 @@ final class BacklogsIT {
 
   private final Processes processes = new Processes("-Xms2g", "-Xmx2g");
   private Path directory;
+  private int leader;
   private List<String> ballots;
 
   /** The libraries are at a follower, which hears last of a slot. */
@@ -44,7 +45,7 @@ final class BacklogsIT {
   void start(@TempDir Path home) {
     directory = home;
     processes.startThree(home);
-    int leader = processes.awaitLeader(Processes.THREE);
+    leader = processes.awaitLeader(Processes.THREE);
     port = processes.clientPort(processes.others(leader).get(0));
     jedis = new Jedis("127.0.0.1", processes.clientPort(leader), PATIENCE_MS);
     // On a busy machine the first script loads classes for longer than a leader may be silent.
@@ -158,26 +159,24 @@ final class BacklogsIT {
 
   @Test
   void anOperatorLearnsWhichLimitAScriptHasMetAndRaisesIt() {
-    String hash = jedis.scriptLoad("for i = 1, 3e7 do end return 1");
-    assertThrows(JedisDataException.class, () -> jedis.evalsha(hash));
-    ballots();
+    String hash = jedis.scriptLoad("for i = 1, 1.1e8 do end return 1");
 
-    for (int id : processes.ids()) {
-      String line = "the script " + hash + " has met the limit commands.max-steps";
-      Await.until(line, () -> !processes.told(id, line).isEmpty(), processes::lastLines);
-      assertHas(
-          "last_script_limit:script=" + hash + ",setting=commands.max-steps\r",
-          processes.call(id, "INFO", "stats"));
-      assertHas(
-          "script=\"" + hash + "\",setting=\"commands.max-steps\"} 1\n",
-          processes.synod(id, "METRICS"));
-    }
-    setSteps(250_000_000);
+    setSteps(1_000_000); // its trial has a hundred times as many
     try {
-      assertEquals(1L, jedis.evalsha(hash));
+      assertThrows(JedisDataException.class, () -> jedis.evalsha(hash));
     } finally {
       setSteps(25_000_000);
     }
+
+    String line = "the script " + hash + " has met the limit commands.max-steps";
+    Await.until(line, () -> !processes.told(leader, line).isEmpty(), processes::lastLines);
+    assertHas(
+        "last_script_limit:script=" + hash + ",setting=commands.max-steps\r",
+        processes.call(leader, "INFO", "stats"));
+    assertHas(
+        "script=\"" + hash + "\",setting=\"commands.max-steps\"} 1\n",
+        processes.synod(leader, "METRICS"));
+    assertEquals(1L, jedis.evalsha(hash));
   }
 
   @Test

@@ -13,11 +13,13 @@ import synod.store.FrozenState;
 import synod.store.InterimState;
 import synod.store.StoreReader;
 import synod.store.keys.Query;
+import synod.store.keys.ScriptTrial;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 import synod.store.log.ReplyCodec;
+import synod.store.log.ScriptGrant;
 
 /**
  * The unfinished reads of one connection. A later write need not wait for them: they <em>ride</em>
@@ -46,8 +48,6 @@ import synod.store.log.ReplyCodec;
  *       eighth for one connection. The rest is for reads that ride already. A read does not run
  *       before its place is reached, so the elements of a collection do not count. A frozen state
  *       shares them with the store.
- *   <li>No write passes a script beside a cache. The script may have to run again, once the cache
- *       has freed memory for it.
  * </ol>
  */
 public final class Pipeline {
@@ -114,7 +114,7 @@ public final class Pipeline {
       long bytes = read.bytesOfKeys(state);
       long ofOne = memory.accounts().capacity(Account.RIDING) / 8;
       boolean fits = memory.held(Account.RIDING) + bytes <= ofOne && fitsIntoHalf(bytes);
-      if (frozen != null || !fits || (read.query.runsScript() && state.caches().spareBytes() > 0)) {
+      if (frozen != null || !fits) {
         return false;
       }
       read.hold(bytes);
@@ -281,6 +281,18 @@ public final class Pipeline {
         return later.state().read(query, limits);
       }
       return atItsPlace instanceof Ready ready ? ready.reply() : state.read(query, limits, time);
+    }
+
+    /**
+     * The trial after {@link Reply#NEEDS_TRIAL}. Empty if {@link #reply} has another reply by now.
+     */
+    public Optional<ScriptTrial> trial(StoreReader state, ScriptGrant grant) {
+      if (atItsPlace instanceof Ready) {
+        return Optional.empty();
+      }
+      Optional<FrozenState> copy =
+          atItsPlace instanceof Later later ? Optional.of(later.state()) : state.freeze(time);
+      return copy.map(keys -> keys.trial(query, limits.with(Optional.of(grant))));
     }
 
     /** The client has its reply or its error. Reads end in their order. */

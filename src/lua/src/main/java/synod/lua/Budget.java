@@ -43,6 +43,7 @@ public class Budget {
   private LongConsumer listener = taken -> {};
   private LongUnaryOperator lender = missing -> 0;
   private long memory;
+  private long mostAllocated;
   private int depth;
   private int numbers;
 
@@ -95,10 +96,14 @@ public class Budget {
     listener.accept(steps());
   }
 
-  /** The run may take so many steps more. */
+  /** The run may take so many steps more, or fewer if the number is negative. */
   public final void grant(long more) {
     maxSteps += more;
     laterSteps += more;
+    if (laterSteps < 0) {
+      steps += laterSteps;
+      laterSteps = 0;
+    }
   }
 
   /** The lender gets the bytes that the run lacks. It returns as many or more, or else 0. */
@@ -159,7 +164,12 @@ public class Budget {
 
   /** Gives back memory that nothing can refer to any more. */
   final void release(long bytes) {
+    mostAllocated = mostAllocated();
     memory += bytes;
+  }
+
+  public final long maxSteps() {
+    return maxSteps;
   }
 
   /** The steps that the run has taken so far. */
@@ -170,6 +180,11 @@ public class Budget {
   /** The bytes that the run has allocated so far. */
   public final long allocated() {
     return limit - memory;
+  }
+
+  /** The greatest value that {@link #allocated} has had. */
+  public final long mostAllocated() {
+    return Math.max(mostAllocated, allocated());
   }
 
   /** Counts frames on the Java stack. A successful call needs a call of {@link #leave}. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import synod.diagnostics.Contact;
 import synod.diagnostics.Subscription;
 import synod.heap.Accounts;
 import synod.replica.api.Replica;
@@ -70,6 +71,8 @@ import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
 import synod.server.pubsub.SubscriberCounts;
 import synod.server.pubsub.WatchCommands;
+import synod.server.scripts.ScriptWrites;
+import synod.server.scripts.Trials;
 import synod.server.settings.CacheCommands;
 import synod.server.settings.ConfigCommands;
 import synod.server.settings.Host;
@@ -101,6 +104,8 @@ final class ServerParts implements AutoCloseable {
   private final Logins logins;
   private final RightsHold rightsHold;
   private final StoreAccess store;
+  private final Trials trials;
+  private final ScriptWrites writes;
   private final ConnectionHandler.Shared shared;
   private final StoreEvents events;
   private final BlockedClients blocked;
@@ -148,9 +153,13 @@ final class ServerParts implements AutoCloseable {
     this.rightsHold = new RightsHold(replica, replica, events, users);
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
-    var reads = new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop));
+    this.trials = new Trials(replica, events);
+    this.writes = new ScriptWrites(replica, trials, loop);
+    var reads =
+        new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop), trials);
     this.blocked = new BlockedClients(replica, events, settings.orphans());
-    this.store = new StoreAccess(replica, access, settings.limits(), reads, databases, blocked);
+    this.store =
+        new StoreAccess(replica, access, settings.limits(), reads, databases, blocked, writes);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     this.notifications = new NotificationSetting(replica);
     PubSub pubSub = new PubSub(replica.changes(), subscribers, notifications::now);
@@ -185,6 +194,7 @@ final class ServerParts implements AutoCloseable {
     var afterPauses = new WakeupHold(replica.wakeup(), connections, loop);
     holds.addPermanent(afterPauses);
     followers.add(afterPauses.follow());
+    followers.add(replica.followCuts(() -> giveUpScriptsIf(replica.contact() == Contact.CUT_OFF)));
     access.users().skipped();
     startupHold.tryAgain();
   }
@@ -194,6 +204,12 @@ final class ServerParts implements AutoCloseable {
       holds.remove(startupHold);
     }
     wakeAll();
+  }
+
+  private void giveUpScriptsIf(boolean wasAway) {
+    if (wasAway) {
+      writes.giveUpAbandoned();
+    }
   }
 
   private void wakeAll() {
@@ -303,6 +319,7 @@ final class ServerParts implements AutoCloseable {
   /** Ends all waits. The result completes when each client has its last reply. */
   CompletableFuture<Void> finish() {
     blocked.stop();
+    trials.stop();
     return CompletableFuture.allOf(
         connections.all().stream().map(Connection::finish).toArray(CompletableFuture<?>[]::new));
   }
@@ -322,6 +339,7 @@ final class ServerParts implements AutoCloseable {
     rightsHold.close();
     logins.close();
     blocked.close();
+    trials.close();
     audit.close();
   }
 }

@@ -43,6 +43,7 @@
  * <p>These other threads work for the server:
  *
  * <ul>
+ *   <li>{@code short-scripts} and {@code long-scripts} run the trials of scripts.
  *   <li>{@code slow-reads} runs long reads on a frozen state, and {@code passwords} hashes
  *       passwords. Both return through {@code Call.compute}.
  *   <li>Java's common pool reads the log for {@code SYNOD LOG} and {@code SYNOD EXPLAIN}, and the

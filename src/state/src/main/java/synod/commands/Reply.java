@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -27,6 +28,9 @@ public sealed interface Reply {
    * after the next slot. No client gets this reply.
    */
   Reply NEEDS_SLOT = new NeedsSlot();
+
+  /** A script that only reads is too long for the event loop. No client gets this reply. */
+  Reply NEEDS_TRIAL = new NeedsTrial();
 
   record Simple(String text) implements Reply {}
 
@@ -76,6 +80,8 @@ public sealed interface Reply {
 
   record NeedsSlot() implements Reply {}
 
+  record NeedsTrial() implements Reply {}
+
   record Array(List<Reply> items) implements Reply {}
 
   /** A set. RESP2 has no such type and gets an array. */
@@ -114,6 +120,9 @@ public sealed interface Reply {
    * @param frozenBytes the memory that only the frozen state keeps by now
    */
   record Slow(Supplier<Reply> read, LongSupplier frozenBytes) implements Reply {}
+
+  /** A slow read that chooses its own thread. {@code start} takes the callback for the reply. */
+  record Pending(Consumer<Consumer<Reply>> start) implements Reply {}
 
   /** 1 for true, 0 for false. */
   static Reply of(boolean value) {

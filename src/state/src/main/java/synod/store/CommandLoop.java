@@ -10,8 +10,10 @@ import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.keys.Keyspace;
 import synod.store.keys.StagedSlot;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.CommandId;
+import synod.store.log.ScriptGrant;
 import synod.store.sessions.ExactlyOnce;
 
 /** Runs the commands of one slot in order: each once, and as far as its {@link WorkQuota} lasts. */
@@ -78,17 +80,22 @@ final class CommandLoop {
   }
 
   private Bytes run(CommandId id, Command command) {
+    Optional<Bytes> skipped = slot.skip(id.session(), command);
+    if (skipped.isPresent()) {
+      return skipped.get(); // its reads wait for the postponed command too
+    }
     hooks.observer.before(id, interim);
     Bytes answer = slot.apply(id.session(), command);
     CalledCommands called = keys.takeCalled();
     if (slot.wasCrowdedOut()) {
       throw new CrowdedOut();
     }
-    if (called != null) {
+    boolean isFinal = !AnswerCodec.isPostponed(answer);
+    if (called != null && isFinal) {
       hooks.scriptsCalled(OptionalLong.of(id.session()), called);
     }
-    if (tellsCommands) {
-      hooks.ran(command, keys.nextVersion());
+    if (tellsCommands && isFinal) {
+      hooks.ran(ScriptGrant.removeFrom(command), keys.nextVersion());
     }
     slot.makeRoom();
     slot.handOverLocks();

@@ -3,6 +3,7 @@ package synod.store;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import synod.commands.CalledCommands;
@@ -10,7 +11,6 @@ import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.Follower;
 import synod.store.KvStateMachine.Meter;
 import synod.store.keys.CallTrace;
-import synod.store.keys.Keyspace;
 import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 
@@ -25,23 +25,7 @@ final class Hooks {
   volatile Optional<CallTrace> trace = Optional.empty();
   private volatile Follower[] followers = {};
 
-  final Keyspace.ReadingScripts ofReads =
-      new Keyspace.ReadingScripts() {
-        @Override
-        public void called(CalledCommands called) {
-          scriptsCalled(OptionalLong.empty(), called);
-        }
-
-        @Override
-        public void takesLong() {
-          Hooks.this.takesLong();
-        }
-
-        @Override
-        public void works(boolean isFirst) {
-          Hooks.this.works(isFirst);
-        }
-      };
+  final Consumer<CalledCommands> ofReads = called -> scriptsCalled(OptionalLong.empty(), called);
 
   synchronized void follow(Follower follower) {
     followers = Stream.concat(Stream.of(followers), Stream.of(follower)).toArray(Follower[]::new);

@@ -103,7 +103,7 @@ public final class InterimState {
       TableReader reader = of.reader;
       this.state =
           new FrozenState(
-              (limits, inPages) -> reader.readerOf(frozen, limits), reader.frozenBytes());
+              (limits, inPages) -> reader.readerOf(frozen, limits), reader.heapOfFrozen());
       this.slot = reader.begun();
       this.unshared = frozen.tables().unshared();
       long since = earlier != null && earlier.slot == slot ? earlier.unshared : unshared;

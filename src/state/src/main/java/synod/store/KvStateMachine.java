@@ -30,6 +30,7 @@ import synod.store.keys.ChangeHistory;
 import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
+import synod.store.keys.ScriptTrial;
 import synod.store.keys.SlotEvents;
 import synod.store.locks.DeferredLocks;
 import synod.store.locks.StoredLockQueues;
@@ -147,13 +148,10 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     /** Called for each slot that has events. */
     default void applied(SlotEvents events) {}
 
-    /**
-     * The slot that is being applied may take long, or a script that only reads. Called at most
-     * once for it.
-     */
+    /** The slot that is being applied may take long. Called at most once for it. */
     default void takesLong() {}
 
-    /** Such a slot or script has worked for about a millisecond, for the first time or again. */
+    /** A slot has worked for about a millisecond, for the first time or again. */
     default void works(boolean isFirst) {}
 
     /** Scripts have called commands: for the gateway of this session, or in a read without one. */
@@ -383,6 +381,20 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public Reply read(Query query, CallLimits limits, long time) {
     return reads.read(query, limits, time);
+  }
+
+  @Override
+  public Optional<FrozenState> freeze(long time) {
+    return reads.freeze(time);
+  }
+
+  @Override
+  public Optional<ScriptTrial> trial(Command command) {
+    return reads.trial(command);
+  }
+
+  boolean hasHeapFor(long bytes) {
+    return storage.hasHeapFor(bytes);
   }
 
   @Override

@@ -12,6 +12,8 @@ import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
 import synod.store.held.StoredPops;
 import synod.store.keys.Query;
+import synod.store.keys.ScriptTrial;
+import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.log.Outcome.Cause;
@@ -47,6 +49,12 @@ public interface StoreReader {
    * true while the replica loads a snapshot: in both cases the caller has to wait for a slot.
    */
   boolean hasDueKey(int database, List<Bytes> keys, long time);
+
+  /** The present state, for reads at this time of the log. Empty while it is {@link #LOADING}. */
+  Optional<FrozenState> freeze(long time);
+
+  /** The trial of a write with a grant, on a copy of this state. Empty while it is loading. */
+  Optional<ScriptTrial> trial(Command command);
 
   /** The bytes of the keys that a command names, without the elements of collections. */
   long bytesOfKeys(int database, Query query);

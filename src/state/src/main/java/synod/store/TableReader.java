@@ -8,8 +8,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
+import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Reply;
+import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
@@ -17,11 +19,15 @@ import synod.store.held.StoredPops;
 import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.keys.ScanCursors;
+import synod.store.keys.ScriptTrial;
+import synod.store.keys.StagedSlot;
 import synod.store.keys.StoredUsers;
 import synod.store.locks.StoredLockQueues;
+import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredSubscribers;
+import synod.store.tables.ExpiryIndex;
 import synod.store.tables.ReadNeedsSlot;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
@@ -69,8 +75,14 @@ final class TableReader implements StoreReader {
     }
   }
 
+  @Override
+  public Optional<FrozenState> freeze(long time) {
+    Tables tables = machine.tables();
+    return tables.lacksKeys() ? Optional.empty() : Optional.of(freeze(tables, reading(time)));
+  }
+
   private FrozenState freeze(Tables tables, Keyspace.Reading begun) {
-    LongSupplier frozenBytes = frozenBytes();
+    ScriptTrial.Heap heap = heapOfFrozen();
     Tables frozen = tables.freeze();
     long ageNow = age.applyAsLong(StateSummary.read(frozen));
     return new FrozenState(
@@ -79,7 +91,31 @@ final class TableReader implements StoreReader {
                 frozen,
                 limits,
                 new Keyspace.Reading(begun.seed(), begun.time(), () -> ageNow, inPages)),
-        frozenBytes);
+        heap);
+  }
+
+  @Override
+  public Optional<ScriptTrial> trial(Command command) {
+    if (machine.isLoading()) {
+      return Optional.empty();
+    }
+    Tables copy = machine.tables().freeze();
+    StateSummary last = StateSummary.read(copy);
+    Batch next = new Batch(last.level(), last.time(), last.timeOfDay(), Bytes.EMPTY);
+    StagedSlot slot = new StagedSlot(copy, ownHelpers(copy), last, next);
+    slot.keys().limit().begin(machine.capacities());
+    slot.beginCaches(machine.caches());
+    return Optional.of(ScriptTrial.ofWrite(command, slot, heapOfFrozen()));
+  }
+
+  /** A compiled script is for one thread, so a trial compiles its own. */
+  private Keyspace.Helpers ownHelpers(Tables state) {
+    return new Keyspace.Helpers(new ExpiryIndex(state), new CompiledScripts(), cursors);
+  }
+
+  private Keyspace.Helpers helpers(Tables state, CallLimits limits) {
+    boolean isTrial = limits.grant().isPresent() && !limits.grant().get().isInitial();
+    return isTrial ? ownHelpers(state) : machine.helpers(cursors);
   }
 
   @Override
@@ -104,7 +140,7 @@ final class TableReader implements StoreReader {
   }
 
   private Keyspace keyspace(Tables state, CallLimits limits, Keyspace.Reading reading) {
-    Keyspace keys = Keyspace.readOnly(state, machine.helpers(cursors), limits, reading);
+    Keyspace keys = Keyspace.readOnly(state, helpers(state, limits), limits, reading);
     keys.limit().begin(machine.capacities());
     return keys;
   }
@@ -114,11 +150,15 @@ final class TableReader implements StoreReader {
   }
 
   Keyspace readerOf(Keyspace slot, CallLimits limits) {
-    return slot.reader(machine.helpers(cursors), limits, cursors.nextSeed());
+    return slot.reader(helpers(slot.tables(), limits), limits, cursors.nextSeed());
   }
 
-  /** Tells later how much memory only a state keeps that is frozen now. */
-  LongSupplier frozenBytes() {
+  /** For a state that is frozen now. */
+  ScriptTrial.Heap heapOfFrozen() {
+    return new ScriptTrial.Heap(frozenBytes(), machine::hasHeapFor);
+  }
+
+  private LongSupplier frozenBytes() {
     Tables tables = machine.tables();
     long unshared = tables.unshared();
     long all = tables.memory();

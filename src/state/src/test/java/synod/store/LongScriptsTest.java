@@ -10,6 +10,7 @@ import static synod.store.StateMachineFixture.command;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,12 +27,17 @@ import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.Sha1;
 import synod.paxos.ReplicaId;
+import synod.store.keys.Query;
+import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
+import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
+import synod.store.log.ScriptGrant;
 
 /** A script that ends is run to its end. The limits are tiny here, so a small backlog is long. */
 final class LongScriptsTest {
   private static final CommandLimits TINY = new CommandLimits(200_000, 256 << 10, 512 << 10);
+  private static final ScriptGrant ALL = ScriptGrant.of(Long.MAX_VALUE, 0);
   private static final int JOBS = 5000;
 
   /** The slots of this heap have the least room, 24 MiB. */
@@ -52,19 +58,47 @@ final class LongScriptsTest {
   }
 
   private Reply eval(String script) {
-    return state.call(eval("eval", script));
+    return call(eval("eval", script));
+  }
+
+  private Reply call(List<Bytes> request) {
+    Answer answer =
+        request.get(0).utf8().equals("eval_ro")
+            ? state
+                .machine()
+                .freeze(0)
+                .orElseThrow()
+                .trial(Query.of(request), LIMITS.with(Optional.of(ALL)))
+                .run(1, () -> false)
+                .answer()
+            : afterTrial(new Command.Call(request, LIMITS));
+    return answer instanceof Answer.Refused refused
+        ? new Reply.Failure(refused.reason())
+        : ((Answer.Replied) answer).reply();
+  }
+
+  private ScriptTrial trial(Command command) {
+    return state.machine().trial(ALL.addTo(command)).orElseThrow();
+  }
+
+  /** The log runs each script that has ended, with the grant of its trial. */
+  private Answer afterTrial(Command command) {
+    ScriptTrial.Result result = trial(command).run(1, () -> false);
+    return result.end() == ScriptTrial.End.FAILED
+        ? result.answer()
+        : state.applyOne(result.grant().addTo(command));
   }
 
   /** The sorted set {@code due} and the list {@code all} have each job, in 1 MB. */
   private void addJobs() {
-    eval(
-        "for i = 1, %d do redis.call('zadd', 'due', i, %s) redis.call('rpush', 'all', %s) end"
-            .formatted(JOBS, JOB, JOB));
+    String add =
+        "for i = 1, %d do redis.call('zadd', 'due', i, %s) redis.call('rpush', 'all', %s) end";
+    state.call(eval("eval", add.formatted(JOBS, JOB, JOB)));
     announce(1 << 30, TINY);
   }
 
   private Answer transaction(List<List<Bytes>> calls) {
-    return state.applyOne(new Command.Transaction(List.of(), calls, LIMITS));
+    return afterTrial(new Command.Transaction(List.of(), calls, LIMITS));
   }
 
   private static void assertRefused(RefusalCode code, Reply reply) {
@@ -75,10 +109,10 @@ final class LongScriptsTest {
   @Test
   void noCreditLetsOneStringExceedTheLimitOfMemory() {
     addJobs();
-    String earned = "redis.call('lrange', 'all', 0, -1) return #";
+    String start = "redis.call('lrange', 'all', 0, -1) return #";
 
-    assertEquals(new Reply.Int(500_000), eval(earned + "('x'):rep(500000)"));
-    assertInstanceOf(Reply.Failure.class, eval(earned + "('x'):rep(600000)"));
+    assertEquals(new Reply.Int(500_000), eval(start + "('x'):rep(500000)"));
+    assertInstanceOf(Reply.Failure.class, eval(start + "('x'):rep(600000)"));
   }
 
   // ---------------------------------------------------------------- scripts that end
@@ -111,7 +145,7 @@ final class LongScriptsTest {
   void aScriptReturnsItsBacklog(String name) {
     addJobs();
 
-    Reply reply = state.call(eval(name, "return redis.call('lrange', 'all', 0, -1)"));
+    Reply reply = call(eval(name, "return redis.call('lrange', 'all', 0, -1)"));
 
     assertEquals(JOBS, assertInstanceOf(Reply.Array.class, reply).items().size());
   }
@@ -126,24 +160,24 @@ final class LongScriptsTest {
   }
 
   @Test
-  void aFunctionEarnsLikeAScript() {
+  void aFunctionHasTheLimitsOfAScript() {
     announce(1 << 30, TINY);
     String library = "#!lua name=l\nredis.register_function('f', function() " + COUNT + " end)";
     state.call(Stream.of("function", "load", library).map(Bytes::utf8).toList());
 
-    assertEquals(new Reply.Int(1), state.call("fcall f 0"));
+    assertEquals(new Reply.Int(1), call(argumentsOf("fcall f 0")));
   }
 
   @Test
-  void argumentsEarnSteps() {
+  void aScriptThatOnlyComputesMayBeLong() {
     announce(1 << 30, TINY);
     String script = "eval for~i=1,#ARGV~do~for~j=1,#ARGV~do~end~end~return~1 0";
 
-    assertEquals(new Reply.Int(1), state.call(script + " a".repeat(1000)));
+    assertEquals(new Reply.Int(1), call(argumentsOf(script + " a".repeat(1000))));
   }
 
   @Test
-  void aTransactionHasTheStepsThatItsScriptsEarn() {
+  void aTransactionHasTheStepsOfItsScripts() {
     announce(1 << 30, TINY);
 
     transaction(Collections.nCopies(5, eval("eval", COUNT)));
@@ -179,16 +213,41 @@ final class LongScriptsTest {
 
   // ---------------------------------------------------------------- scripts that do not
 
+  /** Each restart replays this work. */
   @Test
-  void anEmptyLoopEarnsNothingBesideABacklog() {
+  void theLogSpendsOnlyOneInitialBudgetOnAGeneration() {
+    announce(1 << 30, CommandLimits.DEFAULTS);
+    Command script =
+        ScriptGrant.initial(1).addTo(command("eval while~1~do~redis.call('get','k')~end 0"));
+
+    var result = state.machine().apply(state.machine().applied() + 1, state.batch(script)).get(0);
+    state.reopen();
+
+    assertEquals(new Answer.Postponed(true, 1), AnswerCodec.decode(result.answer()));
+    assertTrue(result.work() < 5_100_000, result::toString);
+    assertEquals(new Answer.Postponed(false, 1), state.applyOne(script));
+  }
+
+  @Test
+  void noScriptCatchesTheEndOfItsInitialBudget() {
     addJobs();
+    Command script = command("eval redis.pcall('zunionstore','copy',1,'due') 0");
 
-    var results =
-        state
-            .machine()
-            .apply(state.machine().applied() + 1, state.batch(command("eval while~1~do~end 0")));
+    assertInstanceOf(Answer.Postponed.class, state.applyOne(ScriptGrant.INITIAL.addTo(script)));
+  }
 
-    assertTrue(results.get(0).work() < 2 * TINY.maxSteps(), results::toString);
+  @Test
+  void aKilledTrialLeavesTheStateAsItWas() {
+    addJobs();
+    Audit before = state.machine().audit();
+    int[] questions = {0};
+
+    var result =
+        trial(command("eval while~1~do~pcall(redis.call,'zpopmin','due')~end 0"))
+            .run(1, () -> ++questions[0] > 5);
+
+    assertEquals(ScriptTrial.KILLED, result);
+    assertEquals(before.counted(), state.machine().audit().counted());
   }
 
   @ParameterizedTest
@@ -198,8 +257,8 @@ final class LongScriptsTest {
           """
           while true do redis.pcall('get', 'k') end                               | SCRIPT_STEPS
           redis.call('lrange', 'all', 0, -1) while true do end                    | SCRIPT_STEPS
-          local t = {} while true do t = {t} end                                  | SCRIPT_MEMORY
-          local s, t = ('x'):rep(1e5), {} for i = 1, 9 do t[i] = s end return t   | SCRIPT_REPLY
+          local t = {} while true do t = {t} end                                  | SMALL_HEAP
+          local s, t = ('x'):rep(1e5), {} for i = 1, 999 do t[i] = s end return t | SMALL_HEAP
           while true do redis.call('rpush', 'all', ('x'):rep(1e4)) end            | SMALL_HEAP
           local t = {} while true do t = {t, redis.call('lrange', 'all', 0, -1)} end | SMALL_HEAP
           while true do redis.call('flushall') end                                | SMALL_HEAP
@@ -221,14 +280,16 @@ final class LongScriptsTest {
     state.call("set counter 1 px 100000");
     long digest = state.machine().summary().digest();
 
-    Reply reply =
+    List<Bytes> script =
         eval(
+            "eval",
             "for i = 1, 5000 do redis.call('exists', 'k' .. i) redis.call('incr', 'counter') "
                 + "redis.call('set', 'k' .. i, i) redis.pcall('lpush', 'k' .. i, i) "
                 + "redis.call('del', 'k' .. i - 1) redis.call('lmove', 'all', 'new', 'left', "
                 + "'right') redis.call('zpopmin', 'due') end while true do end");
 
-    assertRefused(RefusalCode.SCRIPT_STEPS, reply);
+    assertInstanceOf(
+        Answer.Postponed.class, state.applyOne(ALL.addTo(new Command.Call(script, LIMITS))));
     assertEquals(digest, state.machine().summary().digest());
     Audit audit = state.machine().audit();
     assertEquals(audit.recorded(), audit.counted());
@@ -242,7 +303,7 @@ final class LongScriptsTest {
     Answer answer = transaction(Collections.nCopies(100, eval("eval", script)));
 
     String error = assertInstanceOf(Answer.Refused.class, answer).reason();
-    assertTrue(error.startsWith(RefusalCode.TRANSACTION_STEPS.beginning()), error);
+    assertTrue(error.startsWith(RefusalCode.SCRIPT_STEPS.beginning()), error);
   }
 
   @Test
@@ -250,7 +311,7 @@ final class LongScriptsTest {
     addJobs();
     Command script = command("eval redis.call('lrange','all',0,-1) 0");
 
-    List<Answer> answers = state.apply(script, command("zunionstore copy 1 due"));
+    List<Answer> answers = state.apply(ALL.addTo(script), command("zunionstore copy 1 due"));
 
     assertInstanceOf(Answer.Replied.class, answers.get(0));
     assertInstanceOf(Answer.Refused.class, answers.get(1));
@@ -285,7 +346,6 @@ final class LongScriptsTest {
           eval    | return ('x'):rep(1e6)                                 | commands.max-memory
           eval    | return ('x'):rep(3e5)                                 | commands.max-reply
           eval    | redis.pcall('set', 'k', ('x'):rep(2e5))               | clients.max-value
-          eval    | while true do redis.call('flushall') end              | -Xmx
           """)
   void aReplicaHearsWhichScriptHasMetWhichLimit(String name, String script, String setting) {
     announce(SMALL_HEAP, TINY);
@@ -297,18 +357,27 @@ final class LongScriptsTest {
   }
 
   @Test
+  void aTrialTellsThatTheHeapWasItsLimit() {
+    announce(SMALL_HEAP, TINY);
+
+    var result = trial(command("eval while~1~do~redis.call('flushall')~end 0")).run(1, () -> false);
+
+    assertEquals("-Xmx", result.called().limit().orElseThrow().setting());
+  }
+
+  @Test
   void aScriptIsNotBlamedForTheNextCommandOfItsTransaction() {
     addJobs();
     List<MetLimit> met = followLimits();
 
-    transaction(List.of(eval("eval", "return 1"), argumentsOf("zunionstore copy 1 due")));
+    var calls = List.of(eval("eval", "return 1"), argumentsOf("zunionstore copy 1 due"));
+    state.applyOne(ALL.addTo(new Command.Transaction(List.of(), calls, LIMITS)));
 
     assertEquals(List.of(), met);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"eval", "eval_ro"})
-  void aReplicaHearsOfAScriptForAsLongAsItWorks(String name) {
+  @Test
+  void aReplicaHearsOfAScriptForAsLongAsItWorks() {
     announce(1 << 30, TINY);
     List<Boolean> notices = new ArrayList<>();
     state
@@ -324,7 +393,7 @@ final class LongScriptsTest {
               public void skipped() {}
             });
 
-    state.call(eval(name, "for i = 1, 100 do redis.call('get', 'k') end while true do end"));
+    state.applyOne(ALL.addTo(command("eval while~true~do~end 0")));
 
     assertEquals(0, notices.lastIndexOf(true));
     assertTrue(notices.size() > 50, notices::toString);

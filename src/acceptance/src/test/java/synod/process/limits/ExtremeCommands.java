@@ -68,7 +68,8 @@ final class ExtremeCommands {
           .toList();
 
   /**
-   * It could earn 500 million steps. After 8 million it asks for too much memory, and is undone.
+   * Its trial could take 500 million steps. After 8 million it asks for too much memory, and is
+   * undone.
    */
   private static final String LOOP =
       "local n, last = table.remove(ARGV) for i = 1, n + 0 do local words = {}"

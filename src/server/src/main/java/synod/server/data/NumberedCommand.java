@@ -10,6 +10,7 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.Outcomes;
+import synod.server.scripts.ScriptWrites;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Command;
@@ -60,8 +61,8 @@ final class NumberedCommand {
     this.reply = reply;
   }
 
-  void execute(Command command) {
-    write(new SessionRequest.Execute(numbered(command)), thenOf(command, true));
+  void execute(Command command, ScriptWrites writes) {
+    writes.write(call, command, thenOf(command, true));
   }
 
   /**

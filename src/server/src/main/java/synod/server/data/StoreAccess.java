@@ -30,6 +30,7 @@ import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
+import synod.server.scripts.ScriptWrites;
 import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -52,6 +53,7 @@ public final class StoreAccess {
   private final StoreRead.Starter reads;
   private final DatabaseSelection databases;
   private final BlockedClients blocked;
+  private final ScriptWrites writes;
 
   public StoreAccess(
       ReplicatedStore replica,
@@ -59,7 +61,9 @@ public final class StoreAccess {
       ServerSettings.Limits limits,
       StoreRead.Starter reads,
       DatabaseSelection databases,
-      BlockedClients blocked) {
+      BlockedClients blocked,
+      ScriptWrites writes) {
+    this.writes = writes;
     this.blocked = blocked;
     this.databases = databases;
     this.replica = replica;
@@ -215,9 +219,9 @@ public final class StoreAccess {
     call.writes(command);
     call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
     if (call.commandId().isPresent()) {
-      new NumberedCommand(replica, access, call, held).execute(command);
+      new NumberedCommand(replica, access, call, held).execute(command, writes);
     } else {
-      replica.write(command, call.connection().pipeline().riders(), Outcomes.to(call, held));
+      writes.write(call, command, Outcomes.to(call, held));
     }
   }
 

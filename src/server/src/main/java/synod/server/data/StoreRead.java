@@ -3,9 +3,10 @@ package synod.server.data;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.acl.User;
-import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.script.ScriptCommands;
 import synod.commands.usage.Keys;
+import synod.commands.usage.Trait;
 import synod.gateway.Pipeline;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
@@ -13,17 +14,18 @@ import synod.server.call.Call;
 import synod.server.call.ClientTracker;
 import synod.server.call.Outcomes;
 import synod.server.call.ServerStats;
+import synod.server.scripts.Trials;
 import synod.store.keys.Query;
-import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
+import synod.store.log.ScriptGrant;
 
 /**
  * A command or transaction that only reads the store. It runs when the client can receive the
  * reply, so that the value does not wait in memory, unless it has ridden on a later write: see
  * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
- * the head of its connection, and runs again after a slot. So does a script for which caches leave
- * too little heap: only the log can make them give way.
+ * the head of its connection, and runs again after a slot. A long script gets its reply from a
+ * trial.
  *
  * <p>The replica knows every acknowledged change of a user only once the read is confirmed. If
  * there has been one since the read began, its right is checked again.
@@ -34,17 +36,15 @@ public final class StoreRead {
   private final Starter shared;
   private final Optional<ClientTracker> tracker;
   private final Pipeline.Read read;
-  private final CallLimits limits;
+
   private final User admitted;
   private final long versionOfUsers;
-  private boolean hasAskedForHeap;
 
   private StoreRead(Call call, Query query, CallLimits limits, Starter starter) {
     this.admitted = call.client().user().orElseThrow();
     this.versionOfUsers = starter.access.users().version();
     this.call = call;
     this.query = query;
-    this.limits = limits;
     this.shared = starter;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
     Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
@@ -53,9 +53,15 @@ public final class StoreRead {
 
   /** Begins the reads of all connections. */
   public record Starter(
-      ReplicatedStore replica, AccessControl access, ServerStats stats, CacheReads cacheReads) {
+      ReplicatedStore replica,
+      AccessControl access,
+      ServerStats stats,
+      CacheReads cacheReads,
+      Trials trials) {
     void begin(Call call, Query query, CallLimits limits) {
-      Pipeline.Read read = new StoreRead(call, query, limits, this).read;
+      CallLimits granted =
+          call.has(Trait.RUNS_SCRIPT) ? limits.with(Optional.of(ScriptGrant.INITIAL)) : limits;
+      Pipeline.Read read = new StoreRead(call, query, granted, this).read;
       call.afterAnswer(read::end);
       replica.read(read);
     }
@@ -86,9 +92,11 @@ public final class StoreRead {
 
   /** Counts the time of a read, the keys that it has found, and those that it has not. */
   private Reply counted(Reply reply, long nanos) {
-    if (needsHeapOfCaches(reply)) {
-      askForHeap();
-      return Reply.NEEDS_SLOT;
+    if (reply instanceof Reply.NeedsTrial) {
+      return new Reply.Pending(this::beginTrial);
+    }
+    if (isKill(reply) && shared.trials.kill()) {
+      return Reply.OK;
     }
     call.hasRead(reply, nanos);
     if (reply instanceof Reply.Slow slow) {
@@ -113,20 +121,20 @@ public final class StoreRead {
     }
   }
 
-  private boolean needsHeapOfCaches(Reply reply) {
-    return reply instanceof Reply.Failure failure
-        && failure.text().startsWith(RefusalCode.SMALL_HEAP.beginning())
-        && query.runsScript()
-        && !hasAskedForHeap
-        && shared.replica.state().caches().spareBytes() > 0;
+  private void beginTrial(Consumer<Reply> then) {
+    long began = call.connection().loop().now();
+    shared.trials.read(
+        call,
+        read,
+        reply -> {
+          long nanos = call.connection().loop().now() - began;
+          then.accept(new Reply.Deferred(() -> counted(reply, nanos)));
+        });
   }
 
-  /** The log defers the script until it fits. The caches then stay that small for a while. */
-  private void askForHeap() {
-    hasAskedForHeap = true;
-    call.withdrawAnswer();
-    Command script = new Command.Call(call.arguments(), limits);
-    shared.replica.write(script, outcome -> shared.replica.readAfterSlot(read.again()));
+  /** A script can return the same error. */
+  private boolean isKill(Reply reply) {
+    return ScriptCommands.NOTHING_RUNS.equals(reply) && !call.has(Trait.RUNS_SCRIPT);
   }
 
   private void count(Reply value) {

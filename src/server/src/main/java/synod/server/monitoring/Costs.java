@@ -20,6 +20,7 @@ import synod.server.call.CommandSpec;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.ScriptGrant;
 import synod.store.log.SessionId;
 
 /**
@@ -143,7 +144,7 @@ public final class Costs implements KvStateMachine.Meter {
       return contentOf(execute.numbered().command());
     }
     if (!(command instanceof Command.Call call)) {
-      return command.hashCode();
+      return ScriptGrant.removeFrom(command).hashCode();
     }
     int hash = 0;
     for (Bytes argument : call.arguments()) {

@@ -205,6 +205,11 @@ final class ConnectionWriter {
         readSlowly(call, slow);
         return false;
       }
+      if (reply instanceof Reply.Pending pending) {
+        frozenBytes = () -> 0;
+        pending.start().accept(read -> call.post(() -> endSlowRead(call, read)));
+        return false;
+      }
       long bytes = Reply.memoryOf(reply);
       boolean isWhole = !ReplyPieces.isLarge(reply, bytes) && mayEncodeWhole(call, bytes);
       // After NEEDS_SLOT the call gets another answer. The reply of a write is counted already.
@@ -267,10 +272,12 @@ final class ConnectionWriter {
     call.compute(
         shared.slowReads(),
         () -> call.connection().isOpen() ? slow.read().get() : Reply.NIL,
-        read -> {
-          slowReply = read;
-          call.connection().wake();
-        });
+        read -> endSlowRead(call, read));
+  }
+
+  private void endSlowRead(Call call, Reply read) {
+    slowReply = read;
+    call.connection().wake();
   }
 
   // ---------------------------------------------------------------- messages

@@ -155,10 +155,10 @@ final class NotificationsTest extends SimulatedFixture {
 
   @Test
   void aScriptThatIsUndoneSendsNothing() {
-    String endless = "redis.call('ltrim','a',0,5)redis.call('incr','n')while(1)do\nend";
+    String tooLarge = "redis.call('ltrim','a',0,5)redis.call('incr','n')string.rep('x',2^29)";
     run("rpush a x");
 
-    String events = received(List.of("PSUBSCRIBE", EVENTS + "*"), "eval " + endless + " 0; del a");
+    String events = received(List.of("PSUBSCRIBE", EVENTS + "*"), "eval " + tooLarge + " 0; del a");
 
     assertEquals("del a", events);
   }

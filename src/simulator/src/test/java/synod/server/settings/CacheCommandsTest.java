@@ -149,7 +149,7 @@ class CacheCommandsTest extends SimulatedFixture {
 
   /** The script needs 28 MB, and a full state leaves it 24 MiB. */
   @Test
-  void aFullCacheGivesWayToAScriptThatOnlyReads() {
+  void aScriptThatOnlyReadsGetsItsHeapBesideAFullCache() {
     startAnew(worldSettings().with(Knob.HEAP, 140));
     client = connect();
     assertEquals("+OK", say("CONFIG SET maxmemory 20mb"));

@@ -116,7 +116,7 @@ public final class FunctionCommands {
               2,
               Keys.NONE,
               O_1,
-              "Fails: a function ends by itself, at its limits",
+              "Ends a long function of a client of this replica",
               (arguments, database) -> ScriptCommands.NOTHING_RUNS));
 
   private FunctionCommands() {}

@@ -31,7 +31,9 @@ import synod.commands.usage.RedisCommand;
  * allowed while memory is short, since scripts release locks; what it calls may be refused.
  */
 public final class ScriptCommands {
-  static final Reply NOTHING_RUNS = new Reply.Failure("NOTBUSY No scripts in execution right now.");
+  /** The reply of the store to a kill. Only the server knows of trials, and ends them. */
+  public static final Reply NOTHING_RUNS =
+      new Reply.Failure("NOTBUSY No scripts in execution right now.");
 
   public static final List<RedisCommand> ALL =
       Category.SCRIPTING.of(
@@ -107,7 +109,7 @@ public final class ScriptCommands {
               2,
               Keys.NONE,
               O_1,
-              "Fails: a script ends by itself, at its limits",
+              "Ends a long script of a client of this replica",
               (arguments, database) -> NOTHING_RUNS));
 
   private ScriptCommands() {}
@@ -132,12 +134,17 @@ public final class ScriptCommands {
       Mode mode = new Mode(api, false, database);
       Bytes text = arguments.get(1);
       api.checkBeforeCompiling(arguments);
-      Bytes hash = database.scripts().compile(text).hash();
-      if (database.scripts().find(hash).isEmpty()) {
-        database.scripts().add(hash, text, false);
-      }
+      keep(text, database);
       return run(text, arguments, database, mode);
     };
+  }
+
+  /** Stores the script of an {@code EVAL}. Throws a {@link CommandError} if it does not compile. */
+  public static void keep(Bytes text, Database database) {
+    Bytes hash = database.scripts().compile(text).hash();
+    if (database.scripts().find(hash).isEmpty()) {
+      database.scripts().add(hash, text, false);
+    }
   }
 
   public static RedisCommand.Function evalReadOnly(ScriptApi api) {

@@ -27,7 +27,7 @@ import synod.lua.library.Library;
  *
  * <p>As in Redis, an error ends the script and keeps what it has changed so far. A script that
  * exceeds its limits changes nothing. The limits count steps and bytes and not time, so the script
- * ends at the same step on every replica. They grow with its {@link ScriptCredit}.
+ * ends at the same step on every replica. Its {@link ScriptCredit} sets them.
  */
 final class ScriptRun {
   private static final int DEPTH = 1000;
@@ -142,7 +142,7 @@ final class ScriptRun {
   /** {@code name} and {@code chunk} tell in an error where it has happened. */
   private Reply reply(Bytes name, String chunk, Input input, Supplier<Object> result) {
     ScriptCredit credit = database.credit();
-    credit.begin();
+    run.grant(credit.begin(run.maxSteps(), run::mostAllocated) - run.maxSteps());
     database.scripts().called().begin(name);
     run.borrowFrom(credit::lendForValues);
     run.grant(credit.earn(workOf(input.keys()) + workOf(input.argv())));
@@ -155,7 +155,7 @@ final class ScriptRun {
       throw (limit.isOfMemory() ? RefusalCode.SCRIPT_MEMORY : RefusalCode.SCRIPT_STEPS)
           .error(name.utf8());
     } finally {
-      credit.end();
+      credit.end(run.steps());
       database.addWork(run.steps() - calls.steps());
     }
   }

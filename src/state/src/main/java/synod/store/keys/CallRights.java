@@ -15,6 +15,7 @@ import synod.commands.legacy.ByLevel;
 import synod.commands.table.WaitingCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Room;
@@ -33,6 +34,7 @@ final class CallRights {
   private Room room = NO_CALLS.room();
   private boolean usesReserve;
   private boolean adds;
+  private boolean writes;
 
   /** Whether the rights of a user limit the command. */
   private boolean hasUser;
@@ -52,6 +54,7 @@ final class CallRights {
     limits = ofCommand;
     room = ofCommand.room().tighter(ofState);
     adds = false;
+    writes = false;
     user = null;
     hasUser = limits.user().size() > 0 ? !limits.user().equals(UserId.RESCUE) : isAnonymousWrite();
     usesReserve = false;
@@ -89,6 +92,12 @@ final class CallRights {
   void runs(Usage usage, boolean addsData) {
     running = usage;
     adds |= addsData;
+    writes = writes || (usage.kind().isWrite() && !usage.has(Trait.RUNS_SCRIPT));
+  }
+
+  /** Whether the command has run any write but a script. */
+  boolean writes() {
+    return writes;
   }
 
   /** Whether the command has run anything that adds data. */

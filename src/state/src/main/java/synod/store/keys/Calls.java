@@ -12,6 +12,7 @@ import synod.base.Prices;
 import synod.base.StoreException;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Refusal;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.legacy.ByLevel;
@@ -184,11 +185,11 @@ public final class Calls {
       return reply;
     } catch (CommandError thrown) {
       CommandError error = withTrueLimit(thrown, keys);
-      error.refusal().ifPresent(keys.side()::refused);
+      error.refusal().ifPresent(refusal -> refuseRead(refusal, keys));
       keys.endRead();
       return new Reply.Failure(error.reply(keys.dialect()).text());
     } catch (LimitExceeded limit) {
-      keys.side().refused(limit.refusal());
+      refuseRead(limit.refusal(), keys);
       keys.endRead();
       return new Reply.Failure(keys.dialect().reply(limit.refusal()).text());
     } catch (ReadNeedsSlot due) {
@@ -200,6 +201,13 @@ public final class Calls {
     } catch (RuntimeException fault) {
       return fault(fault);
     }
+  }
+
+  private static void refuseRead(Refusal refusal, Keyspace keys) {
+    if (keys.side().exceedsGrant(refusal)) {
+      throw new TooLongForLock();
+    }
+    keys.side().refused(refusal);
   }
 
   /** Whether the heap has ended a script before its limit of memory could. */
@@ -306,11 +314,11 @@ public final class Calls {
         return Reply.NIL;
       }
       bytes += sizeOf(reply);
-      EarnedCredit credit = keys.side().usedCredit();
+      Credit credit = keys.side().usedCredit();
       if (bytes > mostBytes + (credit == null ? 0 : credit.lentForReplies())) {
         throw RefusalCode.TRANSACTION_REPLIES.error(mostBytes);
       }
-      if (keys.work() > mostWork + (credit == null ? 0 : credit.earnedSteps())) {
+      if (keys.work() > mostWork + (credit == null ? 0 : credit.extraSteps())) {
         throw RefusalCode.TRANSACTION_STEPS.error();
       }
       replies.add(unlessRefused(reply, keys));
@@ -329,10 +337,15 @@ public final class Calls {
     try {
       return keys.atomically(() -> runNested(arguments, readOnly, keys));
     } catch (CommandError error) {
+      Optional<Refusal> beyondGrant =
+          withTrueLimit(error, keys).refusal().filter(keys.side()::exceedsGrant);
+      if (beyondGrant.isPresent()) {
+        throw new LimitExceeded(beyondGrant.get());
+      }
       error.refusal().ifPresent(keys.side()::refused);
       return error.reply(keys.dialect());
     } finally {
-      EarnedCredit credit = keys.side().usedCredit();
+      Credit credit = keys.side().usedCredit();
       if (credit != null) {
         credit.endCall();
       }
@@ -359,7 +372,7 @@ public final class Calls {
             ? runScript(command, parsed, keys)
             : run(command, parsed, keys);
     keys.rights().called(usage, keys.rules());
-    EarnedCredit credit = keys.side().usedCredit();
+    Credit credit = keys.side().usedCredit();
     boolean isFree =
         usage.kind() == Kind.READ
             || (credit != null && credit.isInScript()) // it pays for the reply as a value

@@ -29,7 +29,7 @@ final class Checkpoints {
   }
 
   static long run(Keyspace slot, int count, int step, Database.Part part) {
-    EarnedCredit credit = slot.side().usedCredit();
+    Credit credit = slot.side().usedCredit();
     boolean mayFreeze =
         count > step
             && (credit == null || !credit.isInLongScript())

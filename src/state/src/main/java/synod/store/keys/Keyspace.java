@@ -3,6 +3,7 @@ package synod.store.keys;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,6 @@ import synod.commands.Reply;
 import synod.commands.ScriptCredit;
 import synod.commands.StringParts;
 import synod.commands.usage.RedisCommand;
-import synod.commands.usage.Trait;
 import synod.paxos.Batch;
 import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
@@ -33,7 +33,6 @@ import synod.store.members.StoredSubscribers;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.MemoryBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -65,18 +64,10 @@ public final class Keyspace extends CommandContext {
       CompiledScripts compiled,
       ParsedUsers users,
       Cursors cursors,
-      ReadingScripts ofReads) {
+      Consumer<CalledCommands> ofReads) {
     public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
-      this(expiry, compiled, new ParsedUsers(), cursors, new ReadingScripts() {});
+      this(expiry, compiled, new ParsedUsers(), cursors, called -> {});
     }
-  }
-
-  /** Follows the scripts that only read. They run on the thread that applies slots. */
-  public interface ReadingScripts extends MemoryBudget.Watcher {
-    default void called(CalledCommands called) {}
-
-    @Override
-    default void grown(MemoryBudget read) {}
   }
 
   /** The keys for the commands of a batch. */
@@ -163,14 +154,6 @@ public final class Keyspace extends CommandContext {
     databases.select(limits.database());
   }
 
-  @Override
-  void beginCall(RedisCommand command) {
-    if (isReadOnly() && command.usage().has(Trait.RUNS_SCRIPT) && rules.givesScriptsCredit()) {
-      budget().watchWith(helpers.ofReads());
-    }
-    super.beginCall(command);
-  }
-
   /** A call has run without an error. */
   void ran(RedisCommand command, Arguments arguments) {
     if (cached != null) {
@@ -186,7 +169,7 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public long maxSteps() {
-    EarnedCredit credit = side.usedCredit();
+    Credit credit = side.usedCredit();
     return credit == null ? limits().maxSteps() : credit.stepsOfCall();
   }
 
@@ -404,7 +387,7 @@ public final class Keyspace extends CommandContext {
   void endRead() {
     CalledCommands called = takeCalled();
     if (called != null) {
-      helpers.ofReads().called(called);
+      helpers.ofReads().accept(called);
     }
   }
 

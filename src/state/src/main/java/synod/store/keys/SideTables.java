@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.commands.CalledCommands;
 import synod.commands.CompiledScripts;
@@ -8,6 +9,7 @@ import synod.commands.Refusal;
 import synod.store.held.StoredPops;
 import synod.store.imports.StoredImports;
 import synod.store.locks.StoredLockQueues;
+import synod.store.log.ScriptGrant;
 import synod.store.members.StoredSubscribers;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
@@ -32,7 +34,11 @@ final class SideTables {
   private @Nullable StoredPops pops;
   private @Nullable StoredLockQueues lockQueues;
   private @Nullable CalledCommands called;
-  private @Nullable EarnedCredit credit;
+  private @Nullable Credit credit;
+  private @Nullable ScriptBarriers barriers;
+
+  /** Unlike {@link #credit}, it stays until the slot has decided about its request. */
+  private @Nullable GrantedCredit granted;
 
   /** The stored tables are known to have no import. Each write asks. */
   private boolean isWithoutImports;
@@ -83,19 +89,38 @@ final class SideTables {
     return taken;
   }
 
-  EarnedCredit credit() {
+  Credit credit() {
     if (credit == null) {
-      credit = new EarnedCredit(keys);
+      Optional<ScriptGrant> grant = keys.rights().limits().grant();
+      granted = grant.isPresent() ? new GrantedCredit(keys, grant.get()) : null;
+      credit = granted == null ? new EarnedCredit(keys) : granted;
     }
     return credit;
   }
 
+  /** Empty unless the last request had a grant, and has used its credit. */
+  Optional<GrantedCredit> granted() {
+    return Optional.ofNullable(granted);
+  }
+
+  /** See {@link GrantedCredit#isExceeded}. */
+  boolean exceedsGrant(Refusal refusal) {
+    return granted != null && granted.isExceeded(refusal.code());
+  }
+
+  ScriptBarriers barriers() {
+    if (barriers == null) {
+      barriers = new ScriptBarriers(keys.tables(), keys.undo());
+    }
+    return barriers;
+  }
+
   /** Null unless the present request has run a script, or has reached a limit. */
-  @Nullable EarnedCredit usedCredit() {
+  @Nullable Credit usedCredit() {
     return credit;
   }
 
-  /** See {@link EarnedCredit#repay}. */
+  /** See {@link Credit#repay}. */
   void endCredit() {
     if (credit != null) {
       credit.repay();
@@ -191,6 +216,7 @@ final class SideTables {
   }
 
   void beginCommand() {
+    granted = null;
     if (imports != null) {
       imports.beginCommand();
     }
@@ -199,6 +225,7 @@ final class SideTables {
   /** What the changes so far add to the digest. */
   long digestChange() {
     long digest = scripts == null ? 0 : scripts.digestChange();
+    digest += barriers == null ? 0 : barriers.digestChange();
     digest += missingKeys == null ? 0 : missingKeys.digestChange();
     digest += imports == null ? 0 : imports.digestChange();
     digest += cursors == null ? 0 : cursors.digestChange();

@@ -13,6 +13,7 @@ import synod.store.caches.Caches;
 import synod.store.locks.DeferredLocks;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
+import synod.store.log.ScriptGrant;
 import synod.store.members.StoredEpoch;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
@@ -100,6 +101,12 @@ public final class StagedSlot {
     events.end(version, HashFields.EXPIRED);
     events.notifications().forgetCommand();
     countGarbage();
+  }
+
+  /** The encoded answer of a command that must not run, since an earlier one is postponed. */
+  public Optional<Bytes> skip(long session, Command command) {
+    Optional<ScriptGrant> grant = ScriptGrant.in(command);
+    return grant.isPresent() ? Grants.skip(session, grant.get(), keys) : Optional.empty();
   }
 
   /** Applies the next command of the gateway with this session. Returns the encoded answer. */
@@ -200,7 +207,10 @@ public final class StagedSlot {
   private Bytes answer(long session, Command command) {
     wasCrowdedOut = false;
     try {
-      return Calls.apply(session, command, keys);
+      Optional<ScriptGrant> grant = ScriptGrant.in(command);
+      return grant.isPresent()
+          ? runWithin(grant.get(), session, command)
+          : Calls.apply(session, command, keys);
     } catch (CommandError thrown) {
       wasCrowdedOut = Calls.lacksHeap(thrown, keys) && cachesGiveWay(RefusalCode.SMALL_HEAP);
       CommandError error = Calls.withTrueLimit(thrown, keys);
@@ -213,6 +223,29 @@ public final class StagedSlot {
               || cachesGiveWay(limit.refusal().code());
       return AnswerCodec.refused(keys.dialect().reply(limit.refusal()));
     }
+  }
+
+  /** Caches give way only for the heap that a trial has measured, and before the script runs. */
+  private Bytes runWithin(ScriptGrant grant, long session, Command command) {
+    if (grant.isAnswered()) {
+      return Grants.answer(command, grant, keys);
+    }
+    if (grant.heap() > keys.budget().room() && cachesGiveWay(RefusalCode.SMALL_HEAP)) {
+      wasCrowdedOut = true;
+      return Bytes.EMPTY;
+    }
+    try {
+      return Calls.apply(session, command, keys);
+    } catch (CommandError error) {
+      if (Calls.withTrueLimit(error, keys).refusal().filter(keys.side()::exceedsGrant).isEmpty()) {
+        throw error;
+      }
+    } catch (LimitExceeded limit) {
+      if (!keys.side().exceedsGrant(limit.refusal())) {
+        throw limit;
+      }
+    }
+    return Grants.postpone(session, grant, keys);
   }
 
   private boolean cachesGiveWay(RefusalCode limit) {
@@ -233,6 +266,13 @@ public final class StagedSlot {
     } finally {
       restore.run();
     }
+  }
+
+  /** Runs the only command of a slot on a copy of the state. A refusal is an exception. */
+  Bytes runAlone(Command command) {
+    removeExpired(1);
+    keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+    return Calls.apply(0, command, keys);
   }
 
   /** Writes all keys, and adds the new summary to the records of the sessions. */

@@ -19,8 +19,8 @@
  *   <li>Replies and messages of the commands that share a slot ({@code OutputMemory}). Bound:
  *       {@code commands.max-memory}; 100 times that for a script. At the bound: the others are
  *       deferred to a later slot.
- *   <li>The values of a script, and what one of its commands gathers ({@code EarnedCredit}). Bound:
- *       {@code commands.max-memory} or {@code commands.max-reply}; each byte that a script earns
+ *   <li>The values of a script, and what one of its commands gathers ({@code Credit}). Bound:
+ *       {@code commands.max-memory} or {@code commands.max-reply}; each byte that a script takes
  *       beyond them counts three times in {@code MemoryBudget}. At the bound: the script is undone.
  *   <li>Undo log and keys of a command with very many arguments ({@code Checkpoints}). Bound: 512
  *       KiB. At the bound: the slot writes the keys and drops the log; frozen trees undo the

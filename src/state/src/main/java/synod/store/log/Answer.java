@@ -15,6 +15,15 @@ public sealed interface Answer {
    */
   record Refused(String reason) implements Answer {}
 
+  /**
+   * A command with a {@link ScriptGrant} has changed nothing, and its replica may send it again.
+   * Neither a client nor its session gets this answer.
+   *
+   * @param hasRun whether it has exceeded its grant. Otherwise its generation was closed
+   * @param closed the generations of the replica are closed up to this one
+   */
+  record Postponed(boolean hasRun, long closed) implements Answer {}
+
   /** The answer to a {@link SessionRequest}. */
   sealed interface SessionAnswer extends Answer {
     /**

@@ -18,6 +18,7 @@ import synod.store.log.Answer.SessionAnswer;
  *     4 refused       reason, in UTF-8
  *     5 replied       see {@link ReplyCodec}
  *     6 refusal       code, fields and place, as in a reply
+ *     7 postponed     1 if it has run, else 0; the closed generation (8 bytes)
  *   100 of session    then a second kind:
  *         1 alive           session (8 bytes), timeout in ms (8), next number (varint)
  *         2 applied         answer
@@ -33,6 +34,7 @@ public final class AnswerCodec {
   private static final int REFUSED = 4;
   private static final int REPLIED = 5;
   private static final int REFUSED_WITH_CODE = 6;
+  private static final int POSTPONED = 7;
   private static final int OF_SESSION = 100;
 
   private static final int ALIVE = 1;
@@ -56,7 +58,16 @@ public final class AnswerCodec {
     if (answer instanceof Answer.Replied replied) {
       return encode(replied.reply());
     }
+    if (answer instanceof Answer.Postponed later) {
+      ByteWriter to = new ByteWriter(2 + Long.BYTES).putByte(POSTPONED);
+      return to.putByte(later.hasRun() ? 1 : 0).putLong(later.closed()).done();
+    }
     return tagged(OF_SESSION, encodeOfSession((SessionAnswer) answer));
+  }
+
+  /** Whether the bytes encode {@link Answer.Postponed}. */
+  public static boolean isPostponed(Bytes answer) {
+    return answer.size() > 0 && answer.array()[0] == POSTPONED;
   }
 
   /** Encodes {@link Answer.Refused}: by its code, if the error has one. */
@@ -129,6 +140,8 @@ public final class AnswerCodec {
           case REFUSED -> new Answer.Refused(from.readRest().utf8());
           case REFUSED_WITH_CODE -> new Answer.Refused(ReplyCodec.sentence(from));
           case REPLIED -> new Answer.Replied(ReplyCodec.decode(from));
+          case POSTPONED ->
+              new Answer.Postponed(from.readOneOf(List.of(false, true)), from.readLong());
           case OF_SESSION -> decodeOfSession(from);
           default -> {
             if (!OldAnswer.isKind(kind)) {

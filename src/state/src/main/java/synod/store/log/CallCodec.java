@@ -28,7 +28,8 @@ import synod.store.log.Command.Transaction.Watched;
  *   flags         1 if the state may grow, plus 2 if the name of a user follows, plus 4 if the
  *                 replica is in its reserve of memory, plus 8 if it is overfull, plus 16 if a
  *                 database other than 0 follows (varint), plus 32 if a number of databases
- *                 other than 16 follows (varint)
+ *                 other than 16 follows (varint), plus 64 if a grant follows
+ *   grant         generation, steps, heap (varints), answer
  *   arguments         count (varint), then each argument
  *   change of a user   name, rules before, rules after
  *   rules              0 if there are none, else 1 and their text
@@ -45,6 +46,7 @@ final class CallCodec {
   private static final int OVERFULL = 8;
   private static final int HAS_DATABASE = 16;
   private static final int HAS_COUNT = 32;
+  private static final int HAS_GRANT = 64;
 
   private CallCodec() {}
 
@@ -165,7 +167,8 @@ final class CallCodec {
         flagOf(limits.room())
             + (hasUser ? HAS_USER : 0)
             + (hasDatabase ? HAS_DATABASE : 0)
-            + (hasCount ? HAS_COUNT : 0));
+            + (hasCount ? HAS_COUNT : 0)
+            + (limits.grant().isPresent() ? HAS_GRANT : 0));
     if (hasUser) {
       to.bytes(limits.user());
     }
@@ -175,6 +178,18 @@ final class CallCodec {
     if (hasCount) {
       to.varint(limits.databases());
     }
+    if (limits.grant().isPresent()) {
+      ScriptGrant grant = limits.grant().get();
+      to.varint(grant.generation())
+          .varint(grant.steps())
+          .varint(grant.heap())
+          .bytes(grant.answer());
+    }
+  }
+
+  private static ScriptGrant grant(ByteReader from) {
+    return new ScriptGrant(
+        from.readVarint(), from.readVarint(), from.readVarint(), from.readBytes());
   }
 
   private static CallLimits limits(ByteReader from) {
@@ -187,7 +202,8 @@ final class CallCodec {
         roomOf(flags),
         (flags & HAS_USER) != 0 ? from.readBytes() : Bytes.EMPTY,
         (flags & HAS_DATABASE) != 0 ? upTo(Databases.MAX_COUNT - 1, from) : 0,
-        (flags & HAS_COUNT) != 0 ? upTo(Databases.MAX_COUNT, from) : Databases.DEFAULT_COUNT);
+        (flags & HAS_COUNT) != 0 ? upTo(Databases.MAX_COUNT, from) : Databases.DEFAULT_COUNT,
+        (flags & HAS_GRANT) != 0 ? Optional.of(grant(from)) : Optional.empty());
   }
 
   private static int flagOf(Room room) {

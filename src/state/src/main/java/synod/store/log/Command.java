@@ -47,10 +47,22 @@ public sealed interface Command {
    * @param databases the command may name the databases below this number
    */
   record CallLimits(
-      int maxKeyBytes, int maxValueBytes, Room room, Bytes user, int database, int databases) {
+      int maxKeyBytes,
+      int maxValueBytes,
+      Room room,
+      Bytes user,
+      int database,
+      int databases,
+      Optional<ScriptGrant> grant) {
     /** Takes whatever fits into memory. */
     public static final CallLimits NONE =
         new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, true);
+
+    /** Limits without a grant. */
+    public CallLimits(
+        int maxKeyBytes, int maxValueBytes, Room room, Bytes user, int database, int databases) {
+      this(maxKeyBytes, maxValueBytes, room, user, database, databases, Optional.empty());
+    }
 
     /** Limits for database 0. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, Room room, Bytes user) {
@@ -74,12 +86,17 @@ public sealed interface Command {
 
     /** The same for another database. */
     public CallLimits in(int other) {
-      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, other, databases);
+      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, other, databases, grant);
     }
 
     /** The same for another number of databases. */
     public CallLimits withDatabases(int count) {
-      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, database, count);
+      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, database, count, grant);
+    }
+
+    /** The same with another grant. */
+    public CallLimits with(Optional<ScriptGrant> other) {
+      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, database, databases, other);
     }
   }
 

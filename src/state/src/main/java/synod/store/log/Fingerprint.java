@@ -26,7 +26,7 @@ public final class Fingerprint {
     if (!rules.repeatsIgnoreLimits()) {
       return ofAll(command);
     }
-    Command unlimited = withoutLimits(command).orElse(command);
+    Command unlimited = withoutLimits(command).orElseGet(() -> ScriptGrant.removeFrom(command));
     return ofAll(withNameInLowerCase(unlimited));
   }
 

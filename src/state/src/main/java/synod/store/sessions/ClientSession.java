@@ -10,6 +10,7 @@ import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.AnswerCodec;
 import synod.store.tables.Changes;
 import synod.store.tables.Footprint;
 import synod.store.tables.Table;
@@ -124,7 +125,9 @@ public final class ClientSession {
       return SavedAnswer.refusal(Reason.FORGOTTEN);
     }
     Bytes answer = effect.get();
-    save(number, SavedAnswer.of(copy, answer, maxAnswer));
+    if (!AnswerCodec.isPostponed(answer)) {
+      save(number, SavedAnswer.of(copy, answer, maxAnswer));
+    }
     return answer;
   }
 

@@ -214,7 +214,7 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
    */
   static Bytes outcome(Bytes answer) {
     Answer decoded = AnswerCodec.decode(answer);
-    if (decoded.equals(GIVEN_UP)) {
+    if (decoded.equals(GIVEN_UP) || decoded instanceof Answer.Postponed) {
       return refusal(Reason.SEALED);
     }
     return isOutcome(decoded) ? answer : AnswerCodec.applied(answer);

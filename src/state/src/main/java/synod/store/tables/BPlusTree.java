@@ -83,9 +83,9 @@ final class BPlusTree {
   }
 
   /**
-   * Returns the present records as a tree that nobody may change. It shares all nodes, and this
-   * tree copies each before its next change (Driscoll, Sarnak, Sleator and Tarjan, Making Data
-   * Structures Persistent, 1989: path copying).
+   * Returns the present records as a tree of its own. The two share all nodes, and each copies a
+   * node before its next change (Driscoll, Sarnak, Sleator and Tarjan, Making Data Structures
+   * Persistent, 1989: path copying).
    */
   BPlusTree freeze() {
     BPlusTree frozen = lend();

@@ -3,13 +3,16 @@ package synod.store.tables;
 import synod.commands.Refusal;
 import synod.commands.RefusalCode;
 
-/** A command needs more memory than it may have, and changes nothing. No script can catch this. */
+/**
+ * A command needs more memory or steps than it may have, and changes nothing. No script can catch
+ * this.
+ */
 public final class LimitExceeded extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final transient Refusal refusal;
 
-  private LimitExceeded(Refusal refusal) {
+  public LimitExceeded(Refusal refusal) {
     super(refusal.sentence(), null, false, false);
     this.refusal = refusal;
   }

@@ -25,6 +25,8 @@ public enum Table {
   SCRIPTS(10),
   /** By the expiry of a hash's first field, and its key: {@link ExpiryIndex}. */
   FIELD_EXPIRY(14),
+  /** By replica: {@code ScriptBarriers}. */
+  SCRIPT_BARRIERS(40),
   /** By name: {@code StoredLibraries}. */
   LIBRARIES(13),
   /** By hash and by age: {@code MissingKeys}. */

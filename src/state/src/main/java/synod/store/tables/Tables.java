@@ -215,8 +215,8 @@ public final class Tables {
   }
 
   /**
-   * Returns the present state as tables that nobody may change. It costs the same for any size, and
-   * their reader holds up no slot. They keep the leaves that change later: see {@link #unshared}.
+   * Returns the present state as tables of their own. It costs the same for any size, and their
+   * reader holds up no slot. They keep the leaves that change later: see {@link #unshared}.
    */
   public synchronized Tables freeze() {
     requireWhole();

@@ -4,7 +4,7 @@ package synod.store.tables;
 public final class TooLongForLock extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  TooLongForLock() {
+  public TooLongForLock() {
     super("the read needs a frozen state", null, false, false);
   }
 }

@@ -14,6 +14,7 @@ final class Main {
           case "disk" -> new DiskCosts();
           case "scale" -> new Scale();
           case "queues" -> new Queues();
+          case "endless" -> new EndlessScripts();
           case "hits" -> new HitRate();
           case "shapes" -> BesideValkey::onOneHost;
           case "zones" -> BesideValkey::inZones;

@@ -35,6 +35,7 @@ public final class SimulatedLoop implements EventLoop {
   private boolean isBusy;
   private boolean isCurrent;
   private long workedMicros;
+  private List<String> hungWorkers = List.of();
 
   /** {@code hiccups}: the tasks in ten thousand that take long, as during a garbage collection. */
   SimulatedLoop(
@@ -161,15 +162,20 @@ public final class SimulatedLoop implements EventLoop {
     return isCurrent;
   }
 
+  /** The workers with these names run no task until the next call. */
+  public void hangWorkers(String... names) {
+    hungWorkers = List.of(names);
+  }
+
   @Override
   public Worker worker(String name) {
-    SimulatedThread thread = new SimulatedThread(scheduler, () -> false);
+    SimulatedThread thread = new SimulatedThread(scheduler, () -> hungWorkers.contains(name));
     return new Worker() {
       private boolean isClosed;
 
       @Override
       public void execute(Runnable task) {
-        thread.add(random.nextInt(LONGEST_WORK), () -> runUnlessClosed(task));
+        thread.addForDisk(random.nextInt(LONGEST_WORK), () -> runUnlessClosed(task));
       }
 
       private void runUnlessClosed(Runnable task) {

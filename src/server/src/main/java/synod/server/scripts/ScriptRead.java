@@ -1,0 +1,49 @@
+package synod.server.scripts;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import synod.commands.Reply;
+import synod.gateway.Pipeline;
+import synod.server.call.Call;
+import synod.server.call.Outcomes;
+import synod.store.StoreReader;
+import synod.store.keys.ScriptTrial;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
+import synod.store.log.ScriptGrant;
+
+/** A script that only reads. Its trial gives the reply, and it never enters the log. */
+final class ScriptRead extends ScriptRequest {
+  private final Pipeline.Read read;
+  private final StoreReader state;
+  private final Consumer<Reply> then;
+
+  ScriptRead(Call call, Pipeline.Read read, Trials trials, Consumer<Reply> then) {
+    super(call, ScriptHistory.kindOf(call), trials.history);
+    this.read = read;
+    this.state = trials.state();
+    this.then = then;
+  }
+
+  @Override
+  Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
+    if (!call.connection().isOpen()) {
+      return Optional.empty();
+    }
+    Optional<ScriptTrial> trial = read.trial(state, grant);
+    if (trial.isEmpty()) {
+      then.accept(read.reply(state));
+    }
+    return trial;
+  }
+
+  @Override
+  void endTrial(ScriptTrial.Result result) {
+    then.accept(Outcomes.ofAnswer(result.answer(), reply -> reply));
+  }
+
+  @Override
+  void refuse(Cause cause) {
+    then.accept(Outcomes.notDone(NotDone.of(cause)));
+  }
+}

@@ -1,0 +1,37 @@
+package synod.server.scripts;
+
+import java.util.Optional;
+import synod.server.call.Call;
+import synod.store.keys.ScriptTrial;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.ScriptGrant;
+
+/** A request that may need a trial. */
+abstract sealed class ScriptRequest permits ScriptRead, ScriptWrite {
+  final Call call;
+
+  /** See {@link ScriptHistory#kindOf}. */
+  final int kind;
+
+  /** {@link ScriptHistory#failures} when it began. */
+  final long failuresBefore;
+
+  ScriptRequest(Call call, int kind, ScriptHistory history) {
+    this.call = call;
+    this.kind = kind;
+    this.failuresBefore = history.failures();
+  }
+
+  /** A client that has closed only its side counts too: the server cannot tell them apart. */
+  final boolean hasClientLeft() {
+    return call.connection().hasEnded();
+  }
+
+  /** Freezes the state. If it cannot, it ends the request and returns nothing. */
+  abstract Optional<ScriptTrial> beginTrial(ScriptGrant grant);
+
+  abstract void endTrial(ScriptTrial.Result result);
+
+  /** Ends the request, which has had no effect. */
+  abstract void refuse(Cause cause);
+}

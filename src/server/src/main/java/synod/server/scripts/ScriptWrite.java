@@ -1,0 +1,157 @@
+package synod.server.scripts;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import synod.commands.Reply;
+import synod.gateway.Riders;
+import synod.server.call.Call;
+import synod.store.keys.ScriptTrial;
+import synod.store.log.Answer;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
+import synod.store.log.ScriptGrant;
+
+/** A write with scripts, or one behind such a write, until it has its outcome. */
+final class ScriptWrite extends ScriptRequest {
+  /** A script may outgrow its grant again and again, if its work depends on chance. */
+  private static final int MAX_TRIALS = 3;
+
+  /** A client that has left sooner has probably closed only its side, and waits for replies. */
+  private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final Answer OUTGROWN =
+      new Answer.Refused(
+          "ERR the script needed much more than in each of its trials, so nothing has changed");
+
+  /** Its place among the writes of its connection. */
+  final long number;
+
+  private final Command command;
+  private final Riders riders;
+  private final WriteOrder order;
+  private final ScriptWrites shared;
+  private final Consumer<Outcome> then;
+  private int trials;
+
+  /** A write as its connection has started it. {@code kind} is 0 if it has no script. */
+  record Started(Call call, Command command, int kind, Consumer<Outcome> then) {}
+
+  ScriptWrite(Started write, long number, WriteOrder order, ScriptWrites shared) {
+    super(write.call(), write.kind(), shared.trials.history);
+    this.command = write.command();
+    this.then = write.then();
+    this.riders = call.connection().pipeline().riders();
+    this.number = number;
+    this.order = order;
+    this.shared = shared;
+  }
+
+  boolean needsTrial() {
+    return trials > 0;
+  }
+
+  /** Sends it with the initial budget. {@link WriteOrder} hears if it is postponed. */
+  void send(long generation, Runnable afterOutcome) {
+    send(
+        ScriptGrant.initial(generation),
+        outcome -> {
+          Answer answer = answerOf(outcome);
+          if (answer instanceof Answer.Postponed later) {
+            postponed(later);
+          } else {
+            if (kind != 0 && answer instanceof Answer.Replied) {
+              shared.trials.history.ended(kind, ScriptHistory.Length.SHORT);
+            }
+            end(outcome);
+          }
+          afterOutcome.run();
+        });
+  }
+
+  private void send(ScriptGrant grant, Consumer<Outcome> next) {
+    shared.send(call, grant.addTo(command), riders, next);
+  }
+
+  private void postponed(Answer.Postponed later) {
+    shared.closed(later.closed());
+    if (later.hasRun()) {
+      trials++;
+      shared.trials.history.reached(kind, ScriptHistory.Length.MEDIUM);
+      shared.probation.pause();
+    }
+    order.postponed(this);
+  }
+
+  private static @Nullable Answer answerOf(Outcome outcome) {
+    return outcome instanceof Outcome.Done done ? done.answer() : null;
+  }
+
+  @Override
+  Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
+    Optional<ScriptTrial> trial = shared.trials.state().trial(grant.addTo(command));
+    if (trial.isEmpty()) {
+      refuse(Cause.LOADING);
+    }
+    return trial;
+  }
+
+  @Override
+  void endTrial(ScriptTrial.Result result) {
+    if (result.end() == ScriptTrial.End.WROTE) {
+      send(result.grant(), this::ranWithGrant);
+    } else {
+      answer(result.answer(), result.steps());
+    }
+  }
+
+  private void ranWithGrant(Outcome outcome) {
+    if (!(answerOf(outcome) instanceof Answer.Postponed)) {
+      end(outcome);
+    } else if (trials++ < MAX_TRIALS) {
+      shared.trials.add(this);
+    } else {
+      answer(OUTGROWN, 0);
+    }
+  }
+
+  /**
+   * The copy had the slot that postponed this write, so its answer is linearizable. Only the log
+   * can answer a numbered command: another replica may have sent a copy. Otherwise the log merely
+   * has to keep the script.
+   */
+  private void answer(Answer answer, long steps) {
+    Outcome done = new Outcome.Done(answer, steps);
+    if (call.commandId().isPresent()) {
+      send(ScriptGrant.answered(answer), this::end);
+    } else if (answer instanceof Answer.Refused) {
+      end(done);
+    } else {
+      send(
+          ScriptGrant.answered(new Answer.Replied(Reply.OK)),
+          kept -> end(answerOf(kept) instanceof Answer.Refused ? kept : done));
+    }
+  }
+
+  @Override
+  void refuse(Cause cause) {
+    end(NotDone.of(cause));
+  }
+
+  /** Later writes of a client that has timed out could overwrite what it has written since. */
+  private void end(Outcome outcome) {
+    if (needsTrial()
+        && hasClientLeft()
+        && call.connection().loop().now() - call.arrivedAt() > SHORTEST_TIMEOUT.toNanos()) {
+      order.abandon();
+      if (call.connection().isOpen()) {
+        call.afterAnswer(call.connection().endInput());
+      }
+    }
+    then.accept(outcome);
+    order.ended();
+  }
+}

@@ -1,0 +1,79 @@
+package synod.server.scripts;
+
+import java.util.IdentityHashMap;
+import java.util.function.Consumer;
+import synod.base.Rules;
+import synod.gateway.Riders;
+import synod.replica.api.ReplicatedStore;
+import synod.server.call.Call;
+import synod.server.call.Connection;
+import synod.store.log.Command;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.Outcome;
+import synod.store.log.Outcome.Cause;
+import synod.transport.EventLoop;
+
+/**
+ * Sends the writes of clients to the log. Scripts get a grant, and so do the writes behind them.
+ */
+public final class ScriptWrites {
+  final Trials trials;
+  final Probation probation;
+
+  private final ReplicatedStore replica;
+  private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
+
+  /** The log may have closed it for an earlier process. The first answer then tells that. */
+  private long generation = 1;
+
+  public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
+    this.replica = replica;
+    this.trials = trials;
+    this.probation = new Probation(trials, loop);
+  }
+
+  /**
+   * Writes a call or a transaction, under the client's number if it has one. {@code then} gets one
+   * outcome, which is never {@link synod.store.log.Answer.Postponed}.
+   */
+  public void write(Call call, Command command, Consumer<Outcome> then) {
+    int kind = ScriptHistory.kindOf(call, command);
+    WriteOrder order = orders.isEmpty() ? null : orders.get(call.connection());
+    if (order == null && kind != 0 && Rules.of(replica.level()).postponesScripts()) {
+      order = new WriteOrder(this, call.connection());
+      orders.put(call.connection(), order);
+    }
+    if (order == null) {
+      send(call, command, call.connection().pipeline().riders(), then);
+    } else {
+      order.add(new ScriptWrite.Started(call, command, kind, then));
+    }
+  }
+
+  /** Ends the scripts of clients that have left, which may have written elsewhere since. */
+  public void giveUpAbandoned() {
+    probation.giveUpAbandoned();
+    trials.refuse(ScriptRequest::hasClientLeft, Cause.SCRIPT_DROPPED);
+  }
+
+  void send(Call call, Command command, Riders riders, Consumer<Outcome> then) {
+    Command sent =
+        call.commandId().isPresent()
+            ? new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command))
+            : command;
+    replica.write(sent, riders, then);
+  }
+
+  /** The lowest generation that is not known to be closed. */
+  long generation() {
+    return generation;
+  }
+
+  void closed(long upTo) {
+    generation = Math.max(generation, upTo + 1);
+  }
+
+  void forget(Connection idle) {
+    orders.remove(idle);
+  }
+}

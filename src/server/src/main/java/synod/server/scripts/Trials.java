@@ -1,0 +1,174 @@
+package synod.server.scripts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import synod.commands.Reply;
+import synod.gateway.Pipeline;
+import synod.replica.api.ReplicatedStore;
+import synod.server.call.Call;
+import synod.server.call.StoreEvents;
+import synod.server.scripts.ScriptHistory.Length;
+import synod.store.StoreReader;
+import synod.store.keys.ScriptTrial;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.ScriptGrant;
+import synod.transport.EventLoop;
+
+/**
+ * Runs the trials of a replica on two threads. Each script first gets a short trial, with the steps
+ * of one command. Only if that fails does it wait for a long one. So an endless script delays only
+ * other long ones.
+ */
+public final class Trials implements AutoCloseable {
+  /** A short trial runs beside a long one, and gets this part of its memory. */
+  private static final int SHORT_MEMORY_DIVISOR = 8;
+
+  final ScriptHistory history = new ScriptHistory();
+
+  private final ReplicatedStore replica;
+  private final StoreEvents events;
+  private final Stage shortTrials;
+  private final Stage longTrials;
+  private boolean isClosed;
+
+  public Trials(ReplicatedStore replica, StoreEvents events) {
+    this.replica = replica;
+    this.events = events;
+    this.shortTrials = new Stage(events.loop().worker("short-scripts"), false);
+    this.longTrials = new Stage(events.loop().worker("long-scripts"), true);
+  }
+
+  /** The reply of a read that has got {@link Reply#NEEDS_TRIAL} goes to {@code then}. */
+  public void read(Call call, Pipeline.Read read, Consumer<Reply> then) {
+    add(new ScriptRead(call, read, this, then));
+  }
+
+  StoreReader state() {
+    return replica.state();
+  }
+
+  void add(ScriptRequest request) {
+    history.reached(request.kind, Length.MEDIUM);
+    shortTrials.add(request);
+  }
+
+  boolean isBusy() {
+    return shortTrials.running != null || longTrials.running != null;
+  }
+
+  /** Ends the longest trial, and all others of the same script. Returns false if none runs. */
+  public boolean kill() {
+    ScriptRequest victim = longTrials.running == null ? shortTrials.running : longTrials.running;
+    if (victim == null) {
+      return false;
+    }
+    history.failed(victim.kind);
+    for (Stage stage : List.of(shortTrials, longTrials)) {
+      stage
+          .cancel(request -> request.kind == victim.kind)
+          .forEach(request -> request.endTrial(ScriptTrial.KILLED));
+      stage.runNext();
+    }
+    return true;
+  }
+
+  /** Refuses all trials, also later ones. */
+  public void stop() {
+    isClosed = true;
+    refuse(request -> true, Cause.STOPPING);
+  }
+
+  void refuse(Predicate<ScriptRequest> isWanted, Cause cause) {
+    for (Stage stage : List.of(shortTrials, longTrials)) {
+      stage.cancel(isWanted).forEach(request -> request.refuse(cause));
+      stage.runNext();
+    }
+  }
+
+  @Override
+  public void close() {
+    events.loop().run(this::stop);
+    shortTrials.worker.close();
+    longTrials.worker.close();
+  }
+
+  /** One thread, and the scripts that wait for it. */
+  private final class Stage {
+    private final EventLoop.Worker worker;
+    private final boolean isLong;
+    private final ScriptQueue<ScriptRequest> queue = new ScriptQueue<>(history);
+    private @Nullable ScriptRequest running;
+    private AtomicBoolean cancellation = new AtomicBoolean();
+
+    Stage(EventLoop.Worker worker, boolean isLong) {
+      this.worker = worker;
+      this.isLong = isLong;
+    }
+
+    void add(ScriptRequest request) {
+      if (isClosed) {
+        request.refuse(Cause.STOPPING);
+      } else {
+        queue.add(request);
+        runNext();
+      }
+    }
+
+    void runNext() {
+      queue.dropAbandoned();
+      while (running == null && !queue.isEmpty()) {
+        ScriptRequest request = queue.poll().orElseThrow();
+        long steps = isLong ? Long.MAX_VALUE : state().capacity().commands().maxSteps();
+        request.beginTrial(ScriptGrant.of(steps, 0)).ifPresent(trial -> run(request, trial));
+      }
+    }
+
+    private void run(ScriptRequest request, ScriptTrial trial) {
+      AtomicBoolean isCancelled = new AtomicBoolean();
+      running = request;
+      cancellation = isCancelled;
+      request.call.compute(
+          worker,
+          () -> trial.run(isLong ? 1 : SHORT_MEMORY_DIVISOR, isCancelled::get),
+          result -> {
+            if (!isCancelled.get()) {
+              running = null;
+              ended(request, result);
+              runNext();
+            }
+          });
+    }
+
+    private void ended(ScriptRequest request, ScriptTrial.Result result) {
+      if (result.end() != ScriptTrial.End.FAILED) {
+        history.ended(request.kind, isLong ? Length.LONG : Length.MEDIUM);
+      } else if (isLong) {
+        history.failed(request.kind);
+      } else {
+        history.reached(request.kind, Length.LONG);
+        longTrials.add(request);
+        return;
+      }
+      if (result.end() != ScriptTrial.End.WROTE) {
+        events.scriptsCalled(OptionalLong.empty(), result.called());
+      }
+      request.endTrial(result);
+    }
+
+    /** Returns the requests, which the caller has to end. */
+    List<ScriptRequest> cancel(Predicate<ScriptRequest> isWanted) {
+      List<ScriptRequest> cancelled = new ArrayList<>(queue.removeAll(isWanted));
+      if (running != null && isWanted.test(running)) {
+        cancelled.add(running);
+        cancellation.set(true);
+        running = null;
+      }
+      return cancelled;
+    }
+  }
+}

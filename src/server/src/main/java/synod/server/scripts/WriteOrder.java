@@ -1,0 +1,94 @@
+package synod.server.scripts;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import synod.server.call.Connection;
+import synod.store.log.Outcome.Cause;
+
+/**
+ * The writes of one connection, from a script until all have their outcomes.
+ *
+ * <ol>
+ *   <li>All writes in flight have the same generation. So the log postpones all that follow a
+ *       postponed one.
+ *   <li>After that, none is sent until all have returned.
+ *   <li>A write on probation or in a trial is the only active one.
+ * </ol>
+ */
+final class WriteOrder {
+  private static final Comparator<ScriptWrite> BY_NUMBER =
+      Comparator.comparingLong(write -> write.number);
+
+  private final ScriptWrites shared;
+  private final Connection connection;
+  private final Queue<ScriptWrite> waiting = new PriorityQueue<>(1, BY_NUMBER);
+  private long lastNumber;
+  private long generation;
+  private int active;
+  private boolean isAbandoned;
+
+  /** No further write starts while any is active. */
+  private boolean isHeld;
+
+  /** A refusal calls back at once. */
+  private boolean isAdvancing;
+
+  WriteOrder(ScriptWrites shared, Connection connection) {
+    this.shared = shared;
+    this.connection = connection;
+  }
+
+  void add(ScriptWrite.Started write) {
+    waiting.add(new ScriptWrite(write, ++lastNumber, this, shared));
+    advance();
+  }
+
+  void postponed(ScriptWrite write) {
+    waiting.add(write);
+    isHeld = true;
+    ended();
+  }
+
+  /** The writes that wait are not sent. */
+  void abandon() {
+    isAbandoned = true;
+  }
+
+  void ended() {
+    active--;
+    advance();
+  }
+
+  private void advance() {
+    if (isAdvancing) {
+      return;
+    }
+    isAdvancing = true;
+    while (!waiting.isEmpty() && (active == 0 || !(isHeld || runsAlone(waiting.element())))) {
+      start(waiting.remove());
+    }
+    isAdvancing = false;
+    if (active == 0) {
+      shared.forget(connection);
+    }
+  }
+
+  private boolean runsAlone(ScriptWrite write) {
+    return write.needsTrial() || shared.probation.isNeeded(write.kind);
+  }
+
+  private void start(ScriptWrite write) {
+    generation = active++ == 0 ? shared.generation() : generation;
+    isHeld = runsAlone(write);
+    if (write.needsTrial()) {
+      shared.trials.add(write);
+    } else if (isAbandoned || !connection.isOpen()) {
+      write.refuse(Cause.SCRIPT_DROPPED);
+    } else if (isHeld) {
+      shared.probation.add(write);
+    } else {
+      write.send(generation, () -> {});
+    }
+  }
+}

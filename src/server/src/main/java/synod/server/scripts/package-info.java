@@ -1,0 +1,29 @@
+/**
+ * Keeps a script that does not end from holding up other clients. Only {@code server.data} uses it,
+ * on the event loop.
+ *
+ * <pre>
+ *   log, initial budget --exceeded, undone--> trial on a frozen copy, on another thread
+ *                                               | failed or killed: the error
+ *                                               | called no write: the answer of the copy
+ *                                               | wrote: log, with the measured budget
+ * </pre>
+ *
+ * <ol>
+ *   <li>The writes of a connection take effect in their order. The log postpones those that are in
+ *       flight behind a postponed script, and {@code WriteOrder} sends them again.
+ *   <li>A postponed command has had no effect. Only this answer lets a command be sent again.
+ *   <li>Scripts that may be long enter the log one at a time ({@code Probation}).
+ * </ol>
+ *
+ * <p><b>Bounded queues.</b>
+ *
+ * <ul>
+ *   <li>Scripts that wait for the log or a trial ({@code ScriptQueue}). Bound: one for each
+ *       connection, and 16 long ones of clients that have left. At the bound: {@code BUSY}.
+ * </ul>
+ */
+@NullMarked
+package synod.server.scripts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,140 @@
+package synod.store.keys;
+
+import synod.base.Prices;
+import synod.commands.CommandLimits;
+import synod.commands.ScriptCredit;
+
+/**
+ * The credit of one request. It counts steps and lengths only, so all replicas decide alike. Each
+ * borrowed byte counts for the memory of the slot. So there is no loan before the members have
+ * announced their heaps.
+ */
+abstract sealed class Credit implements ScriptCredit permits EarnedCredit, GrantedCredit {
+  final Keyspace keys;
+  final Prices.Credit prices;
+  final CommandLimits limits;
+
+  /** What the present script can still borrow for its values and its reply. */
+  long unspentBytes;
+
+  private final long workBefore;
+  private boolean isInScript;
+  private long forReplies;
+  private long forValues;
+  private long forCall;
+
+  Credit(Keyspace keys) {
+    this.keys = keys;
+    this.prices = keys.prices().credit();
+    this.limits = keys.limits();
+    this.workBefore = keys.work();
+  }
+
+  /** A script begins that may exceed the limits of a command, and borrow so many bytes. */
+  final void open(long bytes) {
+    isInScript = true;
+    unspentBytes = bytes;
+    keys.undo().limitTo(prices.times() * limits.maxMemory());
+  }
+
+  /** The most that a script can get beyond a limit. */
+  final long beyond(long limit) {
+    return (prices.times() - 1) * limit;
+  }
+
+  final long work() {
+    return keys.work() - workBefore;
+  }
+
+  boolean isInScript() {
+    return isInScript;
+  }
+
+  /** Whether a script runs that no longer fits into the limit of a command. */
+  boolean isInLongScript() {
+    return isInScript && work() > limits.maxSteps();
+  }
+
+  /** The limit of steps for a command that begins now. */
+  long stepsOfCall() {
+    return limits.maxSteps() + (isInScript ? Math.max(0, beyond(limits.maxSteps()) - work()) : 0);
+  }
+
+  /** By so much the scripts raise the limit of steps of their transaction. */
+  abstract long extraSteps();
+
+  /** The same for its replies. */
+  long lentForReplies() {
+    return forReplies;
+  }
+
+  // ---------------------------------------------------------------- loans
+
+  @Override
+  public long lendForValues(long bytes) {
+    long loan = loan(bytes, unspentBytes);
+    unspentBytes -= loan;
+    forValues += loan;
+    return lend(loan);
+  }
+
+  @Override
+  public long lendForReply(long bytes) {
+    long loan = loan(bytes, Math.min(mostForReplies() - forReplies, unspentBytes));
+    unspentBytes -= loan;
+    forReplies += loan;
+    return lend(loan);
+  }
+
+  @Override
+  public long lendForCall(long bytes) {
+    long loan = loan(bytes, mostForReplies() - forCall);
+    forCall += loan;
+    return lend(loan);
+  }
+
+  private long mostForReplies() {
+    return prices.mostReplyBytes() - limits.maxReply();
+  }
+
+  private long loan(long wanted, long most) {
+    return isInScript && wanted <= most ? Math.min(most, Math.max(wanted, prices.leastLoan())) : 0;
+  }
+
+  private long lend(long loan) {
+    if (loan > 0) {
+      tellBudget();
+      keys.undo().checkBudget();
+    }
+    return loan;
+  }
+
+  /** The items of a reply share their strings with the values of the script. */
+  private void tellBudget() {
+    long lent = prices.heapPerByte() * (forValues + forCall) + forReplies;
+    keys.budget().setLent(lent == 0 ? 0 : lent + keys.takenBySlot);
+  }
+
+  /** A command has returned its reply to the script, which pays for it from now on. */
+  void endCall() {
+    forCall = 0;
+    tellBudget();
+  }
+
+  @Override
+  public void end(long steps) {
+    close();
+  }
+
+  private void close() {
+    isInScript = false;
+    forValues = 0;
+    endCall();
+  }
+
+  /** The request has failed, or has its encoded answer. The slot pays for that itself. */
+  void repay() {
+    forReplies = 0;
+    close();
+  }
+}

@@ -1,0 +1,85 @@
+package synod.store.keys;
+
+import java.util.function.LongSupplier;
+import synod.commands.CommandLimits;
+import synod.commands.RefusalCode;
+import synod.store.log.ScriptGrant;
+
+/**
+ * The credit of a request with a {@link ScriptGrant}. Its scripts share a fixed number of steps.
+ */
+final class GrantedCredit extends Credit {
+  /** About a tenth of a second. */
+  private static final long INITIAL_STEPS = 5_000_000;
+
+  /** A longer read runs on another thread, at no cost to other replicas. */
+  private static final long INITIAL_STEPS_OF_READ = 500_000;
+
+  private final ScriptGrant grant;
+  private boolean hasRun;
+  private long usedSteps;
+  private long mostMemory;
+  private LongSupplier memoryOfScript = () -> 0;
+
+  GrantedCredit(Keyspace keys, ScriptGrant grant) {
+    super(keys);
+    this.grant = grant;
+  }
+
+  @Override
+  public long begin(long steps, LongSupplier memory) {
+    hasRun = true;
+    memoryOfScript = memory;
+    if (keys.limit().isHeapKnown()) {
+      open(grant.isInitial() ? 0 : beyond(limits.maxMemory()));
+    }
+    return Math.max(0, allSteps() - usedSteps);
+  }
+
+  private long allSteps() {
+    return grant.isInitial()
+        ? Math.min(limits.maxSteps(), keys.isReadOnly() ? INITIAL_STEPS_OF_READ : INITIAL_STEPS)
+        : Math.min(prices.times() * limits.maxSteps(), grant.steps());
+  }
+
+  @Override
+  public void end(long steps) {
+    usedSteps += steps;
+    mostMemory = mostMemory();
+    memoryOfScript = () -> 0;
+    super.end(steps);
+  }
+
+  @Override
+  public long earn(long work) {
+    return 0;
+  }
+
+  @Override
+  long stepsOfCall() {
+    return grant.isInitial() ? limits.maxSteps() : super.stepsOfCall();
+  }
+
+  @Override
+  long extraSteps() {
+    return usedSteps;
+  }
+
+  /** The most bytes that the values of one script have taken. */
+  long mostMemory() {
+    return Math.max(mostMemory, memoryOfScript.getAsLong());
+  }
+
+  /**
+   * Whether a larger grant might avoid this refusal. It then ends the whole request. A script or a
+   * transaction that went on would have an effect that depends on its grant.
+   */
+  boolean isExceeded(RefusalCode code) {
+    return hasRun
+        && switch (code) {
+          case SCRIPT_STEPS, SMALL_HEAP -> true;
+          case SCRIPT_MEMORY, SCRIPT_REPLY -> grant.isInitial();
+          default -> grant.isInitial() && code.limit().equals(CommandLimits.STEPS);
+        };
+  }
+}

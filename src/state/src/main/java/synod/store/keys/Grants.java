@@ -1,0 +1,60 @@
+package synod.store.keys;
+
+import java.util.List;
+import java.util.Optional;
+import synod.base.Bytes;
+import synod.commands.Arguments;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.script.ScriptCommands;
+import synod.store.log.Answer;
+import synod.store.log.AnswerCodec;
+import synod.store.log.Command;
+import synod.store.log.ScriptGrant;
+
+/** The answers that a slot gives because of the {@link ScriptGrant} of a command. */
+final class Grants {
+  private Grants() {}
+
+  /** Present if the generation of the command is closed. */
+  static Optional<Bytes> skip(long session, ScriptGrant grant, Keyspace keys) {
+    long closed = ScriptBarriers.closed(session, keys.tables());
+    return grant.generation() > 0 && grant.generation() <= closed
+        ? Optional.of(AnswerCodec.encode(new Answer.Postponed(false, closed)))
+        : Optional.empty();
+  }
+
+  /** The command has exceeded its grant, and is undone. */
+  static Bytes postpone(long session, ScriptGrant grant, Keyspace keys) {
+    keys.side().barriers().close(session, grant);
+    return AnswerCodec.encode(new Answer.Postponed(true, grant.generation()));
+  }
+
+  /** Gives the answer of a trial. The only effect is that {@code EVALSHA} finds the scripts. */
+  static Bytes answer(Command command, ScriptGrant grant, Keyspace keys) {
+    Command.Transaction all =
+        command instanceof Command.Call call
+            ? new Command.Transaction(List.of(), List.of(call.arguments()), call.limits())
+            : (Command.Transaction) command;
+    keys.begin(all.limits());
+    keys.rights().checkUser();
+    Calls.attempt(() -> keepScripts(all.calls(), keys), keys);
+    return grant.answer();
+  }
+
+  private static Reply keepScripts(List<List<Bytes>> calls, Keyspace keys) {
+    long mostWork = keys.work() + keys.limits().maxSteps();
+    for (List<Bytes> call : calls) {
+      Arguments arguments = new Arguments(call);
+      if (arguments.size() > 1 && arguments.is(0, "EVAL") && keys.work() <= mostWork) {
+        try {
+          keys.rights().checkRequest(arguments);
+          ScriptCommands.keep(arguments.get(1), keys);
+        } catch (CommandError refused) {
+          // The answer of the trial has this error already.
+        }
+      }
+    }
+    return Reply.OK;
+  }
+}
