@@ -31,7 +31,8 @@ package synod.base;
  *       queue.</td></tr>
  *   <tr><td>11</td><td>The rules of version 0.5. Sessions have a quota of memory, and the least
  *       recently used ones are evicted. A full store serves the owner and the waiters of a
- *       lock.</td></tr>
+ *       lock, and each free lock reaches its waiter. A script carries its budget. Users have
+ *       generations. Long strings cost their changed pages, and tags are evicted one by one.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
