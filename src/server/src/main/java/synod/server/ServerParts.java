@@ -153,7 +153,7 @@ final class ServerParts implements AutoCloseable {
     this.rightsHold = new RightsHold(replica, replica, events, users);
     this.logins = new Logins(replica, events, access, passwords, connections);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
-    this.trials = new Trials(replica, events);
+    this.trials = new Trials(replica, events, stats.longScript);
     this.writes = new ScriptWrites(replica, trials, loop);
     var reads =
         new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop), trials);

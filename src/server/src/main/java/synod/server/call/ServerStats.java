@@ -29,6 +29,7 @@ public final class ServerStats {
   public final Count orphansReturned = new Count();
 
   public final Count orphansDropped = new Count();
+  public final LongScript longScript;
   public final ScriptLimits scriptLimits =
       new ScriptLimits(LoggerFactory.getLogger(ScriptLimits.class)::warn);
   public final Rate commandRate = new Rate(commands::sum);
@@ -48,6 +49,7 @@ public final class ServerStats {
   private long peakMemory;
 
   public ServerStats(Clock clock) {
+    this.longScript = new LongScript(clock, LoggerFactory.getLogger(LongScript.class)::info);
     this.startedAt = clock.timeOfDayMs();
   }
 

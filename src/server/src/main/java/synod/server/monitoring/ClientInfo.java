@@ -54,6 +54,7 @@ public final class ClientInfo {
     lines.put("held_pops", blocked.state().heldPops());
     lines.put("lock_waiters", blocked.state().lockWaiters());
     lines.put("sessions", blocked.state().clientSessions());
+    lines.put("long_script", stats.longScript.describe());
     lines.put("tracking_clients", tracking.clients());
     lines.put(
         "pubsub_clients", connections.all().stream().filter(Connection::isSubscriber).count());

@@ -11,6 +11,7 @@ import synod.commands.Reply;
 import synod.gateway.Pipeline;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
+import synod.server.call.LongScript;
 import synod.server.call.StoreEvents;
 import synod.server.scripts.ScriptHistory.Length;
 import synod.store.StoreReader;
@@ -32,11 +33,13 @@ public final class Trials implements AutoCloseable {
 
   private final ReplicatedStore replica;
   private final StoreEvents events;
+  private final LongScript shown;
   private final Stage shortTrials;
   private final Stage longTrials;
   private boolean isClosed;
 
-  public Trials(ReplicatedStore replica, StoreEvents events) {
+  public Trials(ReplicatedStore replica, StoreEvents events, LongScript shown) {
+    this.shown = shown;
     this.replica = replica;
     this.events = events;
     this.shortTrials = new Stage(events.loop().worker("short-scripts"), false);
@@ -132,16 +135,26 @@ public final class Trials implements AutoCloseable {
       AtomicBoolean isCancelled = new AtomicBoolean();
       running = request;
       cancellation = isCancelled;
+      if (isLong) {
+        shown.begin(request.call.client());
+      }
       request.call.compute(
           worker,
           () -> trial.run(isLong ? 1 : SHORT_MEMORY_DIVISOR, isCancelled::get),
           result -> {
             if (!isCancelled.get()) {
-              running = null;
+              becomeIdle();
               ended(request, result);
               runNext();
             }
           });
+    }
+
+    private void becomeIdle() {
+      running = null;
+      if (isLong) {
+        shown.end();
+      }
     }
 
     private void ended(ScriptRequest request, ScriptTrial.Result result) {
@@ -166,7 +179,7 @@ public final class Trials implements AutoCloseable {
       if (running != null && isWanted.test(running)) {
         cancelled.add(running);
         cancellation.set(true);
-        running = null;
+        becomeIdle();
       }
       return cancelled;
     }

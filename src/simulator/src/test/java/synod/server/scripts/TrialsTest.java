@@ -85,7 +85,9 @@ final class TrialsTest extends SimulatedFixture {
 
     assertEquals(":1", ask("EVAL", APPEND, "0", "a"));
     assertFalse(client.hasReply());
+    assertTrue(ask("INFO", "clients").contains("long_script:client_id="));
     assertEquals("+OK", ask(parent, "KILL"));
+    assertTrue(ask("INFO", "clients").contains("long_script:\r"));
     assertStarts(KILLED, client.reply());
     assertStarts("-NOTBUSY", ask(parent, "KILL"));
   }
