@@ -33,6 +33,7 @@ class AnswerCodecTest {
                       new Reply.Pairs(List.of(Reply.text("field"), Reply.text("value"))),
                       new Reply.Members(List.of(Reply.text("member"))),
                       new Reply.Tuples(List.of(Reply.text("member"), new Reply.Real(1)))))),
+          new Answer.Postponed(true, 9),
           new SessionAnswer.Alive(7, 3_600_000, 300),
           new SessionAnswer.Applied(Answers.integer(3)),
           new SessionAnswer.OutcomeSaved(),
