@@ -124,12 +124,17 @@ public final class AccessControl {
   public Optional<Reply> refusalOfBegun(Call call, User admitted) {
     Optional<User> now = findEnabled(admitted, call.client());
     if (now.isEmpty() || call.client().user().isEmpty()) {
-      return Optional.of(new Reply.Failure(Denial.NO_USER));
+      return Optional.of(refusalWithoutUser(call.client()));
     }
     Optional<Denial> denial =
         check(now.get(), call.spec().orElseThrow(), call.arguments(), call.database());
     denial.ifPresent(denied -> log(denied, call));
     return denial.map(denied -> new Reply.Failure(denied.error()));
+  }
+
+  /** For a client that has lost its user, perhaps because the user default got a password. */
+  public Reply refusalWithoutUser(Client client) {
+    return new Reply.Failure(client.login().isAnonymous() ? Denial.NO_LOGIN : Denial.NO_USER);
   }
 
   /** Empty if the user has been deleted or off since, even if it is back. */

@@ -2,7 +2,6 @@ package synod.server.data;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import synod.acl.Denial;
 import synod.commands.Reply;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -12,8 +11,6 @@ import synod.waiting.WaitingClient;
 
 /** The call of a blocking command, while it waits. */
 final class BlockedCall implements WaitingClient {
-  private static final Denied NO_USER = new Denied(new Reply.Failure(Denial.NO_USER));
-
   private final Call call;
   private final AccessControl access;
   private final Supplier<CallLimits> limits;
@@ -42,7 +39,7 @@ final class BlockedCall implements WaitingClient {
   @Override
   public Permission permission() {
     if (call.client().user().isEmpty()) {
-      return NO_USER;
+      return new Denied(access.refusalWithoutUser(call.client()));
     }
     Optional<Reply> refusal = access.refusal(call);
     return refusal.isPresent() ? new Denied(refusal.get()) : new Granted(limits.get());

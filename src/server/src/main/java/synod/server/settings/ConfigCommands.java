@@ -267,7 +267,11 @@ public final class ConfigCommands {
           throw failure(pair.name(), "duplicate parameter");
         }
       } else if (!isSo && !name.equals(POLICY)) {
-        throw failure(call.argument(i), "can't set immutable config: see conf/synod.conf");
+        String advice =
+            name.equals("requirepass")
+                ? "use ACL SETUSER default resetpass >PASSWORD"
+                : "see conf/synod.conf";
+        throw failure(call.argument(i), "can't set immutable config: " + advice);
       }
     }
     return pairs;

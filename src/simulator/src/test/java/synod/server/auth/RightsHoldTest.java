@@ -101,6 +101,16 @@ final class RightsHoldTest extends SimulatedFixture {
   }
 
   @Test
+  void aWaiterThatTheFirstPasswordLocksOutIsToldToLogIn() {
+    TestClient worker = connect().call("BLPOP", "jobs", "0");
+    pass(200);
+
+    operator.ask("ACL SETUSER default resetpass");
+
+    assertEquals("-NOAUTH Authentication required.", worker.reply());
+  }
+
+  @Test
   void theFirstUserOfAStoreLimitsWritesAtOnce() {
     TestClient client = connect();
     client.ask("GET k");
