@@ -71,6 +71,9 @@ public final class Main {
       end(Exit.BAD_SETTINGS, String.valueOf(e.getMessage()));
     } catch (StoreException | TcpNetwork.ListenException | Server.StartException e) {
       end(Exit.CANNOT_START, String.valueOf(e.getMessage()));
+    } catch (LinkageError e) {
+      LOG.error("cannot load a class", e);
+      end(Exit.CANNOT_GO_ON, "cannot start, perhaps a jar is missing or of another version: " + e);
     } catch (Exception e) {
       // Akka throws undeclared checked exceptions, and its threads would keep the process alive.
       LOG.debug("cannot start", e);
