@@ -79,7 +79,11 @@ public final class StoreRead {
     }
     shared.cacheReads.count(call, query);
     long began = call.connection().loop().now();
-    return counted(read.reply(shared.replica.state()), call.connection().loop().now() - began);
+    Reply reply =
+        call.has(Trait.RUNS_SCRIPT)
+            ? shared.trials.readAtOnce(call, read)
+            : read.reply(shared.replica.state());
+    return counted(reply, call.connection().loop().now() - began);
   }
 
   /** Runs on another thread, so it leaves the counting to the event loop. */

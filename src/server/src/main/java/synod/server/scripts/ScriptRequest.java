@@ -1,6 +1,7 @@
 package synod.server.scripts;
 
 import java.util.Optional;
+import synod.commands.usage.Trait;
 import synod.server.call.Call;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Outcome.Cause;
@@ -25,6 +26,14 @@ abstract sealed class ScriptRequest permits ScriptRead, ScriptWrite {
   /** A client that has closed only its side counts too: the server cannot tell them apart. */
   final boolean hasClientLeft() {
     return call.connection().hasEnded();
+  }
+
+  /** With other arguments, the same script may well end. */
+  final boolean isSameAs(ScriptRequest other) {
+    return this == other
+        || (call.has(Trait.RUNS_SCRIPT)
+            && call.database() == other.call.database()
+            && call.from(1).equals(other.call.from(1)));
   }
 
   /** Freezes the state. If it cannot, it ends the request and returns nothing. */

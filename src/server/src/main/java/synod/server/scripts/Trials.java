@@ -46,9 +46,28 @@ public final class Trials implements AutoCloseable {
     this.longTrials = new Stage(events.loop().worker("long-scripts"), true);
   }
 
+  /**
+   * Runs a script that only reads on the event loop, with its initial budget. During a trial, only
+   * a script that is known to be short does so. Otherwise the endless scripts of a hundred
+   * connections would hold up the loop for a hundred budgets.
+   */
+  public Reply readAtOnce(Call call, Pipeline.Read read) {
+    int kind = ScriptHistory.kindOf(call);
+    if (isBusy() && history.lengthOf(kind) != Length.SHORT) {
+      return Reply.NEEDS_TRIAL;
+    }
+    Reply reply = read.reply(state());
+    if (reply instanceof Reply.NeedsTrial) {
+      history.reached(kind, Length.MEDIUM);
+    } else {
+      history.ended(kind, Length.SHORT);
+    }
+    return reply;
+  }
+
   /** The reply of a read that has got {@link Reply#NEEDS_TRIAL} goes to {@code then}. */
   public void read(Call call, Pipeline.Read read, Consumer<Reply> then) {
-    add(new ScriptRead(call, read, this, then));
+    shortTrials.add(new ScriptRead(call, read, this, then));
   }
 
   StoreReader state() {
@@ -64,7 +83,7 @@ public final class Trials implements AutoCloseable {
     return shortTrials.running != null || longTrials.running != null;
   }
 
-  /** Ends the longest trial, and all others of the same script. Returns false if none runs. */
+  /** Ends the longest trial, and those of equal requests. Returns false if none runs. */
   public boolean kill() {
     ScriptRequest victim = longTrials.running == null ? shortTrials.running : longTrials.running;
     if (victim == null) {
@@ -72,9 +91,7 @@ public final class Trials implements AutoCloseable {
     }
     history.failed(victim.kind);
     for (Stage stage : List.of(shortTrials, longTrials)) {
-      stage
-          .cancel(request -> request.kind == victim.kind)
-          .forEach(request -> request.endTrial(ScriptTrial.KILLED));
+      stage.cancel(victim::isSameAs).forEach(request -> request.endTrial(ScriptTrial.KILLED));
       stage.runNext();
     }
     return true;
@@ -159,7 +176,7 @@ public final class Trials implements AutoCloseable {
 
     private void ended(ScriptRequest request, ScriptTrial.Result result) {
       if (result.end() != ScriptTrial.End.FAILED) {
-        history.ended(request.kind, isLong ? Length.LONG : Length.MEDIUM);
+        history.ended(request.kind, isLong ? Length.LONG : lengthAfterShortTrial(request));
       } else if (isLong) {
         history.failed(request.kind);
       } else {
@@ -171,6 +188,11 @@ public final class Trials implements AutoCloseable {
         events.scriptsCalled(OptionalLong.empty(), result.called());
       }
       request.endTrial(result);
+    }
+
+    /** A read that has skipped the event loop gets its chance there the next time. */
+    private Length lengthAfterShortTrial(ScriptRequest request) {
+      return history.hasNeededTrial(request.kind) ? Length.MEDIUM : Length.SHORT;
     }
 
     /** Returns the requests, which the caller has to end. */

@@ -128,6 +128,36 @@ final class TrialsTest extends SimulatedFixture {
   }
 
   @Test
+  void duringATrialOnlyReadsThatWereShortBeforeRunOnTheEventLoop() {
+    ask("EVAL_RO", "return 1", "0");
+    machine.process().orElseThrow().loop().hangWorkers("short-scripts");
+    connect().call("EVAL_RO", ENDLESS, "0");
+    pass(300);
+    TestClient unknown = connect().call("EVAL_RO", "return 2", "0");
+    pass(300);
+
+    assertEquals(":1", ask("EVAL_RO", "return 1", "0"));
+    assertFalse(unknown.hasReply());
+    releaseTrials();
+    assertEquals(":2", unknown.reply());
+  }
+
+  @Test
+  void aKillEndsEqualRequestsAndSparesTheSameScriptWithOtherArguments() {
+    String script = "for i = 1, ARGV[1] + 0 do end return 1";
+    TestClient endless = inTrial(frame("EVAL", script, "0", "1e15"));
+    TestClient equal = inTrial(frame("EVAL", script, "0", "1e15"));
+    TestClient finite = inTrial(frame("EVAL", script, "0", "10000"));
+
+    ask("SCRIPT", "KILL");
+    releaseTrials();
+
+    assertStarts(KILLED, endless.reply());
+    assertStarts(KILLED, equal.reply());
+    assertEquals(":1", finite.reply());
+  }
+
+  @Test
   void retriesOfClientsThatLeftDoNotRunAgain() {
     for (int retry = 0; retry < 4; retry++) {
       inTrial(frame("EVAL", ENDLESS, "0")).close();
