@@ -1,5 +1,8 @@
 package synod.server.discovery;
 
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.Subscription;
@@ -9,7 +12,7 @@ import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Hold;
-import synod.transport.Clock;
+import synod.transport.EventLoop;
 
 /**
  * Keeps a replica that wakes from a pause from starting the writes of clients that have left. They
@@ -18,20 +21,34 @@ import synod.transport.Clock;
  * <p>The end of a connection comes after its requests. So during a {@link Wakeup} writes wait, and
  * the connections read on. That works with any kind of socket. A client that has only closed its
  * side looks like one that has gone, and loses its connection at its next write too.
+ *
+ * <p>A large request may take longer to arrive than the wake-up lasts. So the next large write of a
+ * connection that was sending then waits once more, to see whether the end follows it.
  */
 public final class WakeupHold implements Hold {
   /** Behind so much input, the end of a connection may still wait at the client's machine. */
   private static final int LONG_INPUT_BYTES = 32 << 10;
 
+  /** The end follows the last byte of a request within a round trip. */
+  private static final Duration WAIT_FOR_END = Duration.ofMillis(200);
+
   private final Wakeup wakeup;
   private final Connections connections;
-  private final Clock clock;
-  private boolean needsInput;
+  private final EventLoop loop;
 
-  public WakeupHold(Wakeup wakeup, Connections connections, Clock clock) {
+  /** The ids of the clients that were sending during the last wake-up. */
+  private final Set<Long> senders = new HashSet<>();
+
+  /** The connections whose large write waits. */
+  private final Set<Connection> doubted = new HashSet<>();
+
+  private boolean isWakingUp;
+  private long wokeAt;
+
+  public WakeupHold(Wakeup wakeup, Connections connections, EventLoop loop) {
     this.wakeup = wakeup;
     this.connections = connections;
-    this.clock = clock;
+    this.loop = loop;
   }
 
   public Subscription follow() {
@@ -39,35 +56,60 @@ public final class WakeupHold implements Hold {
   }
 
   private void update() {
-    needsInput = wakeup.isInProgress(clock.now());
+    isWakingUp = wakeup.isInProgress(loop.now());
+    wokeAt = isWakingUp ? loop.now() : wokeAt;
+    senders.clear();
     for (Connection each : connections.all()) {
-      if (each.hasEnded()) {
-        each.pipeline().abandon();
+      if (each.readAt() - wokeAt >= 0) {
+        senders.add(each.client().id());
       }
-      each.wake();
+      resume(each);
     }
+  }
+
+  private static void resume(Connection connection) {
+    if (connection.hasEnded()) {
+      connection.pipeline().abandon();
+    }
+    connection.wake();
   }
 
   @Override
   public boolean needsInput() {
-    return needsInput;
+    return isWakingUp || !doubted.isEmpty();
   }
 
   /** It reads no clock. The gateway stops a write that was read just before the pause. */
   @Override
   public boolean admits(Call call) {
     Connection connection = call.connection();
-    boolean isWakingUp = wakeup.isInProgress(connection.readAt());
-    if (!(isWakingUp || connection.pipeline().isAbandoned()) || !mayWrite(call)) {
+    boolean isEarly = wakeup.isInProgress(connection.readAt());
+    if (!(isEarly || connection.pipeline().isAbandoned())) {
+      return call.request().bytes() < LONG_INPUT_BYTES || admitsLarge(call);
+    }
+    if (!mayWrite(call)) {
       return true;
     }
-    if (!isWakingUp) {
+    if (!isEarly) {
       connection.close();
     } else if (connection.hasEnded()
         || call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES) {
       wakeup.extend(connection.readAt());
     }
     return false;
+  }
+
+  private boolean admitsLarge(Call call) {
+    Connection connection = call.connection();
+    if (mayWrite(call) && senders.remove(call.client().id()) && doubted.add(connection)) {
+      loop.after(
+          WAIT_FOR_END,
+          () -> {
+            doubted.remove(connection);
+            resume(connection);
+          });
+    }
+    return !doubted.contains(connection);
   }
 
   private static boolean mayWrite(Call call) {

@@ -56,6 +56,27 @@ final class LateWritesTest extends SimulatedFixture {
     assertANewerWriteStays();
   }
 
+  /** The line takes two seconds for the value, which is longer than any wake-up. */
+  private TestClient sendLargeValueDuringAPause() {
+    TestClient client = connect(machine, new Line(1 << 10, 1 << 10, 20_000, 0));
+    machine.pause(1_000 * PAUSE_MS);
+    return client.call("SET", "k", "x".repeat(100_000));
+  }
+
+  @Test
+  void aLargeWriteOfAClientThatHasLeftDoesNotStartAfterTheWakeupEither() {
+    sendLargeValueDuringAPause().closeItsSide();
+
+    assertANewerWriteStays();
+    pass(10_000);
+    assertEquals(":3", askElsewhere("STRLEN k"));
+  }
+
+  @Test
+  void aLargeWriteOfAClientThatHasStayedStarts() {
+    assertEquals("+OK", sendLargeValueDuringAPause().reply());
+  }
+
   @Test
   void aWriteInFlightIsRetriedOnlyIfItsClientHasStayed() {
     world.network().cut(machine.self(), new ReplicaId(1));
