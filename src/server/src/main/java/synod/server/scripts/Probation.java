@@ -9,8 +9,8 @@ import synod.transport.EventLoop;
  * scripts of a hundred connections would hold up the log for a hundred budgets.
  */
 final class Probation {
-  /** After a script has exceeded its budget, the log serves only other commands for so long. */
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final long MIN_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
   private final Trials trials;
   private final EventLoop loop;
@@ -48,10 +48,11 @@ final class Probation {
         .forEach(write -> write.refuse(Cause.SCRIPT_DROPPED));
   }
 
-  void pause() {
+  /** A script has exceeded its budget. The log serves other commands for as long as that took. */
+  void pause(long nanos) {
     pauses++;
     loop.after(
-        PAUSE,
+        Duration.ofNanos(Math.max(MIN_PAUSE_NANOS, Math.min(nanos, MAX_PAUSE_NANOS))),
         () -> {
           pauses--;
           sendNext();

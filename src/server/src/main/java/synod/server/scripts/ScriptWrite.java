@@ -36,6 +36,7 @@ final class ScriptWrite extends ScriptRequest {
   private final ScriptWrites shared;
   private final Consumer<Outcome> then;
   private int trials;
+  private long sentAt;
 
   /** A write as its connection has started it. {@code kind} is 0 if it has no script. */
   record Started(Call call, Command command, int kind, Consumer<Outcome> then) {}
@@ -56,6 +57,7 @@ final class ScriptWrite extends ScriptRequest {
 
   /** Sends it with the initial budget. {@link WriteOrder} hears if it is postponed. */
   void send(long generation, Runnable afterOutcome) {
+    sentAt = call.connection().loop().now();
     send(
         ScriptGrant.initial(generation),
         outcome -> {
@@ -81,7 +83,7 @@ final class ScriptWrite extends ScriptRequest {
     if (later.hasRun()) {
       trials++;
       shared.trials.history.reached(kind, ScriptHistory.Length.MEDIUM);
-      shared.probation.pause();
+      shared.probation.pause(call.connection().loop().now() - sentAt);
     }
     order.postponed(this);
   }

@@ -9,11 +9,11 @@ import synod.store.log.ScriptGrant;
  * The credit of a request with a {@link ScriptGrant}. Its scripts share a fixed number of steps.
  */
 final class GrantedCredit extends Credit {
-  /** About a tenth of a second. */
-  private static final long INITIAL_STEPS = 5_000_000;
+  /** About 10 ms, but many times as long in a JVM that has not compiled the interpreter yet. */
+  private static final long INITIAL_STEPS = 500_000;
 
   /** A longer read runs on another thread, at no cost to other replicas. */
-  private static final long INITIAL_STEPS_OF_READ = 500_000;
+  private static final long INITIAL_STEPS_OF_READ = 200_000;
 
   private final ScriptGrant grant;
   private boolean hasRun;

@@ -31,19 +31,22 @@ final class EndlessScripts implements Benchmark {
     synod.start();
     for (String part : options.names("waits", "short")) {
       switch (part) {
-        case "waits" -> waits(synod, options.turn(60));
+        case "waits" -> waits(synod, options);
         case "short" -> shortScripts(synod, options);
         default -> throw new Options.Invalid("unknown part " + part + ": see 'run.sh help'");
       }
     }
   }
 
-  private static void waits(SynodStore synod, Duration length) throws Exception {
+  private static void waits(SynodStore synod, Options options) throws Exception {
     MarkdownTable table =
         MarkdownTable.print(
             "connections",
             List.of("scripts killed", "longest SET, ms", "longest renewal, ms", "lock of 5 s"));
     int leader = synod.leader();
+    // Replicas that have just started on shared cores stall without any script.
+    new Pipelines(Shape.LIMITER, 1, 1).run(synod, leader, options.warmUp(30));
+    Duration length = options.turn(60);
     for (int connections : List.of(1, CROWD)) {
       Run run = new Run(synod, leader, connections, System.nanoTime() + length.toNanos());
       WaitProbe probe = WaitProbe.beside(synod, leader, run);
