@@ -106,8 +106,8 @@ class FiveReplicasTest {
       assertTrue(slots <= 3, slots + " slots, though one will do unless the leader has changed");
 
       // A full store refuses writes, so only such slots can make room in it.
-      String push = "for i = 1, 50 do redis.call('rpush', 'q', " + "i, ".repeat(99) + "i) end";
-      TestCluster.await(write(cluster, id, Command.Call.of("eval", push, "0")));
+      String[] push = ("rpush q" + " item".repeat(5_000)).split(" ", -1);
+      TestCluster.await(write(cluster, id, Command.Call.of(push)));
       assertTrue(leader.status().resources().memory() > 100_000);
       TestCluster.await(write(cluster, id, Command.Call.of("del", "q")));
       awaitUntil("the items are gone", () -> leader.status().resources().memory() < 20_000);
