@@ -213,18 +213,21 @@ final class OneAddressIT {
         "" + processes.clientPort(MEMBER));
   }
 
-  /** A client for Cluster that begins at the member finds the voters, and nothing else. */
+  /** A client for Cluster finds only the voters, and the member at which it begins. */
   private void assertMemberIsHidden() {
     for (int id : ALL) {
       List<?> followers = (List<?>) processes.call(id, "SENTINEL", "REPLICAS", "synod");
       assertEquals(VOTERS.size() - 1, followers.size(), "at replica " + id);
     }
-    try (var client = RedisClusterClient.create(url(processes.clientPort(MEMBER)).toString())) {
-      List<Integer> found =
-          CountingPrograms.retry(client::getPartitions).stream()
-              .map(node -> Integer.valueOf(node.getNodeId()))
-              .toList();
-      assertTrue(!found.isEmpty() && VOTERS.containsAll(found), found::toString);
+    assertFalse(foundByLettuceAt(1).contains(MEMBER));
+    assertTrue(foundByLettuceAt(MEMBER).stream().anyMatch(VOTERS::contains));
+  }
+
+  private List<Integer> foundByLettuceAt(int id) {
+    try (var client = RedisClusterClient.create(url(processes.clientPort(id)).toString())) {
+      return CountingPrograms.retry(client::getPartitions).stream()
+          .map(node -> Integer.valueOf(node.getNodeId()))
+          .toList();
     }
   }
 }

@@ -175,23 +175,17 @@ public final class ClusterCommands {
             Reply.text("health"), Reply.text(node.isUp() ? "online" : "failed")));
   }
 
+  /** Lettuce refuses an answer without {@code myself}, so a hidden member lists itself here. */
   private void nodes(Call call) {
     Topology topology = topology();
-    String lines =
-        topology.nodes().stream().map(node -> line(node, topology)).collect(Collectors.joining());
-    boolean isHidden =
-        replica.members().member(replica.self()).filter(discovery::hides).isPresent();
-    call.answer(new Reply.Verbatim(isHidden ? lines + ownLineWithoutAddress(topology) : lines));
-  }
-
-  /** Lettuce refuses an answer in which no node is {@code myself}. */
-  private String ownLineWithoutAddress(Topology topology) {
-    return String.format(
-        Locale.ROOT,
-        "%s :0@0 myself,slave,noaddr,nofailover %s 0 0 %d connected\n",
-        Topology.nameOf(replica.self()),
-        topology.master().name(),
-        topology.round());
+    Stream<Node> hiddenSelf =
+        replica.members().member(replica.self()).filter(discovery::hides).stream()
+            .map(self -> new Node(self.id(), self.address(), replica.announced(self), true, false));
+    call.answer(
+        new Reply.Verbatim(
+            Stream.concat(topology.nodes().stream(), hiddenSelf)
+                .map(node -> line(node, topology))
+                .collect(Collectors.joining())));
   }
 
   private String line(Node node, Topology topology) {

@@ -52,10 +52,11 @@ final class HiddenMembersTest extends SimulatedFixture {
   }
 
   @Test
-  void aHiddenMemberDoesNotNameItselfEvenWithoutALeader() {
+  void aHiddenMemberNamesItselfOnlyAsMyselfAndNeverAsMaster() {
     setMembers("1 2 NON-VOTING 3");
-    LISTS.forEach(request -> assertNames(3, 2, say(request)));
-    assertTrue(say("CLUSTER NODES").contains("02 :0@0 myself,slave,noaddr,"));
+    LISTS.forEach(request -> assertNames(3, 2, say(request).replaceAll("\\S+ myself,", "")));
+    assertTrue(
+        say("CLUSTER NODES").matches("(?s).*02 10.0.0.2:7001@\\d+ myself,slave,nofailover .*"));
 
     machine(1).kill("it leads");
     await("no replica leads", () -> replica.leader().isEmpty());
