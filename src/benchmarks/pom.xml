@@ -23,6 +23,7 @@
     <module>jraft</module>
     <module>ratis</module>
     <module>locks</module>
+    <module>counts</module>
     <module>jmh</module>
   </modules>
 

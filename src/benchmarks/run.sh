@@ -21,6 +21,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
   waiters              the hand-over of a lock among 30 and among 3,000 waiters
   endless [waits|short]  waits beside endless scripts, and the speed of short ones
+  counts [java|kernel]  the work for a request; kernel needs root and perf
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
 
@@ -30,13 +31,14 @@ which needs the program etcd. The last store is compared with the best of the ot
 A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
 40 million) or full (three replicas that may take 4 GiB each).
 
-Options of all benchmarks but hits, jmh and scripts:
+Options of all benchmarks but counts, hits, jmh and scripts:
   --seconds N   length of a turn
   --warm-up N   seconds of load before the first turn (not for start and queues)
   --rounds N    turns of each store (not for disk and queues)
   --keys N      size of the large data set of redis and disk (900000), and of scale
   --rtt N       round-trip time between zones in ms (10)
 
+COUNTED=DIRECTORY makes counts measure another built checkout, of version 0.4.0 or later.
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.
 END
 }
@@ -61,7 +63,7 @@ build() {
 launch() {
   local name=target/benchmarks/synod-benchmarks-$1
   shift
-  exec "$java" -cp "$name.jar:$(cat "$name.classpath")" "$@"
+  exec "$java" -cp "$product$name.jar:$(cat "$name.classpath")" "$@"
 }
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -70,6 +72,7 @@ client=(-Xmx1g --add-opens=java.base/java.lang=ALL-UNNAMED
   -Dorg.slf4j.simpleLogger.defaultLogLevel=off "-Dsynod.home=$PWD")
 export LC_ALL=C.UTF-8
 benchmark=${1:-}
+product=
 
 case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
@@ -79,6 +82,7 @@ case $benchmark in
   zones) need valkey-server ip ;;
   queues) need redis-server npm sidekiq ;;
   locks) need redis-server ;;
+  counts) [ "${*:2}" = java ] || need perf ;;
 esac
 case " $* " in *' etcd '*) need etcd ;; esac
 
@@ -98,6 +102,14 @@ case $benchmark in
   waiters)
     build locks
     launch locks "${client[@]}" synod.benchmarks.locks.WaitersBenchmark "${@:2}"
+    ;;
+  counts)
+    build counts
+    home=${COUNTED:-$PWD}
+    product=$home/target/synod.jar:$home/target/lib/sim/synod-sim.jar:
+    launch counts -Xmx1g -Xshare:off -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+      -javaagent:target/benchmarks/synod-benchmarks-counts.jar "-Dsynod.home=$home" \
+      synod.benchmarks.counts.Main "${@:2}"
     ;;
   jmh)
     build jmh

@@ -42,6 +42,12 @@ public final class BlockingClient implements AutoCloseable {
     return replies;
   }
 
+  /** Sends the commands at once, and returns the last reply. */
+  public String pipeline(List<List<String>> commands) {
+    commands.forEach(command -> send(command.toArray(String[]::new)));
+    return text(receive().get(commands.size() - 1));
+  }
+
   String call(String... command) {
     send(command);
     return text(receive().get(0));

@@ -1,7 +1,7 @@
 package synod.benchmarks.redis;
 
 /** One operation of a typical application, as commands in one pipeline. */
-enum Shape {
+public enum Shape {
   SET,
   GET,
   /** {@code SET} and {@code GET} alternate, as from threads that share a connection. */
@@ -13,7 +13,7 @@ enum Shape {
   /** A job is added, taken and finished. */
   JOB;
 
-  static final String LIMITER_SCRIPT =
+  public static final String LIMITER_SCRIPT =
       """
       local now = redis.call('TIME')
       local ms = now[1] * 1000 + math.floor(now[2] / 1000)
