@@ -2,9 +2,9 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
@@ -21,20 +21,26 @@ final class LongReadsTest extends ServerFixture {
     assertTrue(most > 2, "the reads saw " + most + " values");
   }
 
-  /** Sends all reads at once, while another client counts. */
-  private int valuesSeenByLongReads(int reads) throws IOException {
+  /** Sends all reads at once, while another client counts until the last reply. */
+  private int valuesSeenByLongReads(int reads) throws Exception {
     String script = "for i = 1, 1000000 do end return redis.call('get', 'a')";
     try (RawClient client = new RawClient(server);
         RawClient other = new RawClient(server)) {
       client.send(RawClient.frame("EVAL_RO", script, "0").repeat(reads));
-      for (int i = 0; i < reads; i++) {
+      Set<String> seen = new TreeSet<>();
+      var replies =
+          new FutureTask<>(
+              () -> {
+                for (int i = 0; i < reads; i++) {
+                  seen.add(client.reply());
+                }
+                return seen.size();
+              });
+      new Thread(replies).start();
+      while (!replies.isDone()) {
         other.call("INCR", "a").reply();
       }
-      Set<String> seen = new TreeSet<>();
-      for (int i = 0; i < reads; i++) {
-        seen.add(client.reply());
-      }
-      return seen.size();
+      return replies.get();
     }
   }
 }

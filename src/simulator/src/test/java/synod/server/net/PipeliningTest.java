@@ -63,7 +63,7 @@ final class PipeliningTest extends SimulatedFixture {
     tap.hold();
     TestClient client = connect();
     TestClient other = connect();
-    client.send(script(1_000_000).repeat(5));
+    client.send(script(200_000).repeat(5));
     for (int i = 0; i < 4; i++) {
       assertHeld(1);
       other.call("SET", "a", "" + i);
@@ -94,7 +94,7 @@ final class PipeliningTest extends SimulatedFixture {
   @CsvSource({
     "for i = 1; 25000 do end, 10, 150",
     "return ('x'):rep(500000), 10, 60",
-    "for i = 1; 1000000 do end, 1, 1"
+    "for i = 1; 200000 do end, 1, 1"
   })
   void fewerScriptsAreInProgressTheMoreTheyCost(String text, int least, int most) {
     String script = frame("EVAL", text.replace(';', ','), "0");
