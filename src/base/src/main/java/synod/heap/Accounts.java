@@ -34,6 +34,7 @@ public final class Accounts {
 
   private final LongSupplier planned;
   private final long[] used = new long[COUNT];
+  private final long[] own = new long[COUNT];
   private final Set<ClientMemory> clients = new LinkedHashSet<>();
 
   /** The clients that wait for an account, and the bytes that they need. No queue is empty. */
@@ -43,7 +44,7 @@ public final class Accounts {
   private long total;
   private long ceiling = Long.MAX_VALUE;
 
-  /** The answers that commands under way are expected to get. They take no memory yet. */
+  /** The answers that commands in flight are expected to get. They take no memory yet. */
   private long expected;
 
   /** The part of {@link Account#ANSWERS} that was expected, and so has waited for its memory. */
@@ -62,7 +63,7 @@ public final class Accounts {
   /** {@code planned}: the bytes of all accounts together. Each {@link #sweep} asks again. */
   public Accounts(LongSupplier planned) {
     this.planned = planned;
-    this.size = planned.getAsLong();
+    followPlan();
   }
 
   /**
@@ -75,6 +76,14 @@ public final class Accounts {
     later = post;
     ceiling = maxMemory;
     isScheduled = false;
+    followPlan();
+  }
+
+  private void followPlan() {
+    size = planned.getAsLong();
+    for (Account account : Account.values()) {
+      own[account.ordinal()] = Math.min(size / Account.PARTS * account.parts(), most(account));
+    }
   }
 
   public ClientMemory newClient() {
@@ -89,7 +98,7 @@ public final class Accounts {
 
   /**
    * The setting {@code clients.max-memory}. It bounds what gains nothing from a larger heap, such
-   * as the commands under way and the backlog of one subscriber.
+   * as the commands in flight and the backlog of one subscriber.
    */
   public long ceiling() {
     return ceiling;
@@ -105,7 +114,7 @@ public final class Accounts {
 
   /** Within this part an account goes before those that borrow. */
   public long own(Account account) {
-    return Math.min(size / Account.PARTS * account.parts(), most(account));
+    return own[account.ordinal()];
   }
 
   /** How far an account can grow now. */
@@ -215,7 +224,7 @@ public final class Accounts {
   }
 
   boolean isNext(ClientMemory client, Account account) {
-    return client.equals(resumed) || !queues.containsKey(account);
+    return queues.isEmpty() || client.equals(resumed) || !queues.containsKey(account);
   }
 
   void queue(ClientMemory client, Account account, long bytes) {
@@ -226,7 +235,7 @@ public final class Accounts {
 
   /** Follows the plan, and ends a shortage that stalled clients cause. Call it now and then. */
   public void sweep() {
-    size = planned.getAsLong();
+    followPlan();
     clients.forEach(ClientMemory::measureFrozen);
     countFrozen();
     long wanted = refused;

@@ -125,12 +125,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     if (!isReport && refusesAll(then)) {
       return;
     }
-    Optional<NotDone> refusal =
-        space
-            .refusal(command)
-            .or(() -> oldLimit.refusal(command))
-            .or(() -> health.largeWrites().refusal(command))
-            .filter(no -> no.cause() == Cause.DISK_FULL || !Growth.addsNothing(command, machine));
+    Optional<NotDone> refusal = shortage(command);
     Optional<Command> admitted =
         refusal.isEmpty()
             ? Optional.of(command)
@@ -142,6 +137,18 @@ final class ReplicaService implements Replica, AutoCloseable {
     } else {
       end.accept(refusal.orElseThrow());
     }
+  }
+
+  /** The refusal of a command for lack of disk space or memory. */
+  private Optional<NotDone> shortage(Command command) {
+    Optional<NotDone> found = space.refusal(command);
+    found = found.isPresent() ? found : oldLimit.refusal(command);
+    found = found.isPresent() ? found : health.largeWrites().refusal(command);
+    boolean isExempt =
+        found.isPresent()
+            && found.get().cause() != Cause.DISK_FULL
+            && Growth.addsNothing(command, machine);
+    return isExempt ? Optional.empty() : found;
   }
 
   /** If this replica serves no client, it says why. */

@@ -3,7 +3,6 @@ package synod.server;
 import java.util.List;
 import java.util.Optional;
 import synod.acl.User;
-import synod.base.Level;
 import synod.commands.Reply;
 import synod.diagnostics.Subscription;
 import synod.heap.Accounts;
@@ -58,7 +57,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     commands.add(PubSubCommands.subscriptionSpecs());
     commands.add(
         new SentinelPortCommands(replica, settings, sentinel, connections, events.loop()).specs());
-    RequestLimits limits = RequestLimits.of(settings.limits(), Level.NEWEST, 0);
+    RequestLimits limits = RequestLimits.of(settings.limits(), () -> 0);
     this.shared =
         new ConnectionHandler.Shared(
             settings,
@@ -73,7 +72,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             () -> limits,
             Runnable::run,
             TimeSlices.of(events.loop()),
-            new PipelineLimits(replica),
+            new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             accounts);
     this.followers =
         List.of(
@@ -92,12 +91,11 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   @Override
   public void execute(Call call) {
     call.client().setUser(GUEST);
-    call.spec().ifPresent(spec -> call.client().setLastCommand(spec.fullName(call.arguments())));
+    call.client().setLastCommand(call.command().name());
     call.run(
         () ->
             refusal(call)
-                .ifPresentOrElse(
-                    call::reject, () -> call.spec().orElseThrow().handler().accept(call)));
+                .ifPresentOrElse(call::reject, () -> call.command().handler().accept(call)));
   }
 
   private static Optional<Reply> refusal(Call call) {

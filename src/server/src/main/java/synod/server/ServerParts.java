@@ -166,13 +166,19 @@ final class ServerParts implements AutoCloseable {
     this.tracking = new Tracking(replica, memory, loop);
     this.sentinel = new SentinelCommands(replica, settings, pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);
+    var monitor = new CommandMonitor(replica.self(), stats, commands, loop);
+    running.follow(monitor::apply);
+    var locks = new LockHolders(replica, loop);
+    var transactions = new TransactionCommands(replica, store, events);
+    addRedisCommands(replica, pubSub, monitor, transactions);
+    addSynodCommands(replica, pubSub, locks);
     this.shared =
         new ConnectionHandler.Shared(
             settings,
             connections,
             commands,
             holds,
-            executor(replica, pubSub),
+            new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit),
             pubSub,
             tracking,
             events,
@@ -180,9 +186,9 @@ final class ServerParts implements AutoCloseable {
             store::requestLimits,
             loop.worker("slow-reads"),
             TimeSlices.of(loop),
-            new PipelineLimits(replica),
+            new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             memory);
-    List.of(users, blocked, pubSub, tracking).forEach(events::add);
+    List.of(monitor, users, blocked, pubSub, tracking).forEach(events::add);
   }
 
   /** Connects the parts with the replica. From here on they belong to the event loop. */
@@ -223,13 +229,8 @@ final class ServerParts implements AutoCloseable {
     }
   }
 
-  /** Fills the table of commands. */
-  private CommandExecutor executor(Replica replica, PubSub pubSub) {
-    var monitor = new CommandMonitor(replica.self(), stats, commands, loop);
-    events.add(monitor);
-    running.follow(monitor::apply);
-    var locks = new LockHolders(replica, loop);
-    var transactions = new TransactionCommands(replica, store, events);
+  private void addRedisCommands(
+      Replica replica, PubSub pubSub, CommandMonitor monitor, TransactionCommands transactions) {
     var subscriptions = new PubSubCommands(pubSub, subscribers, store);
     commands.add(store.specs());
     commands.add(List.of(store.databases().spec()));
@@ -251,14 +252,17 @@ final class ServerParts implements AutoCloseable {
     commands.add(saves.specs());
     InfoText info = info(replica, pubSub, role, saves);
     commands.add(new ServerCommands(commands, info, stats).specs());
-    var eviction = new CacheCommands(replica, settings);
-    var config = new ConfigCommands(settings, running, access, eviction, notifications);
-    commands.addBelow("config", config.belowConfig());
     commands.add(List.of(new CommandCommands(commands).spec()));
     commands.addBelow("memory", new MemoryCommands(replica, stats, memory).specs());
     commands.add(new SlowLogCommands(monitor).specs());
     commands.add(
         new MonitoringCommands(monitor, replica.flightRecorder().slowSyncs(), commands).specs());
+  }
+
+  private void addSynodCommands(Replica replica, PubSub pubSub, LockHolders locks) {
+    var eviction = new CacheCommands(replica, settings);
+    var config = new ConfigCommands(settings, running, access, eviction, notifications);
+    commands.addBelow("config", config.belowConfig());
     var synod = new SynodCommands(replica, store, stats.eventsDropped, costs, pause);
     commands.add(synod.specs());
     commands.addBelow("synod", new AdminCommands(replica).specs());
@@ -276,7 +280,6 @@ final class ServerParts implements AutoCloseable {
             .specs());
     commands.addBelow("synod", store.specsBelow("synod"));
     commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());
-    return new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
   }
 
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {

@@ -3,7 +3,7 @@
  * It does not depend on Akka or on the consensus protocol.
  *
  * <pre>{@code
- * bytes -> ConnectionHandler -> ConnectionReader --------> RequestQueue
+ * bytes -> ConnectionHandler -> ConnectionReader -> Admission -> RequestQueue
  *                                                                      |
  *                            CommandSpec.handler <- CommandExecutor <--+
  *                                    | Call.answer

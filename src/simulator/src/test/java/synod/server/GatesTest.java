@@ -82,6 +82,18 @@ public final class GatesTest extends SimulatedFixture {
   }
 
   @Test
+  void theListOfClientsNamesTheGateAtWhichAClientWaits() {
+    waiting("BLPOP", "jobs", "0").call("PING");
+    ask("CLIENT", "PAUSE", "1000", "WRITE");
+    connect().call("SET", "a", "1");
+
+    List<String> gates =
+        ask("CLIENT", "LIST").lines().map(line -> line.replaceAll(".* lib-ver= ?", "")).toList();
+
+    assertEquals(List.of("waits-for=order", "waits-for=hold", ""), gates);
+  }
+
+  @Test
   public void largeReadsBeforeAWriteStayWithinThePlan() {
     startWithClientMemory(4 * MIB);
     TestClient client = connect();

@@ -198,7 +198,7 @@ public final class MemberCommands {
   }
 
   private void change(MemberPlan plan, Set<ReplicaId> needed, Call call, Reply done) {
-    call.setNote(plan.next().describe());
+    call.profile().setNote(plan.next().describe());
     boolean allStay = plan.next().ids().containsAll(replica.members().ids());
     replica.change(
         plan.next(),

@@ -55,7 +55,7 @@ record Act(
   /** A command of a client, with all its arguments. */
   record Request(CommandSpec spec, List<Bytes> arguments) {
     Act answered(Author author, Place place, Reply reply, String note) {
-      String name = spec.fullName(arguments);
+      String name = spec.resolve(arguments).name();
       List<Bytes> rest = arguments.subList(name.contains("|") ? 2 : 1, arguments.size());
       Result result = Result.of(reply);
       String detail = reply instanceof Reply.Failure error ? error.text() : note;

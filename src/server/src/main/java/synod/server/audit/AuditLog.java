@@ -43,20 +43,20 @@ public final class AuditLog implements AutoCloseable {
 
   /** Follows a call that is about to run, or to be refused. A stranger can do nothing. */
   public void watch(Call call) {
-    if (call.spec().isEmpty() || call.client().user().isEmpty()) {
+    Client client = call.client();
+    if (client.user().isEmpty()) {
       return;
     }
-    CommandSpec spec = call.spec().get();
     if (call.has(Trait.RUNS_QUEUED)) {
-      watchTransaction(call, call.client().transaction().all());
+      watchTransaction(call, client.transaction().all());
     } else if (call.has(Trait.RUNS_SCRIPT)) {
-      Author author = author(call.client());
-      observe(call, reply -> logScripts(author, call.clearings()));
-    } else if (spec.isAct(call.arguments())) {
-      Author author = author(call.client());
-      Request request = new Request(spec, call.arguments());
+      Author author = author(client);
+      observe(call, reply -> logScripts(author, call.profile().clearings()));
+    } else if (call.isAct()) {
+      Author author = author(client);
+      Request request = new Request(call.spec().orElseThrow(), call.arguments());
       Place place = new Place(call.database(), "");
-      observe(call, reply -> log(request.answered(author, place, reply, call.note())));
+      observe(call, reply -> log(request.answered(author, place, reply, call.profile().note())));
     }
   }
 
@@ -76,7 +76,7 @@ public final class AuditLog implements AutoCloseable {
     observe(
         exec,
         reply -> {
-          List<Clearing> ofScripts = new ArrayList<>(exec.clearings());
+          List<Clearing> ofScripts = new ArrayList<>(exec.profile().clearings());
           for (Queued queued : acts) {
             Place place = new Place(queued.database(), "transaction");
             Act act = queued.request().answered(author, place, replyTo(queued, reply), "");
@@ -104,7 +104,7 @@ public final class AuditLog implements AutoCloseable {
       Optional<CommandSpec> spec = commands.find(arguments.get(0));
       if (spec.isPresent() && spec.get().usage().name().equals("select")) {
         database = (int) Decimal.parse(arguments.get(1)).orElse(database);
-      } else if (spec.isPresent() && spec.get().isAct(arguments)) {
+      } else if (spec.isPresent() && spec.get().resolve(arguments).isAct(arguments)) {
         acts.add(new Queued(i, new Request(spec.get(), arguments), database));
       }
     }

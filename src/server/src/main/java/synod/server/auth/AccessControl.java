@@ -189,7 +189,7 @@ public final class AccessControl {
         ? Optional.empty()
         : user.check(
             new User.Request(
-                spec.fullName(arguments), resolved.usage(), new Arguments(arguments), database));
+                resolved.name(), resolved.usage(), new Arguments(arguments), database));
   }
 
   /** Whether a client may run a command that it has not asked for. */

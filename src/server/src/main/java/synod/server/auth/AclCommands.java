@@ -301,7 +301,7 @@ public final class AclCommands {
                         "Command '" + Arguments.quoted(arguments.get(0)) + "' not found"));
     if (!spec.resolve(arguments).usage().accepts(arguments.size())) {
       throw CommandError.of(
-          "wrong number of arguments for '" + spec.fullName(arguments) + "' command");
+          "wrong number of arguments for '" + spec.resolve(arguments).name() + "' command");
     }
     call.answer(
         access

@@ -58,7 +58,7 @@ enum Freshness {
     if (call.has(Trait.USES_SESSION)) {
       return hasUsers ? REQUIRED : OF_LOGIN;
     }
-    Usage usage = spec.resolve(call.arguments()).usage();
+    Usage usage = call.command().usage();
     if (usage.kind().isWrite() || call.has(Trait.RIDES) || usage.isIn(Category.TRANSACTION)) {
       return OF_LOGIN;
     }
@@ -66,8 +66,8 @@ enum Freshness {
       boolean onlyGreets = call.has(Trait.GREETS) && call.size() <= 2;
       return onlyGreets ? ANY : PREFERRED;
     }
-    if (spec.isAct(call.arguments())) {
-      return ofAct(call, spec.fullName(call.arguments()), hasUsers);
+    if (call.isAct()) {
+      return ofAct(call, call.command().name(), hasUsers);
     }
     boolean isExempt = isHarmless(spec, usage) || (avoidsRoundTrip(call) && !wasPaused);
     return hasUsers && !isExempt ? PREFERRED : ANY;

@@ -3,7 +3,6 @@ package synod.server.call;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
-import synod.base.Clearing;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.commands.Arguments;
@@ -19,10 +17,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
-import synod.heap.Account;
-import synod.store.log.Command;
 import synod.store.log.CommandId;
-import synod.store.log.Outcome;
 
 /**
  * One request, from its arrival until its reply is written.
@@ -43,19 +38,22 @@ public final class Call {
   private static final Logger LOG = LoggerFactory.getLogger(Call.class);
 
   private final Connection connection;
+  private final Client client;
   private final Request request;
+  private final List<Bytes> arguments;
   private final Optional<CommandSpec> spec;
+  private final CommandSpec command;
   private final Kind kind;
-  private final Set<Trait> traits;
+  private final long traits;
+  private final Reservation reservation;
+  private final CallProfile profile;
 
   /** The call whose reply is written: this one, unless it is a part. */
   private final Call whole;
 
   private Optional<CommandId> commandId = Optional.empty();
   private final long arrivedAt;
-  private long workBegan;
   private boolean rejected;
-  private boolean isConfirmed;
   private boolean isSilent;
   private int protocol;
   private int database;
@@ -63,17 +61,7 @@ public final class Call {
   private @Nullable Consumer<Boolean> afterSending;
   private @Nullable Reply reply;
   private @Nullable Continuation continuation;
-
-  /** What was written to the log for this call, for {@code Costs}. */
-  private Optional<Command> written = Optional.empty();
-
-  private List<Clearing> clearings = List.of();
   private List<Call> carried = List.of();
-  private String note = "";
-  private long cost;
-  private long commandBytes;
-  private long answerBytes;
-  private long readNanos;
   private Optional<Reply.Failure> readFailure = Optional.empty();
 
   private record Continuation(Consumer<Reply> step, @Nullable Continuation rest) {}
@@ -85,19 +73,32 @@ public final class Call {
 
   private Call(
       Connection connection, Request request, Optional<CommandSpec> spec, @Nullable Call whole) {
-    this.arrivedAt = connection.readAt();
-    this.workBegan = arrivedAt;
     this.connection = connection;
+    this.client = connection.client();
+    this.arrivedAt = connection.readAt();
     this.request = request;
+    this.arguments = request.arguments();
     this.spec = spec;
+    CommandSpec parent = spec.orElse(CommandSpec.UNKNOWN);
+    this.command = parent.resolve(arguments);
+    this.kind = command.kind(arguments);
+    this.traits = parent.traits() | command.traits();
     this.whole = whole == null ? this : whole;
-    this.kind = spec.isPresent() ? spec.get().kind(request.arguments()) : Kind.LOCAL;
-    this.traits = spec.isPresent() ? spec.get().traits(request.arguments()) : Set.of();
+    this.profile = whole == null ? new CallProfile(arrivedAt) : whole.profile;
+    this.reservation =
+        whole == null ? new Reservation(client.memory(), request.bytes()) : whole.reservation;
+  }
+
+  /** Copies the client's present settings. A later HELLO or SELECT does not affect this call. */
+  public void start() {
+    protocol = client.protocol();
+    database = client.database();
+    isSilent = !client.takesReply();
   }
 
   /** The call of a command within this request. {@code then} gets its reply. */
-  public Call part(Request inner, Optional<CommandSpec> command, Consumer<Reply> then) {
-    Call part = new Call(connection, inner, command, whole);
+  public Call part(Request inner, Optional<CommandSpec> named, Consumer<Reply> then) {
+    Call part = new Call(connection, inner, named, whole);
     part.protocol = protocol;
     part.database = database;
     part.continueWith(then);
@@ -136,8 +137,27 @@ public final class Call {
     return request;
   }
 
+  /** The command that the first argument names; empty if it is unknown. */
   public Optional<CommandSpec> spec() {
     return spec;
+  }
+
+  /** The subcommand if the request names one, and otherwise the command. */
+  public CommandSpec command() {
+    return command;
+  }
+
+  /** Whether the audit log records the request as the act of an operator. */
+  public boolean isAct() {
+    return command.isAct(arguments);
+  }
+
+  public Reservation reservation() {
+    return reservation;
+  }
+
+  public CallProfile profile() {
+    return profile;
   }
 
   public Kind kind() {
@@ -146,11 +166,11 @@ public final class Call {
 
   /** Whether the command is known, and has the trait. */
   public boolean has(Trait trait) {
-    return traits.contains(trait);
+    return (traits & CommandSpec.bit(trait)) != 0;
   }
 
   public Client client() {
-    return connection.client();
+    return client;
   }
 
   public Connection connection() {
@@ -158,16 +178,16 @@ public final class Call {
   }
 
   public List<Bytes> arguments() {
-    return request.arguments();
+    return arguments;
   }
 
   /** The number of arguments. */
   public int size() {
-    return request.arguments().size();
+    return arguments.size();
   }
 
   public Bytes argument(int index) {
-    return request.arguments().get(index);
+    return arguments.get(index);
   }
 
   public String text(int index) {
@@ -176,12 +196,12 @@ public final class Call {
 
   /** Whether an argument equals a keyword; case does not matter. */
   public boolean is(int index, String keyword) {
-    return text(index).equalsIgnoreCase(keyword);
+    return new Arguments(arguments).is(index, keyword);
   }
 
   /** The arguments from this index on. */
   public List<Bytes> from(int index) {
-    return request.arguments().subList(index, size());
+    return arguments.subList(index, size());
   }
 
   public List<String> textsFrom(int index) {
@@ -198,7 +218,7 @@ public final class Call {
     return Arguments.quoted(argument(index));
   }
 
-  /** Sets the RESP version of the reply. A later HELLO in the pipeline must not change it. */
+  /** Sets the RESP version of the reply. */
   public void useProtocol(int version) {
     protocol = version;
   }
@@ -207,7 +227,6 @@ public final class Call {
     return protocol;
   }
 
-  /** Sets the database of the command. A later SELECT in the pipeline must not change it. */
   public void useDatabase(int number) {
     database = number;
   }
@@ -225,78 +244,16 @@ public final class Call {
     isSilent = silent;
   }
 
-  /** The call sends this command to the log. */
-  public void writes(Command command) {
-    written = Optional.of(command);
-    whole.written = whole.written.isPresent() ? whole.written : written;
-  }
-
-  /** Empty if the call only reads. */
-  public Optional<Command> written() {
-    return written;
-  }
-
-  /** Notes what a command of this call has cost, and what it has cleared. */
-  void hasRun(Outcome.Done done) {
-    whole.isConfirmed = true;
-    whole.cost = done.cost() > 0 ? done.cost() : whole.cost;
-    whole.clearings = done.clearings().isEmpty() ? whole.clearings : done.clearings();
-  }
-
-  /** Whether a quorum has confirmed a read of this call, or chosen a write. */
-  public boolean isConfirmed() {
-    return isConfirmed;
-  }
-
-  public long cost() {
-    return cost;
-  }
-
-  /** What the command has done to whole databases, also through scripts. */
-  public List<Clearing> clearings() {
-    return whole.clearings;
-  }
-
-  /** Adds to the line that the call gets in the log of operators' acts. */
-  public void setNote(String text) {
-    note = text;
-  }
-
-  public String note() {
-    return note;
-  }
-
   /** A read of the state for this call has given this reply. */
   public void hasRead(Reply answer, long nanos) {
     shareWithCarried(answer);
-    readNanos += nanos;
+    profile.addRead(nanos);
     readFailure = answer instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
-  }
-
-  /** How long the reads of this call have taken. */
-  public long readNanos() {
-    return readNanos;
   }
 
   /** The error that the client got. A read may fail after {@link #answer}. */
   public Optional<Reply.Failure> failure() {
     return reply instanceof Reply.Failure failure ? Optional.of(failure) : readFailure;
-  }
-
-  /** So many bytes of the request wait for the replica until the call is answered. */
-  public void countAsCommand(long bytes) {
-    client().memory().move(Account.REQUESTS, Account.COMMANDS, bytes - commandBytes);
-    commandBytes = bytes;
-  }
-
-  /** So many bytes of its reply are in memory until it is written. */
-  public void countAnswer(long bytes) {
-    client().memory().add(Account.ANSWERS, bytes);
-    whole.answerBytes += bytes;
-  }
-
-  public long answerBytes() {
-    return answerBytes;
   }
 
   /** Adds an action that runs once the reply has been written. */
@@ -311,10 +268,9 @@ public final class Call {
             };
   }
 
-  public void runAfterAnswer() {
-    if (answerBytes > 0) {
-      countAnswer(-answerBytes);
-    }
+  /** The reply has been written. */
+  public void finish() {
+    reservation.release();
     if (afterAnswer != null) {
       afterAnswer.run();
     }
@@ -340,16 +296,6 @@ public final class Call {
 
   public boolean rejected() {
     return rejected;
-  }
-
-  /** The client has waited until now for something that was not there. */
-  public void endWait() {
-    workBegan = connection.loop().now();
-  }
-
-  /** Since when the store has worked on the call, by the clock of the loop. */
-  public long workBegan() {
-    return workBegan;
   }
 
   /** The arrival of the request, by the clock of the loop. */
@@ -391,8 +337,8 @@ public final class Call {
     } else if (reply == null) {
       reply = answer;
       shareWithCarried(answer);
-      if (commandBytes > 0) {
-        countAsCommand(0);
+      if (whole == this) {
+        reservation.answered();
       }
       connection.wake();
     }
@@ -450,9 +396,9 @@ public final class Call {
     }
   }
 
-  /** Empty until the call is answered. */
-  public Optional<Reply> reply() {
-    return Optional.ofNullable(reply);
+  /** {@link Reply#NOTHING} until the call is answered. */
+  public Reply reply() {
+    return reply == null ? Reply.NOTHING : reply;
   }
 
   public boolean answered() {

@@ -104,9 +104,12 @@ public final class Client {
     return address;
   }
 
+  /** The name of an unknown command is empty, and is ignored. */
   public void setLastCommand(String command) {
-    lastCommand = command;
-    quirks.sends(command);
+    if (!command.isEmpty() && !command.equals(lastCommand)) {
+      lastCommand = command;
+      quirks.sends(command);
+    }
   }
 
   public String lastCommand() {

@@ -1,10 +1,8 @@
 package synod.server.call;
 
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
@@ -21,18 +19,45 @@ import synod.commands.usage.Usage.Kind;
 /**
  * A command of the server: its usage, its handler and its statistics.
  *
+ * @param name for a subcommand, with its parent: {@code client|list}
  * @param subcommands empty if the command has none
  * @param isQuestion whether these arguments only ask, although the command can be an act
+ * @param traits those of the usage, as a bit set
  */
 public record CommandSpec(
+    String name,
     Usage usage,
     Consumer<Call> handler,
     Optional<Subcommands> subcommands,
     CommandStats stats,
-    Predicate<List<Bytes>> isQuestion) {
+    Predicate<List<Bytes>> isQuestion,
+    long traits) {
+
+  /** Stands for a command that no table has. It is never run or counted. */
+  static final CommandSpec UNKNOWN = local("", -1, "", call -> {});
 
   public CommandSpec(Usage usage, Consumer<Call> handler, Optional<Subcommands> subcommands) {
-    this(usage, handler, subcommands, new CommandStats(), arguments -> false);
+    this(
+        usage.name(),
+        usage,
+        handler,
+        subcommands,
+        new CommandStats(),
+        arguments -> false,
+        bits(usage));
+  }
+
+  private static long bits(Usage usage) {
+    long bits = usage.isIn(Category.OPERATOR) ? bit(Trait.AUDITED) : 0;
+    for (Trait trait : usage.traits()) {
+      bits |= bit(trait);
+    }
+    return bits;
+  }
+
+  @SuppressWarnings("EnumOrdinal") // the order is not stored
+  static long bit(Trait trait) {
+    return 1L << trait.ordinal();
   }
 
   public CommandSpec(Usage usage, Consumer<Call> handler) {
@@ -83,18 +108,20 @@ public record CommandSpec(
   }
 
   private CommandSpec withUsage(Usage other) {
-    return new CommandSpec(other, handler, subcommands, stats, isQuestion);
+    return new CommandSpec(name, other, handler, subcommands, stats, isQuestion, bits(other));
+  }
+
+  CommandSpec named(String full) {
+    return new CommandSpec(full, usage, handler, subcommands, stats, isQuestion, traits);
   }
 
   public CommandSpec onlyAsksIf(Predicate<List<Bytes>> question) {
-    return new CommandSpec(usage, handler, subcommands, stats, question);
+    return new CommandSpec(name, usage, handler, subcommands, stats, question, traits);
   }
 
-  /** Whether the request is an act of an operator, which the log records. */
+  /** Whether the audit log records this request. Ask the {@linkplain #resolve resolved} command. */
   public boolean isAct(List<Bytes> arguments) {
-    CommandSpec named = resolve(arguments);
-    return (named.usage.has(Trait.AUDITED) || named.usage.isIn(Category.OPERATOR))
-        && !named.isQuestion.test(arguments);
+    return (traits & bit(Trait.AUDITED)) != 0 && !isQuestion.test(arguments);
   }
 
   public Collection<CommandSpec> below() {
@@ -111,34 +138,16 @@ public record CommandSpec(
     return usage.has(trait) || resolve(arguments).usage.has(trait);
   }
 
-  /** The traits of this command, and those of the subcommand that the request names. */
-  Set<Trait> traits(List<Bytes> arguments) {
-    if (subcommands.isEmpty()) {
-      return usage.traits();
-    }
-    Set<Trait> both = EnumSet.copyOf(usage.traits());
-    both.addAll(resolve(arguments).usage.traits());
-    return both;
-  }
-
-  /** The name of a request, with its subcommand: {@code client|list}. */
-  public String fullName(List<Bytes> arguments) {
-    Optional<CommandSpec> below =
-        subcommands.isEmpty() ? Optional.empty() : subcommands.get().find(arguments);
-    return below.isEmpty() ? usage.name() : usage.name() + "|" + below.get().usage().name();
-  }
-
-  /** Nothing runs beside a request that waits. */
-  public Kind kind(List<Bytes> arguments) {
-    return Wait.of(usage, arguments, 0).isPresent()
-        ? Kind.EXCLUSIVE
-        : resolve(arguments).usage().kind();
+  /** Nothing runs beside a request that blocks. */
+  Kind kind(List<Bytes> arguments) {
+    return Wait.of(usage, arguments, 0).isPresent() ? Kind.EXCLUSIVE : usage.kind();
   }
 
   /** The error for a wrong number of arguments, or for an unknown subcommand. */
   public Optional<Reply> mistake(Call call) {
-    return usage.accepts(call.size())
-        ? subcommands.flatMap(parts -> parts.refusal(call))
-        : Optional.of(usage.wrongArity().reply());
+    if (!usage.accepts(call.size())) {
+      return Optional.of(usage.wrongArity().reply());
+    }
+    return subcommands.isEmpty() ? Optional.empty() : subcommands.get().refusal(call);
   }
 }

@@ -42,7 +42,7 @@ public final class CommandTable {
 
   /** Adds subcommands to a command that has some. */
   public void addBelow(String parent, List<CommandSpec> more) {
-    find(Bytes.utf8(parent)).flatMap(CommandSpec::subcommands).orElseThrow().table().add(more);
+    find(Bytes.utf8(parent)).flatMap(CommandSpec::subcommands).orElseThrow().add(more);
   }
 
   public Optional<CommandSpec> find(Bytes name) {
@@ -58,9 +58,7 @@ public final class CommandTable {
   public Map<String, CommandSpec> withSubcommands() {
     Map<String, CommandSpec> all = new TreeMap<>(specs);
     for (CommandSpec parent : specs.values()) {
-      for (CommandSpec sub : parent.below()) {
-        all.put(parent.usage().name() + "|" + sub.usage().name(), sub);
-      }
+      parent.below().forEach(sub -> all.put(sub.name(), sub));
     }
     return all;
   }

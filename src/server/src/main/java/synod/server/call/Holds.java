@@ -1,46 +1,39 @@
 package synod.server.call;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import synod.store.log.Outcome;
 
-/** The holds that are in force. A hold may end while it is asked, so each change makes a list. */
+/** The holds that are in force. A hold may end while it is asked, so each change makes an array. */
 public final class Holds implements Hold {
-  private List<Hold> all = List.of();
-  private List<Hold> permanent = List.of();
+  private Hold[] all = {};
+  private Hold[] permanent = {};
 
   /**
    * Adds a hold that sees each request which the others neither hold nor refuse. It must be quick.
    */
   public void addPermanent(Hold hold) {
-    permanent = Stream.concat(permanent.stream(), Stream.of(hold)).toList();
+    permanent = Stream.concat(Stream.of(permanent), Stream.of(hold)).toArray(Hold[]::new);
   }
 
   public void add(Hold hold) {
-    all = Stream.concat(all.stream(), Stream.of(hold)).distinct().toList();
+    all = Stream.concat(Stream.of(all), Stream.of(hold)).distinct().toArray(Hold[]::new);
   }
 
   public void remove(Hold hold) {
-    all = all.stream().filter(other -> !other.equals(hold)).toList();
+    all = Stream.of(all).filter(other -> !other.equals(hold)).toArray(Hold[]::new);
   }
 
   @Override
   public boolean admits(Call call) {
-    if (!all.isEmpty()) {
-      if (!admits(all, call)) {
-        return false;
-      }
-      if (refusal(all, call).isPresent()) {
-        return true;
-      }
-    }
-    return admits(permanent, call);
+    return all.length == 0
+        ? admits(permanent, call)
+        : admits(all, call) && (refusal(all, call).isPresent() || admits(permanent, call));
   }
 
-  private static boolean admits(List<Hold> holds, Call call) {
-    for (int i = 0; i < holds.size(); i++) {
-      if (!holds.get(i).admits(call)) {
+  private static boolean admits(Hold[] holds, Call call) {
+    for (Hold hold : holds) {
+      if (!hold.admits(call)) {
         return false;
       }
     }
@@ -53,10 +46,10 @@ public final class Holds implements Hold {
     return first.isPresent() ? first : refusal(permanent, call);
   }
 
-  private static Optional<Outcome> refusal(List<Hold> holds, Call call) {
+  private static Optional<Outcome> refusal(Hold[] holds, Call call) {
     Optional<Outcome> found = Optional.empty();
-    for (int i = 0; i < holds.size() && found.isEmpty(); i++) {
-      found = holds.get(i).refusal(call);
+    for (int i = 0; i < holds.length && found.isEmpty(); i++) {
+      found = holds[i].refusal(call);
     }
     return found;
   }

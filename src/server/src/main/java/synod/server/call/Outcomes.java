@@ -51,7 +51,7 @@ public final class Outcomes {
   public static Consumer<Outcome> toAny(Call call, Function<Answer, Reply> done) {
     return outcome -> {
       if (outcome instanceof Outcome.Done ended) {
-        call.hasRun(ended);
+        call.profile().hasRun(ended);
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> call.answer(ofOutcome(outcome, done)));

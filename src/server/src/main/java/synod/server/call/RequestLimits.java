@@ -1,21 +1,27 @@
 package synod.server.call;
 
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import synod.base.Level;
 import synod.heap.HeapPlan;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
 /**
- * The limits of one request, or of the commands of one transaction, at this moment.
+ * The limits of one request, or of the commands of one transaction.
  *
  * @param maxValue the bytes of an argument
  * @param maxBytes the bytes of all arguments
- * @param maxMemory the same with {@link #ARGUMENT_OVERHEAD} for each
+ * @param maxMemory the same with {@link #ARGUMENT_OVERHEAD} for each. A large heap raises it
  * @param awaitsUpgrade whether replicas of version 0.1 may still run, which take less
  */
 public record RequestLimits(
-    int maxValue, int maxArguments, int maxBytes, long maxMemory, boolean awaitsUpgrade) {
+    int maxValue,
+    int maxArguments,
+    int maxBytes,
+    long maxMemory,
+    LongSupplier heap,
+    boolean awaitsUpgrade) {
   /** The memory of an argument besides its bytes: an object, and a place in the list. */
   public static final int ARGUMENT_OVERHEAD = 32;
 
@@ -23,27 +29,21 @@ public record RequestLimits(
   private static final int OLD_MAX_ARGUMENTS = 16 << 10;
   private static final int OLD_MAX_QUEUED = 128 << 10;
 
-  /**
-   * Derives the limits from the settings and the cluster.
-   *
-   * @param level of the log; 0 if it has not begun
-   * @param heap the {@link HeapPlan#scale} of the smallest heap of all members, in bytes
-   */
-  public static RequestLimits of(ServerSettings.Limits limits, int level, long heap) {
-    int inFlight = Math.min(limits.maxPipelinedBytes(), limits.maxRequestBytes());
-    if (level == 0 || level >= Level.APPLIED_LIMITS) {
-      long memory = Math.max(2L * inFlight, HeapPlan.largestRequest(heap));
-      return new RequestLimits(
-          limits.maxValueBytes(), limits.maxElements(), limits.maxRequestBytes(), memory, false);
-    }
-    // Version 0.1 takes a larger value only with settings that have room for it.
-    boolean fits = (long) limits.maxKeyBytes() + limits.maxValueBytes() <= inFlight;
+  /** {@code heap}: the {@link HeapPlan#scale} of the smallest heap of all members, in bytes. */
+  public static RequestLimits of(ServerSettings.Limits limits, LongSupplier heap) {
+    long least = 2L * Math.min(limits.maxPipelinedBytes(), limits.maxRequestBytes());
     return new RequestLimits(
-        fits ? limits.maxValueBytes() : Math.min(limits.maxValueBytes(), OLD_MAX_VALUE),
-        Math.min(limits.maxElements(), OLD_MAX_ARGUMENTS),
-        inFlight,
-        inFlight,
-        true);
+        limits.maxValueBytes(), limits.maxElements(), limits.maxRequestBytes(), least, heap, false);
+  }
+
+  /** The limits below {@link Level#APPLIED_LIMITS}. */
+  public static RequestLimits beforeUpgrade(ServerSettings.Limits limits) {
+    int inFlight = Math.min(limits.maxPipelinedBytes(), limits.maxRequestBytes());
+    // Version 0.1 takes a larger value only if its settings allow it in flight.
+    boolean fits = (long) limits.maxKeyBytes() + limits.maxValueBytes() <= inFlight;
+    int value = fits ? limits.maxValueBytes() : Math.min(limits.maxValueBytes(), OLD_MAX_VALUE);
+    int arguments = Math.min(limits.maxElements(), OLD_MAX_ARGUMENTS);
+    return new RequestLimits(value, arguments, inFlight, inFlight, () -> 0, true);
   }
 
   /** Empty if an argument may have so many bytes. */
@@ -68,9 +68,13 @@ public record RequestLimits(
     if (memory - arguments * ARGUMENT_OVERHEAD > maxBytes) {
       return Optional.of(NotDone.of(Cause.LONG_REQUEST, maxBytes));
     }
-    return memory <= maxMemory
+    long allowed =
+        memory <= maxMemory
+            ? maxMemory
+            : Math.max(maxMemory, HeapPlan.largestRequest(heap.getAsLong()));
+    return memory <= allowed
         ? Optional.empty()
-        : Optional.of(NotDone.of(Cause.LONG_REQUEST_FOR_HEAP, maxMemory));
+        : Optional.of(NotDone.of(Cause.LONG_REQUEST_FOR_HEAP, allowed));
   }
 
   /**

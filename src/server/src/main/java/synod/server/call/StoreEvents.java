@@ -1,7 +1,7 @@
 package synod.server.call;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -44,7 +44,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
   private final EventLoop loop;
   private final Accounts accounts;
   private final ServerStats stats;
-  private final List<Listener> listeners = new ArrayList<>();
+  private Listener[] listeners = {};
   private final Queue<Runnable> queue = new ArrayDeque<>();
   private long queuedBytes;
   private long changes;
@@ -115,7 +115,8 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   /** Listeners get each event in the order in which they were added. */
   public void add(Listener listener) {
-    listeners.add(listener);
+    listeners = Arrays.copyOf(listeners, listeners.length + 1);
+    listeners[listeners.length - 1] = listener;
   }
 
   // ---------------------------------------------------------------- during apply
@@ -151,7 +152,9 @@ public final class StoreEvents implements KvStateMachine.Follower {
     loop.check();
     countExpired(events);
     stats.evictedKeys.add(events.evicted());
-    events.orphaned().forEach(this::count);
+    if (!events.orphaned().isEmpty()) {
+      events.orphaned().forEach(this::count);
+    }
     changes += events.changes().size();
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
@@ -183,10 +186,8 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   /** A slot removes the expired keys before it runs its commands. */
   private void countExpired(SlotEvents events) {
-    for (SlotEvents.KeyChange change : events.changes()) {
-      if (!change.event().equals("expired")) {
-        return;
-      }
+    List<SlotEvents.KeyChange> all = events.changes();
+    for (int i = 0; i < all.size() && all.get(i).event().equals("expired"); i++) {
       stats.expiredKeys.increment();
     }
   }

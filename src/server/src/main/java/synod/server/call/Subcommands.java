@@ -16,14 +16,17 @@ import synod.commands.usage.Usage.Kind;
  */
 public final class Subcommands {
   private final String parent;
-  private final CommandTable table;
+  private final CommandTable table = new CommandTable(List.of());
 
   /** {@code ofHelp} is the category of {@code HELP}. */
   public Subcommands(String parent, Category ofHelp, List<CommandSpec> specs) {
     this.parent = parent;
-    this.table = new CommandTable(specs);
-    table.add(
-        List.of(CommandSpec.local("help", 2, "Lists the subcommands", this::help).in(ofHelp)));
+    add(specs);
+    add(List.of(CommandSpec.local("help", 2, "Lists the subcommands", this::help).in(ofHelp)));
+  }
+
+  void add(List<CommandSpec> specs) {
+    table.add(specs.stream().map(spec -> spec.named(parent + "|" + spec.usage().name())).toList());
   }
 
   CommandTable table() {
@@ -41,25 +44,20 @@ public final class Subcommands {
     return arguments.size() > 1 ? table.find(arguments.get(1)) : Optional.empty();
   }
 
-  public void execute(Call call) {
-    refusal(call)
-        .ifPresentOrElse(
-            call::answer, () -> find(call.arguments()).orElseThrow().handler().accept(call));
+  private void execute(Call call) {
+    refusal(call).ifPresentOrElse(call::answer, () -> call.command().handler().accept(call));
   }
 
   /** The error for an unknown subcommand, or for a wrong number of arguments. */
   Optional<Reply> refusal(Call call) {
-    if (call.size() == 1) {
-      return Optional.empty();
-    }
-    Optional<Usage> usage = find(call.arguments()).map(CommandSpec::usage);
-    if (usage.isEmpty()) {
+    CommandSpec named = call.command();
+    if (call.size() > 1 && named.subcommands().isPresent()) {
       String help = "Try " + parent.toUpperCase(Locale.ROOT) + " HELP.";
       return Optional.of(Reply.error("unknown subcommand '" + call.quoted(1) + "'. " + help));
     }
-    return usage
-        .filter(known -> !known.accepts(call.size()))
-        .map(known -> known.named(parent + " " + known.name()).wrongArity().reply());
+    return named.usage().accepts(call.size())
+        ? Optional.empty()
+        : Optional.of(named.usage().named(named.name()).wrongArity().reply());
   }
 
   private void help(Call call) {

@@ -53,7 +53,7 @@ final class BlockedCall implements WaitingClient {
   @Override
   public void answer(Reply reply) {
     call.client().setWaiting(false);
-    call.endWait();
+    call.profile().endWait(call.connection().loop().now());
     if (reply.equals(Reply.NOTHING)) {
       call.afterAnswer(call.connection().endInput());
     }

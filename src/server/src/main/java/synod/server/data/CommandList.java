@@ -103,7 +103,7 @@ public final class CommandList {
     }
     if (usage(command).kind() != Kind.EXCLUSIVE && RedisCommands.find(arguments).isPresent()) {
       ofStore.add(words);
-    } else if (isRepeatable(usage(command)) && !spec.isAct(words)) {
+    } else if (isRepeatable(usage(command)) && !command.isAct()) {
       ofServer.add(new OfServer(all.size(), command.request(), command.spec()));
     } else {
       throw refusal(command, "the log cannot apply it exactly once");
@@ -116,11 +116,11 @@ public final class CommandList {
   }
 
   private static Usage usage(Call command) {
-    return command.spec().orElseThrow().resolve(command.arguments()).usage();
+    return command.command().usage();
   }
 
   private static CommandError refusal(Call command, String reason) {
-    String name = command.spec().orElseThrow().fullName(command.arguments());
+    String name = command.command().name();
     return CommandError.of("'" + name + "' is not allowed in SYNOD DO: " + reason);
   }
 

@@ -10,7 +10,6 @@ import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
-import synod.commands.usage.Trait;
 import synod.replica.api.ReplicatedStore;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
@@ -74,6 +73,9 @@ public final class DoCommand {
     CommandSpec spec = spec(arguments);
     Request request = new Request(arguments, call.request().bytes(), Optional.empty());
     Call carried = call.part(request, Optional.of(spec), call::answer);
+    if (!carried.kind().isWrite()) {
+      throw CommandError.of("SYNOD DO is for commands that change the store");
+    }
     carried.useCommandId(id);
     audit.watch(carried);
     Optional<Outcome.NotDone> unread = call.request().refusal();
@@ -102,9 +104,7 @@ public final class DoCommand {
     if (!spec.usage().accepts(arguments.size())) {
       throw spec.usage().wrongArity();
     }
-    if (!spec.kind(arguments).isWrite()) {
-      throw CommandError.of("SYNOD DO is for commands that change the store");
-    }
+
     return spec;
   }
 
@@ -162,7 +162,7 @@ public final class DoCommand {
   }
 
   private static boolean isNumbered(Call call) {
-    return call.has(Trait.CARRIES_COMMANDS) && call.size() > FIRST_ARGUMENT + 1 && call.is(1, "do");
+    return call.command().name().equals("synod|do") && call.size() > FIRST_ARGUMENT + 1;
   }
 
   // ---------------------------------------------------------------- arguments

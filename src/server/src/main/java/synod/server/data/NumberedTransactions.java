@@ -104,7 +104,7 @@ public final class NumberedTransactions {
       check(call, commands);
       store.write(call, transaction, reply -> reply);
     } catch (CommandError refusal) {
-      new NumberedCommand(replica, store.access(), call, reply -> StoreAccess.held(call, reply))
+      new NumberedCommand(replica, store.access(), call, call.reservation()::keep)
           .refuse(transaction, refusal.text(), false);
     }
   }
@@ -136,7 +136,7 @@ public final class NumberedTransactions {
             replica,
             store.access(),
             call,
-            first -> isWhole.test(first) ? StoreAccess.held(call, first) : INCOMPLETE)
+            first -> isWhole.test(first) ? call.reservation().keep(first) : INCOMPLETE)
         .refuseUnread(reason);
   }
 }

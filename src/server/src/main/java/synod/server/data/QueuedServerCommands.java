@@ -57,13 +57,12 @@ final class QueuedServerCommands {
         () ->
             access
                 .refusalOfQueued(call)
-                .ifPresentOrElse(
-                    call::answer, () -> next.spec().orElseThrow().handler().accept(call)));
+                .ifPresentOrElse(call::answer, () -> call.command().handler().accept(call)));
   }
 
   private void answered(int place, Reply reply) {
     Reply value = reply instanceof Reply.Deferred later ? later.read().get() : reply;
-    replies.add(place, StoreAccess.held(exec, value));
+    replies.add(place, exec.reservation().keep(value));
     runNext();
   }
 }

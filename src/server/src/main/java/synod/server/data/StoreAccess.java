@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.Arguments;
@@ -20,11 +19,11 @@ import synod.commands.usage.Category;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
-import synod.heap.Account;
 import synod.heap.HeapPlan;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
+import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
@@ -35,21 +34,14 @@ import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
-import synod.store.log.ReplyCodec;
 
 /** Runs the commands of the replicated store. */
 public final class StoreAccess {
-  /** A connection has at most a MiB of smaller replies that wait. */
-  private static final int LARGE_REPLY = 2048;
-
-  private static final Reply DROPPED =
-      new Reply.Failure(
-          "ANSWERLOST it was done; too many large replies wait for their clients, so this one was"
-              + " dropped");
 
   private final ReplicatedStore replica;
   private final AccessControl access;
   private final ServerSettings.Limits limits;
+  private final RequestLimits requestLimits;
   private final StoreRead.Starter reads;
   private final DatabaseSelection databases;
   private final BlockedClients blocked;
@@ -69,6 +61,7 @@ public final class StoreAccess {
     this.replica = replica;
     this.access = access;
     this.limits = limits;
+    this.requestLimits = RequestLimits.of(limits, this::heapScale);
     this.reads = reads;
   }
 
@@ -123,12 +116,15 @@ public final class StoreAccess {
 
   private void execute(Call call, RedisCommand command) {
     Usage usage = command.usage();
-    requireLevel(command);
-    requireLevelOfOptions(call);
-    databases.requireLevel(call.database());
+    int level = replica.level();
+    if (level != 0 && level != Level.NEWEST) {
+      requireLevel(command);
+      requireLevelOfOptions(call, level);
+      databases.requireLevel(call.database());
+    }
     usage.check(new Arguments(call.arguments()), limits.maxKeyBytes());
     boolean isRead = usage.kind() == Usage.Kind.READ;
-    CallLimits limits = databases.limitsOf(usage, isRead ? limitsOfRead(call) : limits(call));
+    CallLimits limits = databases.limitsOf(usage, limits(call, level, isRead));
     if (call.kind() == Usage.Kind.EXCLUSIVE) {
       Wait wait = Wait.of(usage, call.arguments(), call.database()).orElseThrow();
       blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait);
@@ -150,11 +146,7 @@ public final class StoreAccess {
   }
 
   /** The log would only answer that the number of arguments is wrong. */
-  private void requireLevelOfOptions(Call call) {
-    int level = replica.level();
-    if (level == 0 || level == Level.NEWEST) {
-      return;
-    }
+  private void requireLevelOfOptions(Call call, int level) {
     Optional<Usage> old =
         ByLevel.command(new Arguments(call.arguments()), Rules.of(level)).map(RedisCommand::usage);
     if (old.isPresent() && old.get().arity() > 0 && call.size() > old.get().arity()) {
@@ -166,29 +158,39 @@ public final class StoreAccess {
 
   /** The limits that the log remembers with a command. */
   public CallLimits limits(Call call) {
-    return limits(call, access.userOfWrite(call.client(), replica.level()));
+    return limits(call, replica.level(), false);
   }
 
   /** The user may be limited by the time the read runs, and then must not see all keys. */
   CallLimits limitsOfRead(Call call) {
-    return limits(call, access.userOfRead(call.client(), replica.level()));
+    return limits(call, replica.level(), true);
   }
 
-  private CallLimits limits(Call call, Bytes user) {
+  private CallLimits limits(Call call, int level, boolean isRead) {
+    Client client = call.client();
     return new CallLimits(
         limits.maxKeyBytes(),
-        requestLimits().maxValue(),
+        requestLimits(level).maxValue(),
         replica.room(),
-        user,
+        isRead ? access.userOfRead(client, level) : access.userOfWrite(client, level),
         call.database(),
         Databases.DEFAULT_COUNT);
   }
 
   /** The limits of a request that begins now. */
   public RequestLimits requestLimits() {
+    return requestLimits(replica.level());
+  }
+
+  private RequestLimits requestLimits(int level) {
+    return level == 0 || level >= Level.APPLIED_LIMITS
+        ? requestLimits
+        : RequestLimits.beforeUpgrade(limits);
+  }
+
+  private long heapScale() {
     long heap = Math.min(replica.heap(), replica.state().capacity().heap());
-    return RequestLimits.of(
-        limits, replica.level(), new HeapPlan(heap, replica.state().memory()).scale());
+    return new HeapPlan(heap, replica.state().memory()).scale();
   }
 
   public DatabaseSelection databases() {
@@ -215,29 +217,15 @@ public final class StoreAccess {
   /** {@code done} converts the reply of the command. */
   public void write(Call call, Command command, UnaryOperator<Reply> done) {
     databases.requireLevel(call.database());
-    UnaryOperator<Reply> held = reply -> done.apply(held(call, reply));
-    call.writes(command);
-    call.client().tracker().ifPresent(tracker -> tracker.writes(call, command));
+    UnaryOperator<Reply> held = reply -> done.apply(call.reservation().keep(reply));
+    call.profile().writes(command);
+    if (call.client().tracker().isPresent()) {
+      call.client().tracker().get().writes(call, command);
+    }
     if (call.commandId().isPresent()) {
       new NumberedCommand(replica, access, call, held).execute(command, writes);
     } else {
       writes.write(call, command, Outcomes.to(call, held));
     }
-  }
-
-  /** Unlike that of a read, the reply of a write is in memory until its client takes it. */
-  static Reply held(Call call, Reply reply) {
-    if (reply instanceof Reply.Simple || reply instanceof Reply.Int) {
-      return reply;
-    }
-    long size = ReplyCodec.size(reply);
-    if (size <= LARGE_REPLY) {
-      return reply;
-    }
-    if (!call.client().memory().mayTake(Account.ANSWERS, size)) {
-      return DROPPED;
-    }
-    call.countAnswer(size);
-    return reply;
   }
 }

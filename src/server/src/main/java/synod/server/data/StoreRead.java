@@ -19,10 +19,11 @@ import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
 import synod.store.log.ScriptGrant;
+import synod.transport.Clock;
 
 /**
  * A command or transaction that only reads the store. It runs when the client can receive the
- * reply, so that the value does not wait in memory, unless it has ridden on a later write: see
+ * reply, so that the value does not wait in memory, unless it was piggybacked on a later write: see
  * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
  * the head of its connection, and runs again after a slot. A long script gets its reply from a
  * trial.
@@ -32,6 +33,7 @@ import synod.store.log.ScriptGrant;
  */
 public final class StoreRead {
   private final Call call;
+  private final Clock clock;
   private final Query query;
   private final Starter shared;
   private final Optional<ClientTracker> tracker;
@@ -44,6 +46,7 @@ public final class StoreRead {
     this.admitted = call.client().user().orElseThrow();
     this.versionOfUsers = starter.access.users().version();
     this.call = call;
+    this.clock = call.connection().loop();
     this.query = query;
     this.shared = starter;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
@@ -78,19 +81,19 @@ public final class StoreRead {
       tracker.get().track(query.keys());
     }
     shared.cacheReads.count(call, query);
-    long began = call.connection().loop().now();
+    long began = clock.now();
     Reply reply =
         call.has(Trait.RUNS_SCRIPT)
             ? shared.trials.readAtOnce(call, read)
             : read.reply(shared.replica.state());
-    return counted(reply, call.connection().loop().now() - began);
+    return counted(reply, clock.now() - began);
   }
 
   /** Runs on another thread, so it leaves the counting to the event loop. */
   private Reply readSlowly(Reply.Slow slow) {
-    long began = call.connection().loop().now();
+    long began = clock.now();
     Reply reply = slow.read().get();
-    long nanos = call.connection().loop().now() - began;
+    long nanos = clock.now() - began;
     return new Reply.Deferred(() -> counted(reply, nanos));
   }
 
@@ -111,7 +114,9 @@ public final class StoreRead {
       shared.replica.readAfterSlot(read.again());
     } else {
       countKeys(call, reply);
-      call.carried().forEach(part -> part.reply().ifPresent(own -> countKeys(part, own)));
+      if (!call.carried().isEmpty()) {
+        call.carried().forEach(part -> countKeys(part, part.reply()));
+      }
     }
     return reply;
   }
@@ -126,12 +131,12 @@ public final class StoreRead {
   }
 
   private void beginTrial(Consumer<Reply> then) {
-    long began = call.connection().loop().now();
+    long began = clock.now();
     shared.trials.read(
         call,
         read,
         reply -> {
-          long nanos = call.connection().loop().now() - began;
+          long nanos = clock.now() - began;
           then.accept(new Reply.Deferred(() -> counted(reply, nanos)));
         });
   }

@@ -131,7 +131,7 @@ public final class TransactionCommands {
 
   private Optional<Reply> refusal(Call call, Optional<RedisCommand> ofStore, Transaction queued) {
     if (ofStore.isEmpty() && NOT_QUEUEABLE.stream().anyMatch(call::has)) {
-      String name = call.spec().orElseThrow().fullName(call.arguments());
+      String name = call.command().name();
       return Optional.of(Reply.error("Command '" + name + "' not allowed inside a transaction"));
     }
     try {

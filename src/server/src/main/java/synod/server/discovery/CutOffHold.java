@@ -103,8 +103,8 @@ public final class CutOffHold implements Hold {
   /** An earlier copy of {@code SYNOD DO} may be done. */
   private static boolean getsError(Call call) {
     return call.client().quirks().missesClosing()
-        && usageOf(call).kind() != Kind.EXCLUSIVE
-        && call.written().isEmpty()
+        && call.command().usage().kind() != Kind.EXCLUSIVE
+        && call.profile().written().isEmpty()
         && !call.is(0, "synod")
         && call.connection().unanswered().count() == 1;
   }
@@ -115,10 +115,7 @@ public final class CutOffHold implements Hold {
   }
 
   private static boolean isOfOperator(Call call) {
-    return usageOf(call).isIn(Category.ADMIN) || usageOf(call).isIn(Category.OPERATOR);
-  }
-
-  private static Usage usageOf(Call call) {
-    return call.spec().orElseThrow().resolve(call.arguments()).usage();
+    Usage usage = call.command().usage();
+    return usage.isIn(Category.ADMIN) || usage.isIn(Category.OPERATOR);
   }
 }

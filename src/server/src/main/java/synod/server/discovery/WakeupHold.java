@@ -115,6 +115,6 @@ public final class WakeupHold implements Hold {
   private static boolean mayWrite(Call call) {
     return call.kind().isWrite()
         || (call.kind() == Kind.EXCLUSIVE && !call.has(Trait.LOGS_IN) && !call.has(Trait.ONLY_ASKS))
-        || call.spec().filter(spec -> spec.isAct(call.arguments())).isPresent();
+        || call.isAct();
   }
 }

@@ -57,13 +57,7 @@ public final class CommandCommands {
     return new CommandSpec(
         new Usage("command", -1, Kind.LOCAL, Keys.NONE, "The commands of this server")
             .in(Category.CONNECTION),
-        call -> {
-          if (call.size() == 1) {
-            commandInfo(call);
-          } else {
-            command.execute(call);
-          }
-        },
+        this::commandInfo,
         Optional.of(command));
   }
 

@@ -14,7 +14,6 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
-import synod.server.call.CommandSpec;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
 import synod.transport.EventLoop;
@@ -41,8 +40,7 @@ public final class Pause implements Hold {
     if (call.has(Trait.RUNS_QUEUED)) {
       return call.client().transaction().calls().stream().anyMatch(this::isWriteOfStore);
     }
-    List<Bytes> request = call.arguments();
-    return call.spec().filter(spec -> writes(spec.resolve(request).usage(), request)).isPresent();
+    return writes(call.command().usage(), call.arguments());
   }
 
   private boolean isWriteOfStore(List<Bytes> request) {
@@ -76,14 +74,14 @@ public final class Pause implements Hold {
   @Override
   public boolean admits(Call call) {
     return call.answered()
-        || call.spec().filter(spec -> passes(spec, call)).isPresent()
+        || passes(call)
         || (isOfWrites && !mayWrite(call))
         || remainingNanos() <= 0;
   }
 
-  private static boolean passes(CommandSpec spec, Call call) {
+  private static boolean passes(Call call) {
     return call.has(Trait.PASSES_PAUSE)
-        || (call.kind() == Kind.LOCAL && spec.fullName(call.arguments()).startsWith("synod|"));
+        || (call.kind() == Kind.LOCAL && call.command().name().startsWith("synod|"));
   }
 
   /** Names the pause in the status of this replica; empty if there is none. */

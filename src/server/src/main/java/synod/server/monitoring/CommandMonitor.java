@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.CalledCommands;
+import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.config.LiveSettings;
 import synod.diagnostics.LatencySpikes;
@@ -160,22 +161,24 @@ public final class CommandMonitor implements StoreEvents.Listener {
 
   /** Counts a command whose reply has just been written, and records its latency. */
   public void answered(Call call) {
-    call.failure().ifPresent(failure -> totals.recordError(failure.text()));
-    if (call.spec().isPresent()) {
-      answered(call, call.spec().get());
+    Optional<Reply.Failure> failure = call.failure();
+    if (failure.isPresent()) {
+      totals.recordError(failure.get().text());
     }
-  }
-
-  private void answered(Call call, CommandSpec spec) {
-    CommandStats stats = spec.resolve(call.arguments()).stats();
+    if (call.spec().isEmpty()) {
+      return;
+    }
+    CommandStats stats = call.command().stats();
     if (call.rejected()) {
       stats.recordRejection();
       return;
     }
-    long nanos = clock.now() - call.workBegan();
+    long nanos = clock.now() - call.profile().beganAt();
     long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
-    stats.recordCall(micros, call.failure().isEmpty());
-    call.carried().forEach(part -> countCarried(call, part, micros));
+    stats.recordCall(micros, failure.isEmpty());
+    if (!call.carried().isEmpty()) {
+      call.carried().forEach(part -> countCarried(call, part, micros));
+    }
     if (nanos >= slowNanos) {
       addSlow(call, micros);
     }
@@ -183,7 +186,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
 
   /** Each command of a {@code SYNOD CALL} has the latency of the whole request. */
   private void countCarried(Call whole, Call part, long micros) {
-    CommandStats stats = part.spec().orElseThrow().resolve(part.arguments()).stats();
+    CommandStats stats = part.command().stats();
     part.failure().ifPresent(failure -> totals.recordError(failure.text()));
     if (whole.failure().isPresent()) {
       stats.recordRejection();

@@ -15,8 +15,8 @@ import synod.base.UserText;
 import synod.commands.Arguments;
 import synod.paxos.ReplicaId;
 import synod.server.call.Call;
+import synod.server.call.CallProfile;
 import synod.server.call.Client;
-import synod.server.call.CommandSpec;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
@@ -71,6 +71,9 @@ public final class Costs implements KvStateMachine.Meter {
 
   /** Until then, quick calls are sampled. */
   private long samplesUntil;
+
+  /** The quick calls until the next sample. A fixed distance could match a pattern of the load. */
+  private int untilSample = CALLS_PER_SAMPLE;
 
   private long typicalNanos = TimeUnit.MICROSECONDS.toNanos(5);
   private long appliedAt;
@@ -167,29 +170,28 @@ public final class Costs implements KvStateMachine.Meter {
 
   /** Adds a call whose reply has been written. */
   public void answered(Call call) {
-    if (call.spec().isEmpty()) {
-      return;
-    }
-    Call named = call.carried().isEmpty() ? call : call.carried().get(0);
-    CommandSpec spec = named.spec().orElseThrow();
-    long nanos = call.readNanos();
-    if (call.written().isPresent()) {
+    CallProfile profile = call.profile();
+    long nanos = profile.readNanos();
+    if (profile.written().isPresent()) {
       boolean mayBeLong = call.arrivedAt() - lastLongAt <= 0;
-      nanos += mayBeLong ? takeLong(call.written().get()) : typicalNanos;
+      nanos += mayBeLong ? takeLong(profile.written().get()) : typicalNanos;
     }
     boolean isSample = nanos < LONG_NANOS && call.arrivedAt() - samplesUntil < 0;
-    if (isSample && ThreadLocalRandom.current().nextInt(CALLS_PER_SAMPLE) > 0) {
+    if ((isSample && --untilSample > 0) || call.spec().isEmpty()) {
       return;
     }
-    add(subjects(named, spec), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
+    if (isSample) {
+      untilSample = ThreadLocalRandom.current().nextInt(1, 2 * CALLS_PER_SAMPLE);
+    }
+    Call named = call.carried().isEmpty() ? call : call.carried().get(0);
+    add(subjects(named), nanos, call.failure().isPresent(), isSample ? CALLS_PER_SAMPLE : 1);
   }
 
-  private static List<Subject> subjects(Call call, CommandSpec spec) {
+  private static List<Subject> subjects(Call call) {
     List<Subject> subjects = new ArrayList<>();
     subjects.add(new Subject("client", call.client()));
-    subjects.add(new Subject("command", spec.fullName(call.arguments())));
-    for (Bytes key :
-        spec.resolve(call.arguments()).usage().keys().of(new Arguments(call.arguments()))) {
+    subjects.add(new Subject("command", call.command().name()));
+    for (Bytes key : call.command().usage().keys().of(new Arguments(call.arguments()))) {
       if (key.size() <= MAX_KEY_BYTES) {
         subjects.add(new Subject("key", key));
         break;

@@ -9,9 +9,7 @@ import synod.base.DatabaseKey;
 import synod.commands.Arguments;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
-import synod.commands.Reply;
 import synod.commands.usage.LockClaim;
-import synod.commands.usage.Usage;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Client;
@@ -55,16 +53,14 @@ public final class LockHolders {
 
   /** Looks at a call whose reply has been written. */
   public void answered(Call call) {
-    Reply reply = call.reply().orElse(Reply.NIL);
-    if (call.written().isEmpty() || reply instanceof Reply.Failure) {
+    Optional<LockClaim.Finder> claims = call.command().usage().claim();
+    if (claims.isEmpty() || call.profile().written().isEmpty() || call.failure().isPresent()) {
       return;
     }
-    Usage usage = call.spec().orElseThrow().resolve(call.arguments()).usage();
-    usage
-        .claim()
-        .flatMap(claims -> claims.find(new Arguments(call.arguments()), reply))
-        .filter(claim -> claim.key().size() <= MAX_BYTES && !claim.owners().isEmpty())
-        .ifPresent(claim -> remember(call.database(), claim, call.client()));
+    LockClaim claim = claims.get().find(new Arguments(call.arguments()), call.reply()).orElse(null);
+    if (claim != null && claim.key().size() <= MAX_BYTES && !claim.owners().isEmpty()) {
+      remember(call.database(), claim, call.client());
+    }
   }
 
   private void remember(int database, LockClaim claim, Client client) {

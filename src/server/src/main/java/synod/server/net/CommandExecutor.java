@@ -52,7 +52,7 @@ public final class CommandExecutor implements Dispatcher {
 
   @Override
   public void execute(Call call) {
-    call.spec().ifPresent(spec -> call.client().setLastCommand(spec.fullName(call.arguments())));
+    call.client().setLastCommand(call.command().name());
     monitor.started(call);
     Optional<ClientTracker> tracker = call.client().tracker();
     if (tracker.isPresent()) {
@@ -71,8 +71,10 @@ public final class CommandExecutor implements Dispatcher {
       call.answer(transactions.queue(call));
     } else {
       audit.watch(call);
-      call.spec().orElseThrow().handler().accept(call);
-      call.carried().forEach(monitor::started);
+      call.command().handler().accept(call);
+      if (!call.carried().isEmpty()) {
+        call.carried().forEach(monitor::started);
+      }
     }
   }
 
@@ -98,7 +100,7 @@ public final class CommandExecutor implements Dispatcher {
   /** Updates the statistics once the reply of a call has been written. */
   @Override
   public void answered(Call call) {
-    if (call.isConfirmed()) {
+    if (call.profile().isConfirmed()) {
       call.client().login().confirmUpTo(call.arrivedAt());
     }
     monitor.answered(call);

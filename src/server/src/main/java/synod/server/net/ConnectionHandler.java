@@ -57,7 +57,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   private final Channel channel;
   private final Shared shared;
+  private final EventLoop loop;
   private final Client client;
+  private final Pipeline pipeline;
+  private final Admission admission;
   private final ConnectionReader input;
   private final RequestQueue requests;
   private final ClientMemory memory;
@@ -99,7 +102,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public ConnectionHandler(Channel channel, Shared shared) {
     this.channel = channel;
     this.shared = shared;
-    this.readAt = shared.events().loop().now();
+    this.loop = shared.events().loop();
+    this.readAt = loop.now();
     this.memory = shared.accounts().newClient();
     this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
     this.client =
@@ -109,8 +113,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             channel.localAddress(),
             memory,
             readAt);
-    this.input = new ConnectionReader(this, shared, channel.alloc());
-    this.requests = new RequestQueue(shared, memory, input::next);
+    this.input = new ConnectionReader(this, shared);
+    this.pipeline = new Pipeline(memory);
+    this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
+    this.requests = new RequestQueue(input::next, admission, shared.commands(), shared.executor());
     this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
     this.timeouts = new ConnectionTimeouts(channel, client, requests, writer);
   }
@@ -124,12 +130,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public EventLoop loop() {
-    return shared.events().loop();
+    return loop;
   }
 
   @Override
   public Pipeline pipeline() {
-    return requests.pipeline();
+    return pipeline;
   }
 
   @Override
@@ -154,16 +160,23 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public Map<String, Object> fields() {
     int patterns = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.PATTERN);
     int shards = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.SHARD);
-    return client.fields(
-        new Client.Traffic(
-            TimeUnit.NANOSECONDS.toSeconds(loop().now() - client.connectedAt()),
-            TimeUnit.NANOSECONDS.toSeconds(loop().now() - timeouts.lastReadAt()),
-            subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
-            patterns,
-            shards,
-            input.unreadBytes(),
-            writer.unsentBytes(),
-            memory.held()));
+    Map<String, Object> fields =
+        client.fields(
+            new Client.Traffic(
+                TimeUnit.NANOSECONDS.toSeconds(loop.now() - client.connectedAt()),
+                TimeUnit.NANOSECONDS.toSeconds(loop.now() - timeouts.lastReadAt()),
+                subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
+                patterns,
+                shards,
+                input.unreadBytes(),
+                writer.unsentBytes(),
+                memory.held()));
+    // Some libraries refuse unknown fields in CLIENT INFO, whose own client never waits.
+    Admission.Gate gate = admission.closedGate();
+    if (gate != null) {
+      fields.put("waits-for", gate.label());
+    }
+    return fields;
   }
 
   @Override
@@ -195,7 +208,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     inBatch = true;
-    readAt = loop().now();
+    readAt = loop.now();
     timeouts.hasRead(readAt);
     ByteBuf bytes = (ByteBuf) message;
     shared.stats().bytesIn.add(bytes.readableBytes());
@@ -241,6 +254,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     input.clear();
     writer.end();
     requests.clear();
+    pipeline.close();
     client.transaction().end();
     stopListening();
     shared.tracking().closed(client);
@@ -269,15 +283,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** Schedules {@link #process} because a reply or an event is ready. */
   @Override
   public void wake() {
-    loop().check();
+    loop.check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      loop().post(() -> shared.slices().take(slice));
+      loop.post(() -> shared.slices().take(slice));
     }
   }
 
   private void post(Runnable task) {
-    loop().post(() -> guard(task));
+    loop.post(() -> guard(task));
   }
 
   private void guard(Runnable task) {
@@ -293,7 +307,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     inBatch = true;
     if (input.hasBacklog() && parses()) {
       input.advance();
-      readAt = loop().now();
+      readAt = loop.now();
     }
     writer.beginSlice();
     do {
@@ -304,7 +318,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       writer.writeEvents(feed, client.protocol());
     }
     if (subscriptions != null
-        && !requests.isReady()) { // a subscription's first message follows its reply
+        && requests.ready() == null) { // a subscription's first message follows its reply
       writer.writeEvents(subscriptions, client.protocol());
     }
     inBatch = false;
@@ -313,12 +327,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
     updateAutoRead();
     boolean hasMoreInput = input.hasBacklog() && parses();
-    if (hasMoreInput || (writer.mustYield() && requests.isReady())) {
+    if (hasMoreInput || (writer.mustYield() && requests.ready() != null)) {
       processLater();
     }
   }
 
-  /** A task runs before the requests that have arrived, and a scheduled one after them. */
+  /** Uses a timer, because a posted task would run before the loop reads the other sockets. */
   private void processLater() {
     if (!isScheduled) {
       isScheduled = true;
@@ -327,17 +341,19 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             isScheduled = false;
             shared.slices().take(slice);
           };
-      loop().after(Duration.ZERO, task);
+      loop.after(Duration.ZERO, task);
     }
   }
 
   /** They precede replies, so a long pipeline cannot delay them. RESP2 confirms SUBSCRIBE first. */
   private void writeInvalidations() {
-    boolean isConfirmed =
-        !requests.isReady() && (subscriptions == null || subscriptions.isConfirmed());
-    if (client.invalidations().isPresent() && (client.protocol() == 3 || isConfirmed)) {
+    if (client.invalidations().isPresent() && (client.protocol() == 3 || isConfirmed())) {
       writer.writeEvents(client.invalidations().get(), client.protocol());
     }
+  }
+
+  private boolean isConfirmed() {
+    return requests.ready() == null && (subscriptions == null || subscriptions.isConfirmed());
   }
 
   private void startRequests() {
@@ -371,7 +387,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(loop().now(), isListening() || input.waitsForMemory())
+    return timeouts.isStalled(loop.now(), isListening() || input.waitsForMemory())
         && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
@@ -484,7 +500,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isSilent() {
-    return keepAlive.isSilent(loop().now() - timeouts.lastReadAt());
+    return keepAlive.isSilent(loop.now() - timeouts.lastReadAt());
   }
 
   @Override

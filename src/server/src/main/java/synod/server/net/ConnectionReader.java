@@ -1,9 +1,7 @@
 package synod.server.net;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,7 +17,7 @@ import synod.server.call.Request;
 import synod.server.net.RequestDecoder.ProtocolError;
 
 /**
- * Makes calls of the bytes of a client, as they are wanted. Most libraries send a whole pipeline
+ * Parses the bytes of a client into calls, one at a time. Most libraries send a whole pipeline
  * before they read, so it may have to wait here. A parsed request takes up to twenty times as much
  * memory.
  */
@@ -29,7 +27,6 @@ final class ConnectionReader {
   /** One time slice of a connection parses about so many bytes of the backlog. */
   private static final int CHUNK_BYTES = 32 * 1024;
 
-  private final ByteBufAllocator allocator;
   private final ClientMemory memory;
   private final ConnectionHandler connection;
   private final ConnectionHandler.Shared shared;
@@ -37,7 +34,6 @@ final class ConnectionReader {
   private final RequestDecoder decoder;
   private final Deque<ByteBuf> backlog = new ArrayDeque<>(0);
   private long backlogBytes;
-  private ByteBuf current = Unpooled.EMPTY_BUFFER;
 
   /** The server ignores all further input. */
   private boolean hasEnded;
@@ -45,11 +41,9 @@ final class ConnectionReader {
   /** Follows the requests that have arrived, and closes the connection. */
   private @Nullable Call last;
 
-  ConnectionReader(
-      ConnectionHandler connection, ConnectionHandler.Shared shared, ByteBufAllocator allocator) {
+  ConnectionReader(ConnectionHandler connection, ConnectionHandler.Shared shared) {
     this.connection = connection;
     this.shared = shared;
-    this.allocator = allocator;
     this.memory = connection.client().memory();
     this.reader = new RequestReader(shared.requestLimits().get(), memory, shared.events().loop());
     this.decoder = new RequestDecoder(reader);
@@ -57,9 +51,12 @@ final class ConnectionReader {
 
   /** Null if no further request has arrived whole. */
   @Nullable Call next() {
+    if (decoder.isEmpty() && last == null) {
+      return null;
+    }
     shared.events().deliver();
     try {
-      Request request = decoder.decode(current);
+      Request request = decoder.decode();
       if (request != null) {
         shared.stats().commands.increment();
         return new Call(connection, request, shared.commands().find(request.arguments().get(0)));
@@ -68,7 +65,7 @@ final class ConnectionReader {
       clear();
       endWithError(error);
     }
-    Call end = hasBacklog() || waitsForMemory() ? null : last;
+    Call end = last == null || hasBacklog() || waitsForMemory() ? null : last;
     last = end == null ? last : null;
     return end;
   }
@@ -109,18 +106,12 @@ final class ConnectionReader {
 
   private void append(ByteBuf bytes) {
     reader.setLimits(shared.requestLimits().get());
-    current =
-        ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(
-            allocator, current.discardSomeReadBytes(), bytes);
+    decoder.append(bytes);
   }
 
   /** Frees what has been parsed, and counts the rest. */
   void trim() {
-    if (!current.isReadable()) {
-      current.release();
-      current = Unpooled.EMPTY_BUFFER;
-    }
-    memory.set(Account.INPUT, backlogBytes + current.capacity());
+    memory.set(Account.INPUT, backlogBytes + decoder.trim());
   }
 
   boolean hasEnded() {
@@ -151,7 +142,7 @@ final class ConnectionReader {
     last = null;
     backlog.clear();
     backlogBytes = 0;
-    current.skipBytes(current.readableBytes());
+    decoder.clear();
     trim();
   }
 }

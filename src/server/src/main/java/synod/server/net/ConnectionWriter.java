@@ -13,8 +13,8 @@ import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
-import synod.server.call.Client;
 import synod.server.call.Feed;
+import synod.transport.EventLoop;
 
 /**
  * Writes the replies and messages of one connection, as fast as its client takes them.
@@ -51,6 +51,7 @@ final class ConnectionWriter {
   private final Channel channel;
   private final ClientMemory memory;
   private final ConnectionHandler.Shared shared;
+  private final EventLoop loop;
   private final Runnable goOn;
   private final Receipts receipts;
   private long unsentBytes;
@@ -92,9 +93,10 @@ final class ConnectionWriter {
     this.channel = channel;
     this.memory = memory;
     this.shared = shared;
+    this.loop = shared.events().loop();
     this.goOn = goOn;
-    this.receipts = new Receipts(channel, shared.events().loop());
-    this.lastProgressAt = shared.events().loop().now();
+    this.receipts = new Receipts(channel, loop);
+    this.lastProgressAt = loop.now();
   }
 
   long unsentBytes() {
@@ -146,21 +148,22 @@ final class ConnectionWriter {
 
   /** Writes the replies that are ready. Returns whether there were any. */
   boolean writeReplies(RequestQueue requests) {
-    int bufferSize = requests.isReady() && source == null && !mustYield ? nextBufferSize() : 0;
+    Call call = requests.ready();
+    int bufferSize = call != null && source == null && !mustYield ? nextBufferSize() : 0;
     if (bufferSize == 0) {
       return false;
     }
     ByteBuf out = channel.alloc().ioBuffer(expectedBytes);
     credit = channel.isWritable() ? 0 : credit;
     boolean any = false;
-    Client client = requests.next().client();
-    while (out.readableBytes() < bufferSize
-        && !(any && client.hasInvalidationsDue())
+    while (call != null
+        && out.readableBytes() < bufferSize
+        && !(any && call.client().hasInvalidationsDue())
         && !hasEnded
         && !mustYield
-        && requests.isReady()
-        && writeReply(out, requests, bufferSize)) {
+        && writeReply(out, call, requests, bufferSize)) {
       any = true;
+      call = requests.ready();
     }
     expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, ClientMemory.SMALL);
     write(out);
@@ -168,8 +171,7 @@ final class ConnectionWriter {
   }
 
   /** Returns false if the next reply has to wait. */
-  private boolean writeReply(ByteBuf out, RequestQueue requests, int bufferSize) {
-    Call call = requests.next();
+  private boolean writeReply(ByteBuf out, Call call, RequestQueue requests, int bufferSize) {
     if (pieces == null && !call.isSilent()) {
       boolean isReading = frozenBytes != null && slowReply == null;
       if (isReading || (wantedBytes > 0 && !reserve(wantedBytes))) {
@@ -183,7 +185,7 @@ final class ConnectionWriter {
       mustYield = true;
       return true;
     }
-    mustYield = pieces == null && call.readNanos() > LONG_READ_NANOS;
+    mustYield = pieces == null && call.profile().readNanos() > LONG_READ_NANOS;
     pieces = null;
     frozenBytes = null;
     memory.endReply();
@@ -196,7 +198,7 @@ final class ConnectionWriter {
   /** Writes a reply, or prepares its pieces. Returns false if it is not there yet. */
   private boolean begin(ByteBuf out, Call call) {
     int before = out.writerIndex();
-    Reply answer = call.reply().orElseThrow();
+    Reply answer = call.reply();
     try {
       Reply next = slowReply == null ? answer : slowReply;
       slowReply = null;
@@ -246,7 +248,7 @@ final class ConnectionWriter {
     }
     Accounts accounts = memory.accounts();
     return accounts.hasCapacity(Account.OUTPUT, bytes)
-        && (call.answerBytes() == 0
+        && (call.reservation().answerBytes() == 0
             || accounts.used(Account.OUTPUT) + bytes <= accounts.own(Account.OUTPUT));
   }
 
@@ -324,7 +326,7 @@ final class ConnectionWriter {
       out.release();
       return;
     }
-    lastProgressAt = shared.events().loop().now();
+    lastProgressAt = loop.now();
     memory.add(Account.OUTPUT, held);
     unsentBytes += bytes;
     credit -= bytes;
@@ -336,7 +338,7 @@ final class ConnectionWriter {
   }
 
   private void sent(long bytes, long held) {
-    lastProgressAt = shared.events().loop().now();
+    lastProgressAt = loop.now();
     unsentBytes -= bytes;
     memory.add(Account.OUTPUT, -held);
     if (waitsForNetwork && unsentBytes == 0) {

@@ -28,8 +28,8 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
   enum Order {
     /** It concerns only the connection or the server. */
     LOCAL,
-    /** A read of the store. It sees the writes before it, and rides on those after it. */
-    RIDING_READ,
+    /** A read of the store. It sees the writes before it, and is piggybacked on the next write. */
+    PIGGYBACKED_READ,
     /** Any other read. It runs beside no write. */
     READ,
     WRITE,
@@ -52,7 +52,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   /** Whether it waits for the log or a quorum, and for nothing else. */
   boolean isForReplica() {
-    return order == Order.WRITE || order == Order.READ || order == Order.RIDING_READ;
+    return order == Order.WRITE || order == Order.READ || order == Order.PIGGYBACKED_READ;
   }
 
   static Demand of(Call call, CommandTable table) {
@@ -65,12 +65,17 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
           ? ofWrite(open.calls(), open.bytes(), open.arguments() + 1)
           : plain(Order.EXCLUSIVE, call);
     }
-    boolean isQueued = TransactionCommands.isQueued(call);
-    Optional<CommandList> carried = isQueued ? Optional.empty() : CommandList.find(call, table);
-    if (carried.isPresent()) {
-      return ofCarried(call, carried.get());
+    if ((open.isOpen() && TransactionCommands.isQueued(call))
+        || call.has(Trait.PREPARES_TRANSACTION)) {
+      return plain(Order.LOCAL, call);
     }
-    Order order = isQueued || call.has(Trait.PREPARES_TRANSACTION) ? Order.LOCAL : orderOf(call);
+    if (call.has(Trait.CARRIES_COMMANDS)) {
+      Optional<CommandList> carried = CommandList.find(call, table);
+      if (carried.isPresent()) {
+        return ofCarried(call, carried.get());
+      }
+    }
+    Order order = orderOf(call);
     Effort effort = order == Order.WRITE ? effortOf(call) : Effort.PLAIN;
     int kind = effort == Effort.PLAIN ? 0 : kindOfLong(call.arguments());
     return new Demand(order, call.request().bytes(), call.size(), effort, kind);
@@ -78,7 +83,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   private static Demand ofCarried(Call call, CommandList commands) {
     if (commands.onlyReads()) {
-      return plain(Order.RIDING_READ, call);
+      return plain(Order.PIGGYBACKED_READ, call);
     }
     if (commands.readsAfterSlot()) {
       return plain(Order.EXCLUSIVE, call);
@@ -105,7 +110,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   private static Order orderOf(Call call) {
     return switch (call.kind()) {
-      case READ -> call.has(Trait.RIDES) ? Order.RIDING_READ : Order.READ;
+      case READ -> call.has(Trait.RIDES) ? Order.PIGGYBACKED_READ : Order.READ;
       case ADD, REMOVE -> Order.WRITE;
       case EXCLUSIVE -> orderOfExclusive(call);
       case LOCAL -> Order.LOCAL;
@@ -122,7 +127,8 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
 
   private static Demand of(Transaction queued) {
     if (queued.onlyReads()) {
-      return new Demand(Order.RIDING_READ, queued.bytes(), queued.arguments() + 1, Effort.PLAIN, 0);
+      return new Demand(
+          Order.PIGGYBACKED_READ, queued.bytes(), queued.arguments() + 1, Effort.PLAIN, 0);
     }
     return ofWrite(queued.calls(), queued.bytes(), queued.arguments() + 1);
   }

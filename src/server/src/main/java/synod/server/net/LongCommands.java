@@ -1,7 +1,6 @@
 package synod.server.net;
 
 import java.util.List;
-import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Database;
 import synod.paxos.CommandResult;
@@ -12,9 +11,8 @@ import synod.store.keys.Query;
 
 /**
  * Bounds the writes of one client that may take long, such as scripts and transactions, by their
- * expected cost in steps of a script. All that are in progress can be in one slot, and everybody
- * else waits for that. A large answer counts too, since the gateway waits until there is memory for
- * it.
+ * expected cost in steps of a script. All that are in flight may share a slot, and everybody else
+ * waits for that. A large answer counts too, since the gateway waits until there is memory for it.
  *
  * <p>A command is expected to cost as much as the last one of its kind at this replica, or as the
  * last ones of this client if that is more. A long one runs alone, so the commands of other clients
@@ -26,10 +24,10 @@ import synod.store.keys.Query;
  */
 final class LongCommands {
   /** The commands in progress take about a twentieth of a second. */
-  private static final long MOST = Database.MAX_WORK / 2;
+  private static final long MAX_STEPS = Database.MAX_WORK / 2;
 
   /** The expected cost of a command of an unknown kind. One that costs more is long. */
-  private static final long USUAL = MOST / 16;
+  private static final long USUAL = MAX_STEPS / 16;
 
   /** The answers in progress take about 10 MB. */
   private static final int ANSWER_BYTES_PER_STEP = 4;
@@ -49,16 +47,15 @@ final class LongCommands {
     this.shared = shared;
   }
 
-  /** The expected cost. Many plain commands that return data name a key only once. */
+  /** The expected steps. A command such as GETDEL often names a new key, and so a new kind. */
   long expected(Demand demand) {
-    if (demand.effort() == Effort.PLAIN) {
-      return 0;
-    }
-    Optional<Long> known = shared.costOf(demand.kind()).map(Cost::steps);
+    Cost known = shared.costOf(demand.kind());
     if (demand.effort() == Effort.DATA) {
-      return Math.max(known.orElse(hasAnswers ? 0 : USUAL), recent);
+      long unknown = hasAnswers ? 0 : USUAL;
+      return Math.max(known == null ? unknown : known.steps(), recent);
     }
-    long cost = known.orElse(demand.effort() == Effort.LONG && !hasAnswers ? MOST : USUAL);
+    long unknown = demand.effort() == Effort.LONG && !hasAnswers ? MAX_STEPS : USUAL;
+    long cost = known == null ? unknown : known.steps();
     // One slot of an older level runs all of its commands, however long they turn out to be.
     long least = shared.areSlotsBounded() ? CommandResult.LEAST_WORK : USUAL;
     return Math.max(Math.max(cost, recent), least);
@@ -66,11 +63,8 @@ final class LongCommands {
 
   /** The bytes that the answer is expected to take, or 0 if that is little. */
   long expectedAnswer(Call call, Demand demand) {
-    if (demand.effort() == Effort.PLAIN) {
-      return 0;
-    }
-    long ofKind = shared.costOf(demand.kind()).map(Cost::answer).orElseGet(() -> guess(call));
-    long bytes = Math.max(ofKind, recentAnswer);
+    Cost known = shared.costOf(demand.kind());
+    long bytes = Math.max(known == null ? guess(call) : known.answer(), recentAnswer);
     return bytes > SMALL_ANSWER ? bytes : 0;
   }
 
@@ -85,28 +79,39 @@ final class LongCommands {
     Query get = Query.of(List.of(Bytes.utf8("get"), call.argument(Math.min(1, call.size() - 1))));
     long string = shared.state().bytesOfKeys(call.client().database(), get);
     boolean hasWaited =
-        call.connection().loop().now() - call.arrivedAt() > RequestReader.PATIENCE_NANOS;
+        call.connection().loop().now() - call.arrivedAt() > RequestReader.MEMORY_TIMEOUT_NANOS;
     return Math.max(hasWaited ? 0 : USUAL * ANSWER_BYTES_PER_STEP, string);
   }
 
   boolean admits(long expected) {
-    return inProgress + expected <= MOST;
+    return inProgress + expected <= MAX_STEPS;
   }
 
-  void begin(long expected) {
+  /** An answer above its estimate is remembered at once: its client may not take it for long. */
+  void begin(Call call, int kind, long expected, long expectedAnswer) {
     inProgress += expected;
+    if (expectedAnswer > 0 && !call.answered()) {
+      call.continueWith(
+          reply -> {
+            if (call.reservation().answerBytes() > expectedAnswer) {
+              shared.remember(kind, call.profile().steps(), call.reservation().answerBytes());
+            }
+            call.answer(reply);
+          });
+    }
   }
 
   /** A call that has failed may have ended before its work, as after {@code NOSCRIPT}. */
   void end(int kind, long expected, Call call) {
     inProgress -= expected;
-    long cost = call.cost();
-    long counted = Math.max(cost > USUAL ? MOST : cost, call.answerBytes() / ANSWER_BYTES_PER_STEP);
+    long cost = call.profile().steps();
+    long answer = call.reservation().answerBytes();
+    long counted = Math.max(cost > USUAL ? MAX_STEPS : cost, answer / ANSWER_BYTES_PER_STEP);
     recent = Math.max(counted, recent / 2);
-    recentAnswer = Math.max(call.answerBytes(), recentAnswer / 2);
+    recentAnswer = Math.max(answer, recentAnswer / 2);
     hasAnswers = true;
     if (call.failure().isEmpty() || cost > 0) {
-      shared.remember(kind, counted, call.answerBytes());
+      shared.remember(kind, counted, answer);
     }
   }
 }

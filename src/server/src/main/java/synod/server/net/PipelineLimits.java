@@ -1,6 +1,6 @@
 package synod.server.net;
 
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import synod.base.Rules;
 import synod.replica.api.ReplicatedStore;
@@ -9,8 +9,10 @@ import synod.store.StoreReader;
 /** What the pipelines of all connections share. */
 public final class PipelineLimits {
   private static final int KINDS = 4096;
+  private static final Cost FREE = new Cost(0, 0, 0);
 
   private final ReplicatedStore replica;
+  private final long maxBytes;
 
   /** A cache by the hash of a kind. A collision forgets the older one. */
   private final @Nullable Cost[] costs = new Cost[KINDS];
@@ -18,8 +20,14 @@ public final class PipelineLimits {
   /** What the last commands of a kind have cost, and the bytes of their answers. */
   record Cost(int kind, long steps, long answer) {}
 
-  public PipelineLimits(ReplicatedStore replica) {
+  public PipelineLimits(ReplicatedStore replica, long maxBytes) {
     this.replica = replica;
+    this.maxBytes = maxBytes;
+  }
+
+  /** The bytes that one connection may have in flight. */
+  long maxBytes() {
+    return maxBytes;
   }
 
   StoreReader state() {
@@ -31,13 +39,14 @@ public final class PipelineLimits {
   }
 
   /** See {@link LongCommands}. */
-  Optional<Cost> costOf(int kind) {
-    return Optional.ofNullable(costs[Math.floorMod(kind, KINDS)]).filter(c -> c.kind() == kind);
+  @Nullable Cost costOf(int kind) {
+    Cost cost = costs[Math.floorMod(kind, KINDS)];
+    return cost != null && cost.kind() == kind ? cost : null;
   }
 
   /** A cost rises at once, and falls by half with each cheaper command. */
   void remember(int kind, long steps, long answer) {
-    Cost last = costOf(kind).orElse(new Cost(kind, 0, 0));
+    Cost last = Objects.requireNonNullElse(costOf(kind), FREE);
     costs[Math.floorMod(kind, KINDS)] =
         new Cost(kind, Math.max(steps, last.steps() / 2), Math.max(answer, last.answer() / 2));
   }

@@ -15,12 +15,17 @@ import synod.commands.Reply;
 final class ReplyEncoder {
   static final int CRLF = '\r' << 8 | '\n';
   private static final int MAX_SHORT_NUMBER = 99_999;
+  private static final byte[] OK = {'+', 'O', 'K', '\r', '\n'};
 
   private ReplyEncoder() {}
 
   static void write(ByteBuf out, Reply reply, int protocol) {
     if (reply instanceof Reply.Simple simple) {
-      line(out, '+', simple.text());
+      if (simple.text().equals("OK")) {
+        out.writeBytes(OK);
+      } else {
+        line(out, '+', simple.text());
+      }
     } else if (reply instanceof Reply.Bulk bulk) {
       string(out, '$', bulk.bytes());
     } else if (reply instanceof Reply.Verbatim verbatim) {
@@ -115,10 +120,8 @@ final class ReplyEncoder {
   }
 
   private static void string(ByteBuf out, char type, Bytes bytes) {
-    out.ensureWritable(bytes.size() + 16);
     line(out, type, bytes.size());
-    out.writeBytes(bytes.array());
-    out.writeShort(CRLF);
+    out.writeBytes(bytes.array()).writeShort(CRLF);
   }
 
   /** A line with up to five digits fits in a long, which takes one write. */

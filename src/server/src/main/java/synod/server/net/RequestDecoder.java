@@ -1,8 +1,10 @@
 package synod.server.net;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.DecoderException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import synod.server.call.Request;
 
@@ -22,6 +24,7 @@ final class RequestDecoder {
   private static final int MAX_STRING = 512 * 1024 * 1024;
 
   private static final int NONE = -1;
+  private static final byte[] NOTHING = {};
 
   /** The first byte of a TLS handshake. A hostile web server can put commands into a handshake. */
   private static final byte TLS = 0x16;
@@ -51,6 +54,8 @@ final class RequestDecoder {
   }
 
   private final RequestReader reader;
+  private byte[] in = NOTHING;
+  private int position;
 
   /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
   private int missing = NONE;
@@ -64,42 +69,75 @@ final class RequestDecoder {
    *
    * @throws ProtocolError after which no further request can be found
    */
-  @Nullable Request decode(ByteBuf in) {
+  @Nullable Request decode() {
     boolean goesOn = true;
-    while (goesOn && in.isReadable() && !reader.isComplete()) {
-      goesOn = missing == NONE ? decodeLine(in) : decodeString(in);
+    while (goesOn && position < in.length) {
+      goesOn = missing == NONE ? decodeLine() : decodeString();
+      if (reader.isComplete()) {
+        return reader.take();
+      }
     }
-    return reader.isComplete() ? reader.take() : null;
+    reader.countUnfinished();
+    return null;
+  }
+
+  /** Takes over the buffer. Its bytes are copied, since an array is much cheaper to parse. */
+  void append(ByteBuf bytes) {
+    int rest = in.length - position;
+    in = Arrays.copyOfRange(in, position, in.length + bytes.readableBytes());
+    position = 0;
+    bytes.getBytes(bytes.readerIndex(), in, rest, in.length - rest).release();
+  }
+
+  boolean isEmpty() {
+    return position == in.length;
+  }
+
+  /** Frees the bytes if all are parsed, and returns the memory that is left. */
+  int trim() {
+    if (isEmpty()) {
+      clear();
+    }
+    return in.length;
+  }
+
+  void clear() {
+    in = NOTHING;
+    position = 0;
   }
 
   /** Returns whether the string has arrived whole. */
-  private boolean decodeString(ByteBuf in) {
-    if (in.readableBytes() < missing + 2) {
-      int part = Math.min(missing, in.readableBytes());
-      missing -= reader.readContent(in, part) ? part : 0;
-      return false;
-    }
-    if (in.getShort(in.readerIndex() + missing) != ReplyEncoder.CRLF) {
+  private boolean decodeString() {
+    boolean isWhole = in.length - position >= missing + 2;
+    if (isWhole && !isCrLf(position + missing)) {
       throw new ProtocolError("a string is longer than announced");
     }
-    if (!reader.readContent(in, missing)) {
+    int part = Math.min(missing, in.length - position);
+    if (!reader.readContent(in, position, part)) {
       return false;
     }
-    reader.endArgument();
-    in.skipBytes(2);
-    missing = NONE;
-    return true;
+    position += isWhole ? part + 2 : part;
+    missing = isWhole ? NONE : missing - part;
+    if (isWhole) {
+      reader.endArgument();
+    }
+    return isWhole;
+  }
+
+  private boolean isCrLf(int at) {
+    return in[at] == '\r' && in[at + 1] == '\n';
   }
 
   /** Returns whether the line has arrived whole. */
-  private boolean decodeLine(ByteBuf in) {
-    byte type = in.getByte(in.readerIndex());
+  private boolean decodeLine() {
+    byte type = in[position];
     if (type == '*' || type == '$') {
-      return decodeLength(in, type);
+      return decodeLength(type);
     }
-    int length = in.bytesBefore(Math.min(MAX_INLINE, in.readableBytes()), (byte) '\n');
+    int available = Math.min(MAX_INLINE, in.length - position);
+    int length = Unpooled.wrappedBuffer(in).bytesBefore(position, available, (byte) '\n');
     if (length < 0) {
-      if (in.readableBytes() >= MAX_INLINE) {
+      if (available == MAX_INLINE) {
         throw new ProtocolError("too big inline request");
       }
       return false;
@@ -107,37 +145,37 @@ final class RequestDecoder {
     switch (type) {
       case '+', '-', ':' -> throw new ProtocolError("expected '*' or an inline command");
       case TLS -> throw new ProtocolError("this port does not speak TLS");
-      default -> reader.readInline(text(in, length));
+      default -> reader.readInline(text(length));
     }
-    in.skipBytes(length + 1);
+    position += length + 1;
     return true;
   }
 
-  private static String text(ByteBuf in, int length) {
-    String line = in.toString(in.readerIndex(), length, StandardCharsets.UTF_8);
+  private String text(int length) {
+    String line = new String(in, position, length, StandardCharsets.UTF_8);
     return line.endsWith("\r") ? line.substring(0, line.length() - 1) : line;
   }
 
   /** Reads a type and a number in one pass. Returns whether their line has arrived whole. */
-  private boolean decodeLength(ByteBuf in, byte type) {
-    int start = in.readerIndex();
-    int end = Math.min(start + MAX_NUMBER, in.writerIndex());
-    boolean negative = type == '*' && start + 1 < end && in.getByte(start + 1) == '-';
+  private boolean decodeLength(byte type) {
+    int start = position;
+    int end = Math.min(start + MAX_NUMBER, in.length);
+    boolean negative = type == '*' && start + 1 < end && in[start + 1] == '-';
     int from = start + (negative ? 2 : 1);
     int at = from;
     long number = 0;
-    for (int digit; at < end && (digit = in.getByte(at) - '0') >= 0 && digit <= 9; at++) {
+    for (int digit; at < end && (digit = in[at] - '0') >= 0 && digit <= 9; at++) {
       number = number * 10 + digit;
     }
     boolean isWhole = at + 2 <= end;
-    if (!isWhole && end - start < MAX_NUMBER && (at == end || in.getByte(at) == '\r')) {
+    if (!isWhole && end - start < MAX_NUMBER && (at == end || in[at] == '\r')) {
       return false;
     }
     boolean isInRange = type == '*' || (number >= 0 && number <= MAX_STRING);
-    if (!isWhole || at == from || in.getShort(at) != ReplyEncoder.CRLF || !isInRange) {
+    if (!isWhole || at == from || !isCrLf(at) || !isInRange) {
       throw new ProtocolError(type == '*' ? "invalid multibulk length" : "invalid bulk length");
     }
-    in.readerIndex(at + 2);
+    position = at + 2;
     if (type == '*') {
       reader.beginRequest(negative ? -number : number);
     } else {

@@ -2,7 +2,6 @@ package synod.server.net;
 
 import static synod.server.call.RequestLimits.ARGUMENT_OVERHEAD;
 
-import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +36,7 @@ final class RequestReader {
   /** An open argument takes at most so many times the memory of its bytes that have arrived. */
   private static final int GROWTH = 16;
 
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  static final long MEMORY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final byte[] NOTHING = {};
 
   private final ClientMemory memory;
@@ -107,28 +106,32 @@ final class RequestReader {
    */
   private void grow(int more) {
     long whole = (long) bytes + announced;
-    boolean isAlone =
-        bytes <= ClientMemory.SMALL && memory.accounts().used(Account.REQUESTS) == charged;
+    if (whole > ClientMemory.SMALL) {
+      countUnfinished();
+    }
     if (whole <= ClientMemory.SMALL
-        || isAlone
+        || isAlone()
         || memory.mayTake(Account.REQUESTS, whole - charged)) {
       int capacity = announced;
       while (capacity / GROWTH > filled + more) {
         capacity /= GROWTH;
       }
       isWaiting = false;
-      charge((long) bytes + capacity);
       argument = filled == 0 ? new byte[capacity] : Arrays.copyOf(argument, capacity);
       return;
     }
     waitsSince = isWaiting ? waitsSince : clock.now();
-    isWaiting = bytes <= ClientMemory.SMALL && clock.now() - waitsSince < PATIENCE_NANOS;
+    isWaiting = bytes <= ClientMemory.SMALL && clock.now() - waitsSince < MEMORY_TIMEOUT_NANOS;
     memory.admitOrQueue(Account.REQUESTS, isWaiting ? whole - charged : 0);
     if (!isWaiting) {
       refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
       argument = NOTHING;
-      charge(bytes);
     }
+  }
+
+  /** The only request in memory may have one argument of any size. */
+  private boolean isAlone() {
+    return bytes <= ClientMemory.SMALL && memory.accounts().used(Account.REQUESTS) == charged;
   }
 
   /** The payload of RESTORE holds many values, or one with a header. */
@@ -145,17 +148,20 @@ final class RequestReader {
   }
 
   /** Takes so many more bytes of the open argument from the buffer, or none if it has to wait. */
-  boolean readContent(ByteBuf content, int length) {
+  boolean readContent(byte[] content, int from, int length) {
     if (refusal.isEmpty() && (filled + length > argument.length || announced == 0)) {
       grow(length);
     }
-    if (refusal.isPresent()) {
-      content.skipBytes(length);
-    } else if (!isWaiting) {
-      content.readBytes(argument, filled, length);
+    if (refusal.isEmpty() && !isWaiting) {
+      System.arraycopy(content, from, argument, filled, length);
       filled += length;
     }
     return !isWaiting;
+  }
+
+  /** Counts the open request before other clients are served. A complete one has a reservation. */
+  void countUnfinished() {
+    charge((long) bytes + argument.length);
   }
 
   private void charge(long size) {

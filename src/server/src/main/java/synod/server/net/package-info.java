@@ -19,10 +19,6 @@
  * answers that are expected at one time stay within about {@code clients.max-memory}. The replica
  * makes no estimate for a blocking command.
  *
- * <p>Apply knows the size of an answer, and could undo a command whose answer is too large. But the
- * later commands of its pipeline would then have to be sent again each time, so that each would
- * take a slot of its own. Therefore the replica estimates.
- *
  * <p><b>Pipelines that are sent whole.</b> When a client takes no more replies, the replica goes on
  * reading, and keeps the bytes unparsed in the account {@code input}. It also goes on running
  * requests as long as their replies are no larger than the requests were, so the writes of a client
@@ -36,7 +32,7 @@
  *   <li>An incomplete request ({@code RequestReader}). Bound: {@code links.max-message} a
  *       connection, {@code clients.max-arguments}. At the bound: the rest is read and discarded,
  *       and the answer is {@code -ERR}; a string of more than 512 MiB closes the connection.
- *   <li>Requests without an answer, of one connection ({@code RequestQueue}). Bound: 4 MiB, 1,024
+ *   <li>Requests without an answer, of one connection ({@code Admission}). Bound: 4 MiB, 1,024
  *       arguments ({@code clients.max-in-flight}). At the bound: the replica does not read.
  *   <li>Scripts, transactions and writes that return data, among the requests of one connection
  *       ({@code LongCommands}). Bound: 2.5 million expected steps, or 10 MB of expected answers; 16

@@ -182,7 +182,7 @@ public final class ConfigCommands {
       return;
     }
     Change whole = change.with(POLICY + " is " + policy.get().text() + ", for the whole store");
-    call.setNote(settings.describe(whole));
+    call.profile().setNote(settings.describe(whole));
     caches.setPolicy(call, policy.get(), done -> reply.apply(whole));
   }
 
@@ -295,7 +295,7 @@ public final class ConfigCommands {
   }
 
   private void answer(Call call, Change change, Reply reply) {
-    call.setNote(settings.describe(change));
+    call.profile().setNote(settings.describe(change));
     call.answer(reply);
   }
 

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,11 +40,14 @@ final class CallTest {
 
   /** A connection that has a loop, and writes nothing. */
   private Connection connection() {
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+    Client client = new Client(1, address, address, new Accounts(() -> 1 << 20).newClient(), 0);
+    Map<String, Object> parts = Map.of("loop", loop, "client", client);
     return (Connection)
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Connection.class},
-            (self, method, arguments) -> method.getName().equals("loop") ? loop : (Object) 0L);
+            (self, method, arguments) -> parts.getOrDefault(method.getName(), 0L));
   }
 
   @Test
@@ -102,9 +108,9 @@ final class CallTest {
     part.afterAnswer(() -> steps.add("written"));
 
     loop.await(() -> part.answer(Reply.OK));
-    call.runAfterAnswer();
+    call.finish();
 
     assertEquals(List.of("part", "whole", "written"), steps);
-    assertEquals(Optional.of(Reply.array(Reply.OK)), call.reply());
+    assertEquals(Reply.array(Reply.OK), call.reply());
   }
 }

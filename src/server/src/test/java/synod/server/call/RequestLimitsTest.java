@@ -4,27 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import synod.base.Level;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
 final class RequestLimitsTest {
   private static final int MIB = 1 << 20;
 
-  private static RequestLimits at(int level, long heap) {
-    return RequestLimits.of(ServerSettings.Limits.DEFAULTS, level, heap);
-  }
-
   @Test
   void theLimitsOfTheVersionBeforeHoldUntilTheUpgradeIsFinished() {
-    assertEquals(
-        new RequestLimits(MIB, 16_384, 4 * MIB, 4 * MIB, true),
-        at(Level.APPLIED_LIMITS - 1, Long.MAX_VALUE));
+    RequestLimits old = RequestLimits.beforeUpgrade(ServerSettings.Limits.DEFAULTS);
+
+    assertEquals(new RequestLimits(MIB, 16_384, 4 * MIB, 4 * MIB, old.heap(), true), old);
   }
 
   @Test
   void aRequestTakesATenthOfTheSmallestHeapAtMost() {
-    RequestLimits limits = at(Level.NEWEST, 200 * MIB);
+    RequestLimits limits = RequestLimits.of(ServerSettings.Limits.DEFAULTS, () -> 200 * MIB);
 
     assertEquals(Optional.empty(), limits.refusalOfSize(3, 17 * MIB));
     assertEquals(

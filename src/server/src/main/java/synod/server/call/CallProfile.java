@@ -1,0 +1,78 @@
+package synod.server.call;
+
+import java.util.List;
+import java.util.Optional;
+import synod.base.Clearing;
+import synod.store.log.Command;
+import synod.store.log.Outcome;
+
+/** What a request and its parts have done and cost, for the statistics and the audit log. */
+public final class CallProfile {
+  private long beganAt;
+  private long readNanos;
+  private Optional<Command> written = Optional.empty();
+  private long steps;
+  private List<Clearing> clearings = List.of();
+  private boolean isConfirmed;
+  private String note = "";
+
+  CallProfile(long arrivedAt) {
+    beganAt = arrivedAt;
+  }
+
+  /** The start of its latency, by the clock of the loop. A wait for a key does not count. */
+  public long beganAt() {
+    return beganAt;
+  }
+
+  public void endWait(long now) {
+    beganAt = now;
+  }
+
+  public long readNanos() {
+    return readNanos;
+  }
+
+  void addRead(long nanos) {
+    readNanos += nanos;
+  }
+
+  /** The first command that it has sent to the log. */
+  public Optional<Command> written() {
+    return written;
+  }
+
+  public void writes(Command command) {
+    written = written.isPresent() ? written : Optional.of(command);
+  }
+
+  void hasRun(Outcome.Done done) {
+    isConfirmed = true;
+    steps = done.cost() > 0 ? done.cost() : steps;
+    clearings = done.clearings().isEmpty() ? clearings : done.clearings();
+  }
+
+  /** Whether a quorum has confirmed one of its reads, or chosen one of its writes. */
+  public boolean isConfirmed() {
+    return isConfirmed;
+  }
+
+  /** The cost of its write, in steps of a script. */
+  public long steps() {
+    return steps;
+  }
+
+  /** What it has done to whole databases, also through scripts. */
+  public List<Clearing> clearings() {
+    return clearings;
+  }
+
+  /** An addition to its line in the audit log. */
+  public String note() {
+    return note;
+  }
+
+  public void setNote(String text) {
+    note = text;
+  }
+}

@@ -1,0 +1,178 @@
+package synod.server.net;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import synod.gateway.Pipeline;
+import synod.heap.Account;
+import synod.heap.ClientMemory;
+import synod.server.call.Call;
+import synod.server.call.Hold;
+import synod.server.net.Demand.Effort;
+import synod.server.net.Demand.Order;
+
+/**
+ * The flow control of one connection: decides whether its next request starts, or why it waits.
+ *
+ * <p>A write starts only if the reads before it have finished or are piggybacked on it ({@link
+ * Pipeline}). So a pipelined GET sees the SET before it, and not the one after it.
+ */
+final class Admission {
+  /** Each argument may return a value of the maximum size. */
+  private static final int MAX_ARGUMENTS = 1024;
+
+  /** A request of this size starts under any load if it is the only one of its connection. */
+  private static final int SMALL_REQUEST = 2048;
+
+  /** Without a quorum, the queue for answers would move up only once in each command timeout. */
+  private static final long MAX_QUEUED_NANOS = 3 * RequestReader.MEMORY_TIMEOUT_NANOS;
+
+  private final PipelineLimits shared;
+  private final Hold holds;
+  private final ClientMemory memory;
+  private final Pipeline pipeline;
+  private final LongCommands longCommands;
+
+  // The requests in flight: their sums, and their number by order.
+  private int requests;
+  private long bytes;
+  private long arguments;
+  private int piggybackedReads;
+  private int plainReads;
+  private int writes;
+  private int subscriptions;
+  private int exclusives;
+
+  /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
+  private @Nullable Long queuedSince;
+
+  private @Nullable Gate closed;
+
+  /** What a request can wait for. Each is a row of the manual's page on flow control. */
+  enum Gate {
+    IN_FLIGHT,
+    COMMAND_MEMORY,
+    LONG_COMMANDS,
+    ORDER,
+    HOLD,
+    ANSWER_MEMORY;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** An admitted request, and its expected cost for {@link LongCommands}. */
+  record Ticket(Call call, Demand demand, long steps) {}
+
+  Admission(PipelineLimits shared, Hold holds, ClientMemory memory, Pipeline pipeline) {
+    this.shared = shared;
+    this.holds = holds;
+    this.memory = memory;
+    this.pipeline = pipeline;
+    this.longCommands = new LongCommands(shared);
+  }
+
+  /** The gate at which the next request waits; null if none waits. */
+  @Nullable Gate closedGate() {
+    return closed;
+  }
+
+  /** Counts the request as in flight, or returns null if it has to wait. */
+  @Nullable Ticket admit(Call call, Demand demand) {
+    boolean isPlain = demand.effort() == Effort.PLAIN;
+    long steps = isPlain ? 0 : longCommands.expected(demand);
+    long answer = isPlain || isOverdue(call) ? 0 : longCommands.expectedAnswer(call, demand);
+    closed = requests == 0 ? gateOfFirst(demand) : gateOfPipelined(call, demand, steps);
+    if (closed == null && !holds.admits(call)) {
+      closed = Gate.HOLD;
+    } else if (closed == null && answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
+      closed = Gate.ANSWER_MEMORY;
+      queuedSince = queuedSince == null ? call.connection().loop().now() : queuedSince;
+    }
+    if (closed != null) {
+      return null;
+    }
+    queuedSince = null;
+    count(demand, 1);
+    if (!isPlain) {
+      longCommands.begin(call, demand.kind(), steps, answer);
+    }
+    if (demand.isForReplica() && !call.answered()) {
+      call.reservation().start(demand.bytes(), answer);
+    }
+    return new Ticket(call, demand, steps);
+  }
+
+  /** The reply of the request has been written. */
+  void end(Ticket ticket) {
+    Demand demand = ticket.demand();
+    count(demand, -1);
+    if (demand.effort() != Effort.PLAIN) {
+      longCommands.end(demand.kind(), ticket.steps(), ticket.call());
+    }
+  }
+
+  /** A request that was refused while it waited needs no memory for its answer either. */
+  private boolean isOverdue(Call call) {
+    return call.answered()
+        || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
+  }
+
+  private @Nullable Gate gateOfFirst(Demand demand) {
+    boolean fits =
+        demand.bytes() <= SMALL_REQUEST
+            || !demand.isForReplica()
+            || memory.admitOrQueue(Account.COMMANDS, demand.bytes());
+    return fits ? null : Gate.COMMAND_MEMORY;
+  }
+
+  private @Nullable Gate gateOfPipelined(Call call, Demand demand, long steps) {
+    if (bytes + demand.bytes() + memory.held(Account.ANSWERS) > shared.maxBytes()
+        || arguments + demand.arguments() > MAX_ARGUMENTS) {
+      return Gate.IN_FLIGHT;
+    }
+    if (!memory.isAdmitted(Account.COMMANDS, 0)
+        || !memory.accounts().hasCapacity(Account.REQUESTS, 0)) {
+      return Gate.COMMAND_MEMORY;
+    }
+    if (!longCommands.admits(steps)) {
+      return Gate.LONG_COMMANDS;
+    }
+    return mayOverlap(call, demand.order()) ? null : Gate.ORDER;
+  }
+
+  /**
+   * A read of the store looks at the state when its reply is written, or before the next write. So
+   * it sees the writes before it even if it has started beside them.
+   */
+  private boolean mayOverlap(Call call, Order order) {
+    if (exclusives > 0 || (subscriptions > 0 && order != Order.SUBSCRIPTION)) {
+      return false;
+    }
+    return switch (order) {
+      case LOCAL, PIGGYBACKED_READ -> true;
+      case READ -> writes == 0;
+      case WRITE -> plainReads == 0 && (piggybackedReads == 0 || mayPassReads(call));
+      case SUBSCRIPTION, EXCLUSIVE -> piggybackedReads + plainReads + writes == 0;
+    };
+  }
+
+  /** A client with a cache relies on the order of replies and invalidations: see the tracker. */
+  private boolean mayPassReads(Call write) {
+    return write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state());
+  }
+
+  private void count(Demand demand, int sign) {
+    requests += sign;
+    bytes += sign * demand.bytes();
+    arguments += sign * demand.arguments();
+    switch (demand.order()) {
+      case PIGGYBACKED_READ -> piggybackedReads += sign;
+      case READ -> plainReads += sign;
+      case WRITE -> writes += sign;
+      case SUBSCRIPTION -> subscriptions += sign;
+      case EXCLUSIVE -> exclusives += sign;
+      case LOCAL -> {}
+    }
+  }
+}
