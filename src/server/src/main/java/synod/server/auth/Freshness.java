@@ -92,8 +92,11 @@ enum Freshness {
     return changesTheStore ? REQUIRED : UNLESS_REPAIR;
   }
 
+  /** {@code CLIENT TRACKING} concerns only its connection, but subscribes to the names of keys. */
   private static boolean isHarmless(CommandSpec spec, Usage usage) {
-    return (usage.isIn(Category.CONNECTION) && !usage.isIn(Category.ADMIN))
+    return (usage.isIn(Category.CONNECTION)
+            && !usage.isIn(Category.ADMIN)
+            && !usage.name().equals("tracking"))
         || OF_DISCOVERY.contains(spec.usage().name())
         || usage.name().endsWith("unsubscribe")
         || usage.name().equals("unwatch");

@@ -83,6 +83,7 @@ final class RightsHoldTest extends SimulatedFixture {
         "SYNOD WATCH k",
         "SUBSCRIBE news",
         "MONITOR",
+        "CLIENT TRACKING ON BCAST",
         "INFO clients"
       })
   void aCommandOfTheServerMeetsTheNewRights(String request) {
