@@ -115,7 +115,7 @@ public final class Call {
     return carried;
   }
 
-  /** Lazy items are left out, since each would be read once more. */
+  /** Gives each part its item of the reply. Skips lazy items, which would be read twice. */
   private void shareWithCarried(Reply answer) {
     if (answer instanceof Reply.Array array && !(array.items() instanceof Reply.LazyItems)) {
       for (int i = 0; i < carried.size(); i++) {
@@ -164,7 +164,6 @@ public final class Call {
     return kind;
   }
 
-  /** Whether the command is known, and has the trait. */
   public boolean has(Trait trait) {
     return (traits & CommandSpec.bit(trait)) != 0;
   }
@@ -181,7 +180,6 @@ public final class Call {
     return arguments;
   }
 
-  /** The number of arguments. */
   public int size() {
     return arguments.size();
   }
@@ -199,7 +197,6 @@ public final class Call {
     return new Arguments(arguments).is(index, keyword);
   }
 
-  /** The arguments from this index on. */
   public List<Bytes> from(int index) {
     return arguments.subList(index, size());
   }
@@ -213,12 +210,11 @@ public final class Call {
     return Arguments.integer(argument(index));
   }
 
-  /** The argument as an error may repeat it. */
+  /** The argument in a form that is safe to quote in an error. */
   public String quoted(int index) {
     return Arguments.quoted(argument(index));
   }
 
-  /** Sets the RESP version of the reply. */
   public void useProtocol(int version) {
     protocol = version;
   }
@@ -235,7 +231,7 @@ public final class Call {
     return database;
   }
 
-  /** Whether the client gets no reply: it has asked for that. */
+  /** Whether {@code CLIENT REPLY} suppresses the reply. */
   public boolean isSilent() {
     return isSilent;
   }
@@ -244,7 +240,7 @@ public final class Call {
     isSilent = silent;
   }
 
-  /** A read of the state for this call has given this reply. */
+  /** Records the result and the duration of a read. */
   public void hasRead(Reply answer, long nanos) {
     shareWithCarried(answer);
     profile.addRead(nanos);
@@ -277,8 +273,8 @@ public final class Call {
   }
 
   /**
-   * Sets the one action that learns whether the socket has taken the whole reply. It does not run
-   * for a reply that comes after the connection has closed.
+   * Sets the only listener that is told whether the socket has taken the whole reply. It does not
+   * run for a reply that comes after the connection has closed.
    */
   public void afterSending(Consumer<Boolean> action) {
     whole.afterSending = action;
@@ -320,8 +316,8 @@ public final class Call {
   }
 
   /**
-   * The next {@link #answer} goes to this step, also if the client has left. The call goes on when
-   * the step answers it again.
+   * Intercepts the next {@link #answer}, even if the client has left. The step must call {@code
+   * answer} again to pass a reply on.
    */
   public void continueWith(Consumer<Reply> step) {
     continuation = new Continuation(step, continuation);

@@ -20,7 +20,7 @@ public final class CallProfile {
     beganAt = arrivedAt;
   }
 
-  /** The start of its latency, by the clock of the loop. A wait for a key does not count. */
+  /** The time from which latency is measured. Time spent blocked on a key does not count. */
   public long beganAt() {
     return beganAt;
   }
@@ -37,7 +37,7 @@ public final class CallProfile {
     readNanos += nanos;
   }
 
-  /** The first command that it has sent to the log. */
+  /** The first command that the request has sent to the log. */
   public Optional<Command> written() {
     return written;
   }
@@ -62,7 +62,7 @@ public final class CallProfile {
     return steps;
   }
 
-  /** What it has done to whole databases, also through scripts. */
+  /** The request's effects on whole databases, including those of its scripts. */
   public List<Clearing> clearings() {
     return clearings;
   }

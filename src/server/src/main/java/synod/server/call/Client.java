@@ -17,7 +17,7 @@ import synod.heap.ClientMemory;
 
 /** The state of a client's connection that commands read and set, such as its name and protocol. */
 public final class Client {
-  /** The reason with which a client is refused if it speaks without TLS to a port with TLS. */
+  /** The error for a plaintext client on a TLS port. */
   public static final String NO_TLS =
       "this port speaks TLS: connect with it, such as by 'redis-cli --tls' or 'rediss://'";
 
@@ -85,7 +85,7 @@ public final class Client {
     return host;
   }
 
-  /** Whether the client is on this machine. The address of its server is that of both then. */
+  /** Whether the client connects from loopback or from the server's own address. */
   public boolean isLocal() {
     return isLocal;
   }
@@ -99,7 +99,6 @@ public final class Client {
     return id;
   }
 
-  /** The client's host and port. */
   public String address() {
     return address;
   }
@@ -149,7 +148,7 @@ public final class Client {
     return invalidations;
   }
 
-  /** Whether messages about its cache must precede the next reply. */
+  /** Whether invalidation messages must precede the next reply. */
   public boolean hasInvalidationsDue() {
     return invalidations.isPresent() && protocol() == 3 && invalidations.get().hasNext();
   }
@@ -174,7 +173,7 @@ public final class Client {
     monitoring = on;
   }
 
-  /** Whether its reads keep a key in a cache: not after {@code CLIENT NO-TOUCH ON}. */
+  /** Whether reads count as use for cache eviction. {@code CLIENT NO-TOUCH ON} turns that off. */
   public boolean touchesKeys() {
     return touchesKeys;
   }
@@ -183,7 +182,7 @@ public final class Client {
     touchesKeys = on;
   }
 
-  /** Whether a command of the client waits until a key has something. */
+  /** Whether the client is blocked in a command such as {@code BLPOP}. */
   public boolean isWaiting() {
     return waiting;
   }
@@ -192,7 +191,6 @@ public final class Client {
     waiting = on;
   }
 
-  /** Called if the client speaks without TLS to a port that needs it. */
   public void refuseAllButReadiness() {
     mayOnlyAskReadiness = true;
   }
@@ -329,11 +327,11 @@ public final class Client {
   /**
    * What {@code CLIENT LIST} says about the connection itself.
    *
-   * @param idle for so many seconds
+   * @param idle seconds since the last input
    * @param channels subscriptions besides those to patterns and sharded channels
    * @param unread bytes that are not parsed, or of a request that is incomplete
    * @param unsent bytes of replies and messages
-   * @param memory for all of these
+   * @param memory all bytes that are charged to the client
    */
   public record Traffic(
       long age,
@@ -346,8 +344,8 @@ public final class Client {
       long memory) {}
 
   /**
-   * The fields of CLIENT LIST, with all those of Redis 7: some libraries need them. Those about the
-   * inner life of Redis are 0.
+   * The fields of CLIENT LIST, with all those of Redis 7: some libraries need them. Fields for
+   * Redis internals are 0.
    */
   public Map<String, Object> fields(Traffic traffic) {
     Map<String, Object> fields = new LinkedHashMap<>();

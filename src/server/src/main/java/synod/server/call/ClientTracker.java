@@ -15,13 +15,15 @@ public interface ClientTracker {
   /** Whether the reads of the command that starts now are tracked. */
   boolean tracksReads();
 
-  /** A reply with the values of these keys is written in this step of the event loop. */
+  /** Tracks keys that were read. Their reply must be written in the same step of the event loop. */
   void track(Collection<Bytes> read);
 
   /** The call is about to send this command to the log. */
   void writes(Call call, Command command);
 
-  /** Ends the cache without waiting for writes, which may hang, and again after their replies. */
+  /**
+   * Invalidates the client's whole cache now, and again after its writes in flight, which may hang.
+   */
   void distrust();
 
   /** The id in {@code REDIRECT}, or 0. */

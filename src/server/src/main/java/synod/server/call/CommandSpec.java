@@ -21,7 +21,7 @@ import synod.commands.usage.Usage.Kind;
  *
  * @param name for a subcommand, with its parent: {@code client|list}
  * @param subcommands empty if the command has none
- * @param isQuestion whether these arguments only ask, although the command can be an act
+ * @param isQuestion whether these arguments make an audited command a mere query
  * @param traits those of the usage, as a bit set
  */
 public record CommandSpec(
@@ -79,9 +79,7 @@ public record CommandSpec(
     return local(name, arity, summary, handler).in(Category.ADMIN);
   }
 
-  /**
-   * A local command that changes the replica or the cluster. The log records it: {@link #isAct}.
-   */
+  /** A local command that changes the replica or the cluster. The audit log records it. */
   public static CommandSpec act(String name, int arity, String summary, Consumer<Call> handler) {
     return local(name, arity, summary, handler).in(Category.OPERATOR);
   }
@@ -138,7 +136,7 @@ public record CommandSpec(
     return usage.has(trait) || resolve(arguments).usage.has(trait);
   }
 
-  /** Nothing runs beside a request that blocks. */
+  /** A blocking request is exclusive on its connection. */
   Kind kind(List<Bytes> arguments) {
     return Wait.of(usage, arguments, 0).isPresent() ? Kind.EXCLUSIVE : usage.kind();
   }

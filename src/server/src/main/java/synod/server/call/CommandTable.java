@@ -20,12 +20,11 @@ import synod.commands.usage.Usage;
 public final class CommandTable {
   private static final int MAX_ARGUMENT_BYTES = 128;
 
-  /** {@link #truncate} keeps at most so many. */
   public static final int MAX_ARGUMENTS = 32;
 
   private final TreeMap<String, CommandSpec> specs = new TreeMap<>();
 
-  /** The same by the names in lower and in upper case. Each request looks here. */
+  /** An index of the lower-case and upper-case names, for the lookup of each request. */
   private final Map<Bytes, CommandSpec> byName = new HashMap<>();
 
   public CommandTable(List<CommandSpec> specs) {
@@ -40,7 +39,6 @@ public final class CommandTable {
     }
   }
 
-  /** Adds subcommands to a command that has some. */
   public void addBelow(String parent, List<CommandSpec> more) {
     find(Bytes.utf8(parent)).flatMap(CommandSpec::subcommands).orElseThrow().add(more);
   }
@@ -63,7 +61,7 @@ public final class CommandTable {
     return all;
   }
 
-  /** The names of some of these. The filter gets each usage under that name. */
+  /** The names in {@link #withSubcommands} that match. The filter sees a subcommand's full name. */
   public List<String> names(Predicate<Usage> isWanted) {
     return withSubcommands().entrySet().stream()
         .filter(each -> isWanted.test(each.getValue().usage().named(each.getKey())))

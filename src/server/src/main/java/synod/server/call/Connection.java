@@ -17,23 +17,22 @@ public interface Connection {
   /** The reads of the store that have no reply yet. */
   Pipeline pipeline();
 
-  /** Makes them at the first call: most clients never subscribe. */
+  /** Created on first use, since most clients never subscribe. */
   ClientSubscriptions subscriptions();
 
   boolean isSubscriber();
 
-  /** The time of the last read. Each request that is parsed by now had arrived then. */
+  /** The time of the last socket read. Every request parsed so far had arrived by then. */
   long readAt();
 
   /** The fields of CLIENT LIST. */
   Map<String, Object> fields();
 
-  /** These fields as one line. */
   default String describe() {
     return fields().entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
   }
 
-  /** Any thread may ask, so that a worker can skip the work for a client that has left. */
+  /** Thread-safe, so that a worker can skip the work for a client that has left. */
   boolean isOpen();
 
   /** Whether no further requests come: the client has closed its side, or the server ends. */
@@ -45,7 +44,7 @@ public interface Connection {
   /** Whether the last reply has been written, and only the socket is left. */
   boolean isClosing();
 
-  /** Has the client's machine probed often from now on: see {@code KeepAlive}. */
+  /** Shortens the interval of TCP keep-alive probes: see {@code KeepAlive}. */
   void probeAsWorker();
 
   /** Whether the machine has stopped answering these probes. */
@@ -59,21 +58,20 @@ public interface Connection {
 
   void endFeed();
 
-  /** Ignores all further requests, and returns what closes the connection after the last reply. */
+  /** Ignores all further requests. Run the result after the last reply to close the connection. */
   Runnable endInput();
 
   /**
    * Closes the connection if its user is gone, or if it has subscriptions, which were allowed by
-   * the old rights. What has started is answered. The client's cache ends.
+   * the old rights. Requests in flight are still answered. The client's cache is invalidated.
    */
   void rightsChanged();
 
-  /** Closes the connection if it has been idle for too long, by the clock of the loop. */
+  /** Closes the connection if its idle, login or close timeout has expired. */
   void sweep(long now);
 
   /**
-   * Ignores all further requests, and closes the connection once the others are answered. The
-   * result is complete then.
+   * Ignores further requests. Closes the connection and completes once earlier ones are answered.
    */
   CompletableFuture<Void> finish();
 

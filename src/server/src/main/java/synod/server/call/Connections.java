@@ -14,7 +14,7 @@ import synod.config.LiveSettings;
 import synod.paxos.ReplicaId;
 import synod.transport.Clock;
 
-/** All connections of a server, and the most that it takes. */
+/** The open connections of a server, and their limits. */
 public final class Connections {
   private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
@@ -50,18 +50,18 @@ public final class Connections {
     return max;
   }
 
-  /** How long a connection may be idle; zero for ever. */
+  /** The idle timeout; zero for none. */
   public Duration idleLimit() {
     return idleLimit;
   }
 
-  /** Takes other limits. Connections beyond the new number stay. */
+  /** Applies new limits. Connections beyond the new maximum stay open. */
   public void apply(LiveSettings settings) {
     max = settings.maxConnections();
     idleLimit = settings.idleTimeout();
   }
 
-  /** Ids rise, and no other replica gives the same: a program may be connected to several. */
+  /** Ids increase, and are unique across replicas: a program may be connected to several. */
   public long nextId() {
     lastId += REPLICAS;
     return lastId;
@@ -84,7 +84,7 @@ public final class Connections {
     return List.copyOf(open.values());
   }
 
-  /** Those that lists and counts show: a client has left once it has the reply to its QUIT. */
+  /** The connections that lists and counts show. Closing ones are omitted, as after QUIT. */
   public Stream<Connection> present() {
     return all().stream().filter(connection -> !connection.isClosing());
   }

@@ -1,6 +1,6 @@
 package synod.server.call;
 
-/** A counter of the event loop. */
+/** A counter that only the event loop may use. */
 public final class Count {
   private long sum;
 

@@ -8,7 +8,7 @@ public interface Feed extends AutoCloseable {
 
   Reply next();
 
-  /** The last message is encoded to its end. */
+  /** Called when the message from {@link #next} is completely encoded. */
   default void written() {}
 
   @Override

@@ -8,14 +8,12 @@ public interface Hold {
   /** Whether a request may start now, if only to be refused. If not, its client is woken later. */
   boolean admits(Call call);
 
-  /** The outcome of a request that has waited in vain. */
+  /** The outcome with which this hold refuses the request, if it does. */
   default Optional<Outcome> refusal(Call call) {
     return Optional.empty();
   }
 
-  /**
-   * Whether connections have to read on behind a request that waits, to see if their input ends.
-   */
+  /** Whether a connection must keep reading while a request is held, to detect a disconnect. */
   default boolean needsInput() {
     return false;
   }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.store.log.Outcome;
 
-/** The holds that are in force. A hold may end while it is asked, so each change makes an array. */
+/** The active holds. The arrays are copy-on-write, since a hold may end during an iteration. */
 public final class Holds implements Hold {
   private Hold[] all = {};
   private Hold[] permanent = {};

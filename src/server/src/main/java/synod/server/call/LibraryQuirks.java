@@ -23,7 +23,7 @@ import java.util.Set;
  * protocol has no answer that suits all libraries.
  */
 public final class LibraryQuirks {
-  /** What other .NET packages put after this name begins with a hyphen. */
+  /** A prefix: other .NET packages append a hyphen and their own name. */
   private static final String STACK_EXCHANGE = "SE.Redis";
 
   private static final Set<String> RUEIDIS_AND_VALKEY_GO = Set.of("rueidis", "valkey");
@@ -39,7 +39,7 @@ public final class LibraryQuirks {
   private boolean hasAskedForSettings;
   private boolean hasAskedForSentinels;
 
-  /** The client sends this command, and may not have the right to it. */
+  /** Records a command of the client, before its rights are checked. */
   void sends(String command) {
     if (isGreeting && !GREETING.contains(command)) {
       isGreeting = false;
@@ -61,8 +61,9 @@ public final class LibraryQuirks {
   }
 
   /**
-   * Whether it uses a cluster that it was not told of, if {@code CLUSTER} answers. Before version
-   * 2.7, StackExchange.Redis does not tell its name, but asks for settings and then for sentinels.
+   * Whether the library switches to cluster mode by itself if {@code CLUSTER} answers. Before
+   * version 2.7, StackExchange.Redis does not send its name, but asks for settings and then for
+   * sentinels.
    */
   public boolean trustsClusterCommands() {
     return hasAskedForSentinels
@@ -71,9 +72,7 @@ public final class LibraryQuirks {
         || trustsSentinelCommands();
   }
 
-  /**
-   * The same for {@code INFO}. Redis Commander needs {@code CLUSTER} if it is told of a cluster.
-   */
+  /** The same for {@code INFO}. In cluster mode, Redis Commander still needs {@code CLUSTER}. */
   public boolean trustsClusterInfo() {
     return trustsClusterCommands() || connectionName.equals("redis-commander");
   }
@@ -83,7 +82,7 @@ public final class LibraryQuirks {
     return connectionName.startsWith("redisinsight");
   }
 
-  /** Whether it may be Redisson, which tells no name, and overlooks that a connection closes. */
+  /** Whether the library may be Redisson, which sends no name and misses a closed connection. */
   public boolean missesClosing() {
     return hasGreetedWithPing && library.isEmpty();
   }

@@ -1,22 +1,22 @@
 package synod.server.call;
 
 /**
- * How a client has got its user. A log-in is provisional until the replica knows all changes of
- * users that preceded it. Times are those of the clock of the loop.
+ * The login state of a client. A log-in is provisional until the replica knows all changes of users
+ * that preceded it. Times are those of the clock of the loop.
  */
 public final class Login {
   private long beganAt;
   private boolean isAnonymous = true;
   private boolean isConfirmed;
 
-  /** {@code anonymous}: the client is the user default because that needs no password. */
+  /** {@code anonymous}: the client is logged in as {@code default}, which needs no password. */
   public void begin(long at, boolean anonymous) {
     beganAt = at;
     isAnonymous = anonymous;
     isConfirmed = false;
   }
 
-  /** The server knows each change that was acknowledged before this time. */
+  /** Records that the replica has applied all user changes acknowledged before this time. */
   public void confirmUpTo(long time) {
     isConfirmed |= time - beganAt >= 0;
   }

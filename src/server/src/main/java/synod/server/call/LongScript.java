@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import synod.transport.Clock;
 
 /**
- * Shows an operator the script that is in its long trial. Other clients do not notice it, so only
- * the log and {@code INFO} lead to the replica at which it can be killed.
+ * Reports the long script that is in a trial run on a copy of the data. Other clients do not notice
+ * it, so an operator needs the log or {@code INFO} to find the replica and kill it.
  */
 public final class LongScript {
   private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);

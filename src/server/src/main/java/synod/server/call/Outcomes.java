@@ -15,9 +15,9 @@ import synod.store.log.Outcome;
  *
  * <ul>
  *   <li>Done: the reply of the command, or an error that the state machine found.
- *   <li>Not done: {@code -BUSY} (overload: try again later), {@code -OOM} or {@code -MISCONF} (no
- *       room in memory or on the disk: delete something), else {@code -ERR}. The command has not
- *       taken effect and never will.
+ *   <li>Not done: {@code -BUSY} (overload: try again later), {@code -OOM} or {@code -MISCONF}
+ *       (memory or disk is full: delete something), else {@code -ERR}. The command has not taken
+ *       effect and never will.
  *   <li>Unknown: {@code -UNKNOWN session=S number=N reason}. The command may have taken effect;
  *       {@code SYNOD OUTCOME S N} tells.
  * </ul>
@@ -86,8 +86,8 @@ public final class Outcomes {
   }
 
   /**
-   * The reply to {@code SYNOD READY WHY}. Two refusals do not end by waiting, and get codes of
-   * their own. All other commands give them as {@code BUSY}, on which clients try another replica.
+   * The reply to {@code SYNOD READY WHY}. Two refusals are permanent, and get codes of their own.
+   * All other commands give them as {@code BUSY}, on which clients try another replica.
    */
   public static Reply ofReadiness(Outcome outcome) {
     if (!(outcome instanceof Outcome.NotDone not)) {

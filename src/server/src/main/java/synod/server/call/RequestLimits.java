@@ -13,7 +13,7 @@ import synod.store.log.Outcome.NotDone;
  * @param maxValue the bytes of an argument
  * @param maxBytes the bytes of all arguments
  * @param maxMemory the same with {@link #ARGUMENT_OVERHEAD} for each. A large heap raises it
- * @param awaitsUpgrade whether replicas of version 0.1 may still run, which take less
+ * @param awaitsUpgrade whether replicas of version 0.1 may still run, which have lower limits
  */
 public record RequestLimits(
     int maxValue,
@@ -46,13 +46,11 @@ public record RequestLimits(
     return new RequestLimits(value, arguments, inFlight, inFlight, () -> 0, true);
   }
 
-  /** Empty if an argument may have so many bytes. */
   public Optional<NotDone> refusalOfValue(int bytes) {
     Cause cause = awaitsUpgrade ? Cause.LONG_ARGUMENT_BEFORE_UPGRADE : Cause.LONG_ARGUMENT;
     return bytes <= maxValue ? Optional.empty() : Optional.of(NotDone.of(cause, bytes, maxValue));
   }
 
-  /** Empty if a request may have so many arguments. */
   public Optional<NotDone> refusalOfCount(long arguments) {
     Cause cause = awaitsUpgrade ? Cause.MANY_ARGUMENTS_BEFORE_UPGRADE : Cause.MANY_ARGUMENTS;
     return arguments <= maxArguments
@@ -60,7 +58,6 @@ public record RequestLimits(
         : Optional.of(NotDone.of(cause, arguments, maxArguments));
   }
 
-  /** Empty if so many arguments may take so much memory. */
   public Optional<NotDone> refusalOfSize(long arguments, long memory) {
     if (memory > maxMemory && awaitsUpgrade) {
       return Optional.of(NotDone.of(Cause.LONG_REQUEST_BEFORE_UPGRADE, maxMemory));
@@ -78,7 +75,7 @@ public record RequestLimits(
   }
 
   /**
-   * The same for the commands of a transaction. Those that version 0.1 takes are never too many.
+   * Checks the totals of a transaction. An argument count that version 0.1 accepts always passes.
    */
   public Optional<NotDone> refusalOfTransaction(long arguments, long memory) {
     Optional<NotDone> tooMany =

@@ -30,7 +30,7 @@ public final class Reservation {
   private long commandBytes;
   private long answerBytes;
 
-  /** The estimate of the answer while it is in flight, and afterwards the part that came true. */
+  /** The estimated bytes of the answer. Once it has arrived: min(estimate, actual size). */
   private long expected;
 
   private boolean isInFlight;

@@ -10,11 +10,11 @@ import synod.commands.CommandLimits;
 import synod.commands.RefusalCode;
 
 /**
- * Counts the scripts that have met a limit, and tells the log. A library may hide the error and try
- * again without a pause, so each script and setting gets one line a minute.
+ * Counts and logs the scripts that exceeded a limit. A library may hide the error and retry at
+ * once, so each pair of script and setting is logged at most once a minute.
  */
 public final class ScriptLimits {
-  /** Clients can make up scripts. Those beyond this number are counted together. */
+  /** Bounds the counters, since clients can send any number of scripts. The rest count together. */
   private static final int MOST_NAMED = 32;
 
   private static final String OTHERS = "other";
@@ -53,7 +53,6 @@ public final class ScriptLimits {
     };
   }
 
-  /** How often each script has met each limit. */
   public Map<MetLimit, Long> counts() {
     return new LinkedHashMap<>(counts);
   }

@@ -18,7 +18,7 @@ import synod.tls.PemFiles;
  * @param keepAlive an idle client is probed after this time, and one that does not answer is closed
  *     after twice this time. Zero leaves both to the system
  * @param databases clients may select the databases below this number
- * @param orphans what becomes of a blocking pop on which this replica cannot report
+ * @param orphans the policy for popped elements whose delivery this replica cannot confirm
  */
 public record ServerSettings(
     String cluster,
@@ -111,7 +111,7 @@ public record ServerSettings(
   public record MetricsTarget(String cluster, Optional<Path> directory) {}
 
   /**
-   * What clients need, besides the users in the state.
+   * The authentication and TLS settings. ACL users are in the replicated state instead.
    *
    * @param isProtected whether the server refuses clients from other machines as long as the user
    *     {@code default} needs no password
@@ -142,10 +142,10 @@ public record ServerSettings(
   public record Encryption(PemFiles files, boolean isMutual) {}
 
   /**
-   * What clients that look for the replicas are told.
+   * How Sentinel and Cluster clients discover the replicas.
    *
-   * @param sentinelPortOffset the distance from each member's client port to its port that is only
-   *     a sentinel; 0 if there is no such port
+   * @param sentinelPortOffset the distance from each member's client port to its sentinel port; 0
+   *     if there is no such port
    * @param followersAreReplicas whether only the leader calls itself a master
    * @param cluster whether {@code CLUSTER} answers
    * @param hidesNonVoting whether clients are led only to voters
@@ -187,7 +187,7 @@ public record ServerSettings(
         Orphans.RETURN);
   }
 
-  /** The settings of the port that is only a sentinel. Any free port, if the client port is one. */
+  /** The settings of the sentinel port. If the client port is 0 (any free port), so is this one. */
   public Optional<ServerSettings> ofSentinelPort() {
     int offset = discovery.sentinelPortOffset();
     if (offset == 0) {

@@ -25,7 +25,7 @@ public final class ServerStats {
   public final Count expiredKeys = new Count();
   public final Count evictedKeys = new Count();
 
-  /** Elements of blocking pops on which their replica has not reported. */
+  /** Elements of blocking pops whose delivery their replica never confirmed. */
   public final Count orphansReturned = new Count();
 
   public final Count orphansDropped = new Count();
@@ -36,7 +36,7 @@ public final class ServerStats {
   public final Rate inputRate = new Rate(bytesIn::sum);
   public final Rate outputRate = new Rate(bytesOut::sum);
 
-  /** As in Redis, an error is counted as an ERR if no blank comes within so many letters. */
+  /** As in Redis, an error counts as ERR if its first word has at least this length. */
   private static final int MAX_CODE = 32;
 
   /** A script can invent codes. Those beyond this number are counted together, as in Valkey. */
@@ -59,7 +59,6 @@ public final class ServerStats {
     return peakMemory;
   }
 
-  /** Sets all counters to zero. */
   public void reset() {
     List.of(connections, rejectedConnections, stalledConnections, commands, protocolErrors)
         .forEach(Count::reset);
@@ -84,12 +83,10 @@ public final class ServerStats {
     errors.merge(isNew ? OTHER_CODES : code, 1L, Long::sum);
   }
 
-  /** The number of error replies by code. */
   public Map<String, Long> errors() {
     return new TreeMap<>(errors);
   }
 
-  /** Updates the rates. The server calls this periodically. */
   public void sampleRates(long now) {
     List.of(commandRate, inputRate, outputRate).forEach(rate -> rate.sample(now));
   }

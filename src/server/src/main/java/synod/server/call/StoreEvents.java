@@ -28,7 +28,7 @@ import synod.transport.EventLoop;
  * </pre>
  *
  * <ol>
- *   <li>Listeners get the events in the order of the log, and never one inside another.
+ *   <li>Listeners get the events in the order of the log, and are never called reentrantly.
  *   <li>A connection calls {@link #deliver} before it starts a request or writes a reply. So no
  *       reply overtakes the events of the slots that it has seen.
  *   <li>A listener that throws does not keep the events from the others.
@@ -79,7 +79,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
     default void scriptsCalled(CalledCommands called) {}
 
-    /** Precedes the other events of its slot, so that they meet the new rights. */
+    /** Precedes the other events of its slot, so that they are checked against the new rights. */
     default void usersChanged() {}
 
     default void applied(SlotEvents events) {}
@@ -163,7 +163,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
       return;
     }
     boolean isShort = queuedBytes <= MAX_VALUE_BYTES;
-    // A few bits in long strings would otherwise use up the account of all results.
+    // Small changes to long strings would otherwise retain them, and exhaust Account.RESULTS.
     if (isShort && events.sharedBytes() <= MAX_VALUE_BYTES) {
       post(events.memory(), listener -> listener.applied(events));
     } else if (isShort || accounts.hasCapacity(Account.RESULTS, 0)) {
@@ -230,7 +230,7 @@ public final class StoreEvents implements KvStateMachine.Follower {
         });
   }
 
-  /** Runs the task after the events so far, and never inside the caller. */
+  /** Queues the task behind the pending events. It never runs synchronously. */
   public void post(Runnable task) {
     loop.check();
     queue.add(task);
@@ -242,14 +242,14 @@ public final class StoreEvents implements KvStateMachine.Follower {
 
   // ---------------------------------------------------------------- after apply
 
-  /** Runs the task after the events so far: at once, unless it comes from one of them. */
+  /** Delivers the pending events and runs the task. During a delivery, it only queues the task. */
   public void run(Runnable task) {
     loop.check();
     queue.add(task);
     deliver();
   }
 
-  /** A callback for the replica that sees the effects of all slots before its outcome. */
+  /** Wraps a callback so that it runs after the events of all slots applied before its outcome. */
   public Consumer<Outcome> after(Consumer<Outcome> then) {
     return outcome -> run(() -> then.accept(outcome));
   }

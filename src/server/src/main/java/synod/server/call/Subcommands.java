@@ -33,13 +33,11 @@ public final class Subcommands {
     return table;
   }
 
-  /** The parent command. */
   public CommandSpec spec(String summary) {
     return new CommandSpec(
         new Usage(parent, -2, Kind.LOCAL, Keys.NONE, summary), this::execute, Optional.of(this));
   }
 
-  /** The subcommand that a request names. */
   Optional<CommandSpec> find(List<Bytes> arguments) {
     return arguments.size() > 1 ? table.find(arguments.get(1)) : Optional.empty();
   }

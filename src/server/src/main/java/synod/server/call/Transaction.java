@@ -24,7 +24,9 @@ public final class Transaction {
   /** The same for a watched key. */
   private static final int WATCH_OVERHEAD = 96;
 
-  /** With many more, a transaction would push its own keys out of the table of the state. */
+  /**
+   * Limits the watched missing keys, so that they do not evict each other from the state's table.
+   */
   private static final int MOST_MISSING = 1024;
 
   private final ClientMemory memory;
@@ -43,7 +45,9 @@ public final class Transaction {
   /** How many of the watched keys were missing. */
   private int missing;
 
-  /** A {@code WATCH} was refused. A client that has not waited for its reply relies on it. */
+  /**
+   * A {@code WATCH} was refused. EXEC must fail, since a pipelining client may not have noticed.
+   */
   private boolean lacksWatch;
 
   private int refusals;
@@ -53,7 +57,7 @@ public final class Transaction {
   /** The number of queued commands. */
   private int size = NOT_OPEN;
 
-  /** A command that the server answers itself. {@code place} is that of its reply. */
+  /** A command that the server answers itself. {@code place} is its index in the reply to EXEC. */
   public record OfServer(int place, Request request, Optional<CommandSpec> spec) {}
 
   Transaction(ClientMemory memory) {
@@ -73,12 +77,10 @@ public final class Transaction {
     size = 0;
   }
 
-  /** The bytes of all queued commands. */
   public long bytes() {
     return bytes;
   }
 
-  /** The arguments of all queued commands. */
   public long arguments() {
     return arguments;
   }
@@ -108,7 +110,6 @@ public final class Transaction {
     refusals += isOpen() ? 1 : 0;
   }
 
-  /** So many commands were refused since {@code MULTI}. */
   public int refusals() {
     return refusals;
   }
@@ -207,7 +208,7 @@ public final class Transaction {
     return concernsOnlyTheStore() && !needsLog && !calls.isEmpty() && watched.isEmpty();
   }
 
-  /** Returns what frees the memory of the queued commands. The next transaction has its own. */
+  /** Hands the memory of the queued commands to the caller, which runs the result to release it. */
   public Runnable takeMemory() {
     long taken = held;
     held = 0;

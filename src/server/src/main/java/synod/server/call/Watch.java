@@ -22,7 +22,7 @@ public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Wat
   /**
    * How a watch begins.
    *
-   * @param from earlier versions do not concern the client
+   * @param from the first version to report
    * @param hasMarks whether a {@code mark} follows its changes
    */
   public record Options(long from, boolean hasMarks) {}

@@ -1,6 +1,6 @@
 /**
- * The terms in which the commands of the server are written: a request and its answer, the client
- * and its connection, the table of commands and the settings.
+ * The types that the server's command handlers use: a request and its answer, the client and its
+ * connection, the table of commands and the settings.
  *
  * <p>All packages of the server use this one, and it uses none of them. A program that opens a
  * {@link synod.server.Server} passes it {@link synod.server.call.ServerSettings}.
@@ -13,8 +13,9 @@
  *       clients reached}, and the connection is closed.
  *   <li>Events of applied slots, until the event loop delivers them ({@code StoreEvents}). Bound: 4
  *       MiB with values, then the account {@code results} without. At the bound: subscribers are
- *       disconnected, caches end, and watchers read {@code store.keys.ChangeHistory}.
- *   <li>Scripts that have met a limit ({@code ScriptLimits}). Bound: 32 pairs of script and
+ *       disconnected, client caches are invalidated, and watchers read {@code
+ *       store.keys.ChangeHistory}.
+ *   <li>Scripts that exceeded a limit ({@code ScriptLimits}). Bound: 32 pairs of script and
  *       setting. At the bound: the others count as the script {@code other}.
  * </ul>
  */

@@ -48,7 +48,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
 
   // ---------------------------------------------------------------- clients
 
-  /** Answers the call once there is something, or when its time is over. */
+  /** Blocks the call until a key can serve it, or until its timeout. */
   void begin(Call call, WaitingClient client, Wait request) {
     if (!request.onlyReads()) {
       call.connection().probeAsWorker();
@@ -64,7 +64,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));
   }
 
-  /** A pop that is on its way to the log gets this error only if its outcome stays unknown. */
+  /** Refuses a call. A pop in flight gets this error only if its outcome stays unknown. */
   public void refuse(Call call, Reply error) {
     if (call.client().isWaiting()) {
       run(() -> role.refuse(call.client().id(), error));
@@ -73,7 +73,6 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     }
   }
 
-  /** The number of keys for which clients wait. */
   public long awaitedKeys() {
     return role.awaitedKeys();
   }
@@ -83,19 +82,17 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     run(role::stop);
   }
 
-  /** Does what depends on time alone. */
   public void sweep() {
     run(role::endEarlierPops);
   }
 
-  /** The result completes when the log knows what has become of each pop. */
+  /** Completes when the log has recorded for each pop whether it was delivered. */
   public CompletableFuture<Void> settled() {
     CompletableFuture<Void> result = new CompletableFuture<>();
     run(() -> settled = Optional.of(result));
     return result;
   }
 
-  /** Plans no further ticks. */
   public void close() {
     isClosed = true;
   }
@@ -107,7 +104,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   }
 
   private void step(Runnable step) {
-    // A step may apply a slot, by a write or a read that the replica answers at once.
+    // Set first: the step may apply a slot synchronously, and the role needs its events.
     isInUse = true;
     long now = TimeUnit.NANOSECONDS.toMillis(loop.now() - startedAt);
     try {

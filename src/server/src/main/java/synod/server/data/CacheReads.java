@@ -10,7 +10,7 @@ import synod.store.caches.ReadReporter;
 import synod.store.keys.Query;
 import synod.transport.EventLoop;
 
-/** Runs the {@link ReadReporter} of this replica. One report at most is on its way to the log. */
+/** Runs the {@link ReadReporter} of this replica. At most one report is in flight. */
 public final class CacheReads {
   private static final Duration PAUSE = Duration.ofMillis(ReadReporter.PAUSE_MS);
 
@@ -27,7 +27,7 @@ public final class CacheReads {
     this.reporter = new ReadReporter(replica.self().number());
   }
 
-  /** A command has read the store outside the log. */
+  /** Records the keys of a read for cache eviction, since reads bypass the log. */
   void count(Call call, Query query) {
     Caches caches = replica.state().caches();
     if (caches.isEmpty() || !call.client().touchesKeys()) {

@@ -21,12 +21,12 @@ import synod.server.call.Request;
 import synod.server.call.Transaction.OfServer;
 
 /**
- * The commands of a numbered transaction. A repeat may come on another connection, and to another
+ * The commands of a numbered transaction. A retry may come on another connection, and to another
  * replica. So each is a command of the store, which the log applies once, or a command of the
  * server that may run again anywhere.
  *
- * <p>Only the request and the table of commands decide about a {@link CommandError} from here.
- * Every copy of the request gets the same one.
+ * <p>A {@link CommandError} from this class depends only on the request and the command table, so
+ * every retry gets the same one.
  */
 public final class CommandList {
   static final String SYNOPSIS = "count word... [count word...]...";

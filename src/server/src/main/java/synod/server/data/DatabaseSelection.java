@@ -61,7 +61,7 @@ public final class DatabaseSelection {
     call.answer(Reply.OK);
   }
 
-  /** Throws a {@link CommandError} if the log does not know this database yet. */
+  /** Throws a {@link CommandError} if the cluster's level does not allow this database. */
   void requireLevel(long database) {
     if (database != 0 && !hasLevel()) {
       throw CommandError.of(

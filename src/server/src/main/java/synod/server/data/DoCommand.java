@@ -124,8 +124,7 @@ public final class DoCommand {
   }
 
   /**
-   * Whether {@link #execute} has to refuse a request that was too long to be read. Its first
-   * arguments are there.
+   * Whether the request was truncated for its size, and {@link #execute} must refuse it by the log.
    */
   public static boolean refuses(Call call) {
     return isNumbered(call)
@@ -134,8 +133,8 @@ public final class DoCommand {
   }
 
   /**
-   * The reply to a request that is refused before its execution begins. If a numbered command may
-   * be sent again, its outcome is unknown: an earlier copy may be done.
+   * The reply to a request that is refused before its execution begins. A temporary refusal of a
+   * numbered command becomes UNKNOWN, since an earlier attempt may have been applied.
    */
   public static Reply refusal(Call call, Outcome refusal) {
     Outcome told =
@@ -186,7 +185,7 @@ public final class DoCommand {
         && new Arguments(carried).is(1, "CALL");
   }
 
-  /** The request without its own arguments; empty if it is no {@code SYNOD DO}. */
+  /** The carried command with its arguments; empty if the request is not {@code SYNOD DO}. */
   static List<Bytes> carried(Call call) {
     if (!isNumbered(call)) {
       return List.of();

@@ -19,8 +19,8 @@ import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 
 /**
- * A command that {@code SYNOD DO} carries, on its way to the log. The answer may be the first one
- * to an earlier copy.
+ * A command that {@code SYNOD DO} carries, on its way to the log. A retry gets the saved answer of
+ * the first attempt.
  *
  * <p>The id of a session protects nothing: ids are small numbers, and every user that may run
  * {@code SYNOD OUTCOME} can read all answers. A user that may not do so gets an answer only if it
@@ -28,8 +28,8 @@ import synod.store.log.Outcome;
  * it learns no more than that the number was done.
  *
  * <p>The log hashes a transaction with its limits and watched versions, which may differ between
- * copies. It then takes a repeat for another command. So that refusal leads to two questions: was
- * this transaction refused before, and if not, which answer has the number? Neither changes
+ * attempts. It then refuses a retry with OTHERCOMMAND. In that case this class asks the log whether
+ * the transaction was refused before, and if not, for the saved answer. Neither query changes
  * anything, because the number has its outcome already.
  */
 final class NumberedCommand {
@@ -74,7 +74,7 @@ final class NumberedCommand {
     write(SessionRequest.Refuse.of(numbered(command), reason), thenOf(command, isPermitted));
   }
 
-  /** The same for a command of which this replica has only a part. */
+  /** Like {@link #refuse}, for a command that this replica has received only in part. */
   void refuseUnread(String reason) {
     CommandId id = call.commandId().orElseThrow();
     write(SessionRequest.Refuse.ofUnread(id, reason), thenAnswer(answer -> answer, false));
@@ -120,7 +120,7 @@ final class NumberedCommand {
         ifOther(() -> askForAnswer(transaction), end));
   }
 
-  /** If the number was refused, that was the refusal of another command. */
+  /** Fetches the saved answer. A refusal at this point belongs to another command. */
   private void askForAnswer(Command.Transaction transaction) {
     CommandId id = call.commandId().orElseThrow();
     replica.write(
@@ -136,7 +136,7 @@ final class NumberedCommand {
     return isOfOther ? OTHER : first;
   }
 
-  /** Whether a transaction of so many commands can have this reply. Only EXEC watches keys. */
+  /** Whether the reply can belong to a transaction of this length. Only EXEC can return nil. */
   static boolean fits(Reply reply, int commands, Call call) {
     return reply instanceof Reply.Array replies
         ? replies.items().size() == commands
@@ -146,8 +146,8 @@ final class NumberedCommand {
   // ---------------------------------------------------------------- answers
 
   /**
-   * The client can ask about its own session and number, not about the gateway's. If this copy of
-   * its command is not done, an earlier one may be.
+   * Turns a failure into UNKNOWN, since an earlier attempt may have been applied. It names the
+   * client's session and number, because the client cannot query those of the gateway.
    */
   private Outcome withIdOfClient(Outcome outcome) {
     if (outcome instanceof Outcome.Done) {

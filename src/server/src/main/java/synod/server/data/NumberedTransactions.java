@@ -109,7 +109,7 @@ public final class NumberedTransactions {
     }
   }
 
-  /** Throws the refusals that another copy of the request may not get. */
+  /** Checks the rights and the level, which may differ between attempts. */
   private void check(Call call, CommandList commands) {
     requireRight(call, DoCommand.carried(call));
     commands.all().forEach(command -> requireRight(call, command.arguments()));
@@ -129,7 +129,7 @@ public final class NumberedTransactions {
   /**
    * Refuses a transaction of which some commands are missing, unless an earlier copy was done.
    *
-   * @param isWhole whether the first answer has all replies. It lacks those of the server
+   * @param isWhole whether the saved answer is complete. Replies of server commands are not saved
    */
   private void refuseIncomplete(Call call, String reason, Predicate<Reply> isWhole) {
     new NumberedCommand(

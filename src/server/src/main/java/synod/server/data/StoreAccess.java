@@ -95,7 +95,6 @@ public final class StoreAccess {
     return new Subcommands(name, ofHelp, specsBelow(name)).spec(summary);
   }
 
-  /** The subcommands of a command. */
   public List<CommandSpec> specsBelow(String parent) {
     String prefix = parent + " ";
     List<CommandSpec> all = new ArrayList<>();
@@ -135,7 +134,9 @@ public final class StoreAccess {
     }
   }
 
-  /** After an upgrade, the version before may still return, which does not know the command. */
+  /**
+   * Refuses a command above the cluster's level: a rollback to the old version could not apply it.
+   */
   void requireLevel(RedisCommand command) {
     int level = replica.level();
     if (level > 0 && level < command.level()) {
@@ -145,7 +146,7 @@ public final class StoreAccess {
     }
   }
 
-  /** The log would only answer that the number of arguments is wrong. */
+  /** Refuses options above the cluster's level, for which apply would only report a wrong arity. */
   private void requireLevelOfOptions(Call call, int level) {
     Optional<Usage> old =
         ByLevel.command(new Arguments(call.arguments()), Rules.of(level)).map(RedisCommand::usage);
@@ -161,7 +162,7 @@ public final class StoreAccess {
     return limits(call, replica.level(), false);
   }
 
-  /** The user may be limited by the time the read runs, and then must not see all keys. */
+  /** The limits of a read. The user's rights may be restricted before the read runs. */
   CallLimits limitsOfRead(Call call) {
     return limits(call, replica.level(), true);
   }

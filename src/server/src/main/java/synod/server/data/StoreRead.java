@@ -24,9 +24,9 @@ import synod.transport.Clock;
 /**
  * A command or transaction that only reads the store. It runs when the client can receive the
  * reply, so that the value does not wait in memory, unless it was piggybacked on a later write: see
- * {@link Pipeline}. Either way it is counted and tracked here. A read that meets a due key stays at
- * the head of its connection, and runs again after a slot. A long script gets its reply from a
- * trial.
+ * {@link Pipeline}. Either way it is counted and tracked here. A read that finds an expired key not
+ * yet removed stays at the head of its connection, and runs again after a slot. A long script gets
+ * its reply from a trial run.
  *
  * <p>The replica knows every acknowledged change of a user only once the read is confirmed. If
  * there has been one since the read began, its right is checked again.
@@ -97,7 +97,7 @@ public final class StoreRead {
     return new Reply.Deferred(() -> counted(reply, nanos));
   }
 
-  /** Counts the time of a read, the keys that it has found, and those that it has not. */
+  /** Records the duration, hits and misses of a read, or continues one that has no result yet. */
   private Reply counted(Reply reply, long nanos) {
     if (reply instanceof Reply.NeedsTrial) {
       return new Reply.Pending(this::beginTrial);
@@ -141,7 +141,7 @@ public final class StoreRead {
         });
   }
 
-  /** A script can return the same error. */
+  /** Whether the call is SCRIPT KILL or FUNCTION KILL. A script could return the same error. */
   private boolean isKill(Reply reply) {
     return ScriptCommands.NOTHING_RUNS.equals(reply) && !call.has(Trait.RUNS_SCRIPT);
   }

@@ -46,7 +46,7 @@ public final class TransactionCommands {
 
   private static final Reply QUEUED = new Reply.Simple("QUEUED");
 
-  /** The commands of the log run first, so they would not get the new user or mode. */
+  /** EXEC runs the store's commands first, so a queued change of user or mode would miss them. */
   private static final List<Trait> NOT_QUEUEABLE =
       List.of(Trait.NOT_IN_TRANSACTION, Trait.LOGS_IN, Trait.SUBSCRIBES);
 
@@ -220,7 +220,7 @@ public final class TransactionCommands {
     return events.after(Outcomes.ifDone(call, read -> watchAfter(read, call)));
   }
 
-  /** A key that is due has to end first. Otherwise its end would count as a change. */
+  /** Waits for a slot to remove expired keys first. Their removal would otherwise abort EXEC. */
   private void watchAfter(Outcome read, Call call) {
     List<Bytes> keys = call.from(1);
     if (replica.state().hasDueKey(call.database(), keys, Confirmation.timeOf(read))) {

@@ -17,13 +17,16 @@ import synod.server.net.Demand.Order;
  * Pipeline}). So a pipelined GET sees the SET before it, and not the one after it.
  */
 final class Admission {
-  /** Each argument may return a value of the maximum size. */
+  /** Limits the arguments in flight, since each may name a key with a value of the maximum size. */
   private static final int MAX_ARGUMENTS = 1024;
 
-  /** A request of this size starts under any load if it is the only one of its connection. */
+  /** A request up to this size skips {@link Gate#COMMAND_MEMORY} if no other is in flight. */
   private static final int SMALL_REQUEST = 2048;
 
-  /** Without a quorum, the queue for answers would move up only once in each command timeout. */
+  /**
+   * Timeout of {@link Gate#ANSWER_MEMORY}. Without a quorum, its queue advances only once per
+   * command timeout.
+   */
   private static final long MAX_QUEUED_NANOS = 3 * RequestReader.MEMORY_TIMEOUT_NANOS;
 
   private final PipelineLimits shared;
@@ -32,7 +35,7 @@ final class Admission {
   private final Pipeline pipeline;
   private final LongCommands longCommands;
 
-  // The requests in flight: their sums, and their number by order.
+  // Totals of the requests in flight, and their count for each Order.
   private int requests;
   private long bytes;
   private long arguments;
@@ -103,7 +106,6 @@ final class Admission {
     return new Ticket(call, demand, steps);
   }
 
-  /** The reply of the request has been written. */
   void end(Ticket ticket) {
     Demand demand = ticket.demand();
     count(demand, -1);
@@ -112,7 +114,9 @@ final class Admission {
     }
   }
 
-  /** A request that was refused while it waited needs no memory for its answer either. */
+  /**
+   * Whether the request skips {@link Gate#ANSWER_MEMORY}: it was refused, or its wait timed out.
+   */
   private boolean isOverdue(Call call) {
     return call.answered()
         || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
@@ -142,8 +146,8 @@ final class Admission {
   }
 
   /**
-   * A read of the store looks at the state when its reply is written, or before the next write. So
-   * it sees the writes before it even if it has started beside them.
+   * Whether the request may start while others are in flight. A piggybacked read runs only when its
+   * reply is written or before the next write, so it still sees all earlier writes.
    */
   private boolean mayOverlap(Call call, Order order) {
     if (exclusives > 0 || (subscriptions > 0 && order != Order.SUBSCRIPTION)) {
@@ -157,7 +161,7 @@ final class Admission {
     };
   }
 
-  /** A client with a cache relies on the order of replies and invalidations: see the tracker. */
+  /** Never with CLIENT TRACKING, which relies on the order of replies and invalidations. */
   private boolean mayPassReads(Call write) {
     return write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state());
   }

@@ -97,7 +97,6 @@ public final class CommandExecutor implements Dispatcher {
     return denial.isPresent() ? denial : PubSubCommands.refusal(call);
   }
 
-  /** Updates the statistics once the reply of a call has been written. */
   @Override
   public void answered(Call call) {
     if (call.profile().isConfirmed()) {

@@ -46,9 +46,9 @@ import synod.transport.TimeSlices;
  * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
  * starts the {@link RequestQueue}, and has the {@link ConnectionWriter} write what is ready.
  *
- * <p>Invariants: 1. the server reads from the client while no request waits, or while its requests
- * wait for the client itself, which may be stuck in sending them; 2. one flush covers all replies
- * that are ready.
+ * <p>Invariants: 1. the server reads from the client while no request waits, and also while replies
+ * are blocked, since the client may read only after it has sent its whole pipeline; 2. one flush
+ * covers all replies that are ready.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter
@@ -75,7 +75,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** This connection's event loop is inside a batch of reads, and flushes at its end. */
   private boolean inBatch;
 
-  /** The rights that allowed its feed have changed, and it is about to close. */
+  /** The user's rights have changed, so the feed is muted until the connection closes. */
   private boolean isMuted;
 
   private boolean isScheduled;
@@ -171,7 +171,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
                 input.unreadBytes(),
                 writer.unsentBytes(),
                 memory.held()));
-    // Some libraries refuse unknown fields in CLIENT INFO, whose own client never waits.
+    // Some libraries reject unknown fields in CLIENT INFO. Its caller never waits at a gate.
     Admission.Gate gate = admission.closedGate();
     if (gate != null) {
       fields.put("waits-for", gate.label());
@@ -345,7 +345,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** They precede replies, so a long pipeline cannot delay them. RESP2 confirms SUBSCRIBE first. */
+  /**
+   * Invalidations precede replies, so that a long pipeline cannot delay them. In RESP2 they wait
+   * for the reply to SUBSCRIBE.
+   */
   private void writeInvalidations() {
     if (client.invalidations().isPresent() && (client.protocol() == 3 || isConfirmed())) {
       writer.writeEvents(client.invalidations().get(), client.protocol());
@@ -372,7 +375,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** It leaves memory for the requests that start when the client reads again. */
+  /** Whether to buffer input that cannot be parsed yet. It leaves memory to run these requests. */
   private boolean readsAhead() {
     return (writer.isBlocked() || client.isWaiting() || shared.holds().needsInput())
         && memory.admitOrQueue(Account.INPUT, shared.settings().limits().maxPipelinedBytes());

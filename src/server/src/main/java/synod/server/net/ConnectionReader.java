@@ -18,13 +18,13 @@ import synod.server.net.RequestDecoder.ProtocolError;
 
 /**
  * Parses the bytes of a client into calls, one at a time. Most libraries send a whole pipeline
- * before they read, so it may have to wait here. A parsed request takes up to twenty times as much
- * memory.
+ * before they read, so input may queue up here. The backlog stays unparsed, since a parsed request
+ * takes up to twenty times as much memory.
  */
 final class ConnectionReader {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionReader.class);
 
-  /** One time slice of a connection parses about so many bytes of the backlog. */
+  /** The approximate number of backlog bytes that one time slice parses. */
   private static final int CHUNK_BYTES = 32 * 1024;
 
   private final ClientMemory memory;
@@ -38,7 +38,7 @@ final class ConnectionReader {
   /** The server ignores all further input. */
   private boolean hasEnded;
 
-  /** Follows the requests that have arrived, and closes the connection. */
+  /** A synthetic call that follows the last request and closes the connection. */
   private @Nullable Call last;
 
   ConnectionReader(ConnectionHandler connection, ConnectionHandler.Shared shared) {
@@ -82,7 +82,7 @@ final class ConnectionReader {
     return !backlog.isEmpty();
   }
 
-  /** Takes over the buffer. {@code isWanted}: the current bytes hold no further request. */
+  /** Takes ownership of the buffer. {@code isWanted}: the decoder is ready for more input. */
   void add(ByteBuf bytes, boolean isWanted) {
     if (isWanted && backlog.isEmpty()) {
       append(bytes);
@@ -98,7 +98,6 @@ final class ConnectionReader {
     bytes.release();
   }
 
-  /** Adds the next chunk of the backlog to the current bytes. */
   void advance() {
     backlogBytes -= backlog.element().capacity();
     append(backlog.remove());
@@ -109,7 +108,7 @@ final class ConnectionReader {
     decoder.append(bytes);
   }
 
-  /** Frees what has been parsed, and counts the rest. */
+  /** Frees the parsed bytes, and charges the rest to the client's account. */
   void trim() {
     memory.set(Account.INPUT, backlogBytes + decoder.trim());
   }

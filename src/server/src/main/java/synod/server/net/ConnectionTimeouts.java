@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.server.call.Client;
 
-/** The times after which the server closes a connection, by the clock of the loop. */
+/** The timeouts of one connection, measured by the event loop's clock. */
 final class ConnectionTimeouts {
   /** How long a client may neither send nor read while others wait for its memory. */
   static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -66,7 +66,9 @@ final class ConnectionTimeouts {
     return isLate ? Optional.of(Timeout.LOGIN) : Optional.empty();
   }
 
-  /** A client that waits for the replica has not stalled. One that has not logged in always has. */
+  /**
+   * Whether the client makes no progress although the server waits for it, or has not logged in.
+   */
   boolean isStalled(long now, boolean waitsForMessages) {
     boolean isItsMove =
         writer.unsentBytes() > 0 || client.isWaiting() || (requests.isIdle() && !waitsForMessages);

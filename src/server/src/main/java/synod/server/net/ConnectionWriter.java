@@ -17,13 +17,13 @@ import synod.server.call.Feed;
 import synod.transport.EventLoop;
 
 /**
- * Writes the replies and messages of one connection, as fast as its client takes them.
+ * Writes the replies and messages of one connection, as fast as its client reads them.
  *
  * <ol>
  *   <li>Nothing else is written between the start of a slow read and the end of its reply, or
  *       between the pieces of a reply or message.
- *   <li>A large reply of a read is kept only if there is memory for it. Otherwise it is read again
- *       later.
+ *   <li>A large reply of a read is kept only if there is memory for it. Otherwise the read is
+ *       retried later.
  *   <li>A client that does not read gets further replies as long as they are smaller than their
  *       requests. So its writes take effect, and the smaller of the two waits in memory.
  * </ol>
@@ -33,13 +33,13 @@ final class ConnectionWriter {
   /** Replies are written in buffers of about this size. */
   private static final int BUFFER_BYTES = 64 * 1024;
 
-  /** The same while the memory for such buffers is short. Then a connection has only one. */
+  /** The buffer size under memory pressure. A connection then has one buffer at a time. */
   private static final int SHORT_BYTES = 8 * 1024;
 
   /** The memory of a buffer besides its bytes. */
   private static final int OVERHEAD = 256;
 
-  /** A buffer holds so many bytes more than the last one took. */
+  /** A new buffer is this much larger than the content of the previous one. */
   private static final int SPARE_BYTES = 128;
 
   /** After a read that took longer, the connection yields to the others. */
@@ -57,13 +57,13 @@ final class ConnectionWriter {
   private long unsentBytes;
   private long lastProgressAt;
 
-  /** The bytes of requests less those of their replies, since the channel was last writable. */
+  /** Request bytes minus reply bytes since the channel was last writable: see invariant 3. */
   private long credit;
 
   /** The size of the next buffer for replies. A buffer that grows is copied at each doubling. */
   private int expectedBytes = SPARE_BYTES;
 
-  /** The last reply took long to make. */
+  /** The connection must end its time slice: a read took long, or a reply has more pieces. */
   private boolean mustYield;
 
   /** The next short buffer waits until the last one is sent. */
@@ -78,7 +78,7 @@ final class ConnectionWriter {
   /** The result of that read, until it is written. */
   private @Nullable Reply slowReply;
 
-  /** The reply or message that has begun. */
+  /** The reply or message that is partly written. */
   private @Nullable ReplyPieces pieces;
 
   /** Present if the pieces are of a message. */
@@ -103,7 +103,7 @@ final class ConnectionWriter {
     return unsentBytes;
   }
 
-  /** When the network last took or was given bytes, by the clock of the loop. */
+  /** When a write to the channel last began or completed, by the event loop's clock. */
   long lastProgressAt() {
     return lastProgressAt;
   }
@@ -113,7 +113,6 @@ final class ConnectionWriter {
     return unsentBytes > 0 && nextBufferSize() == 0;
   }
 
-  /** Whether other clients come first now. */
   boolean mustYield() {
     return mustYield;
   }
@@ -122,7 +121,6 @@ final class ConnectionWriter {
     return pieces != null;
   }
 
-  /** See {@link Reply.Slow}. */
   long frozenBytes() {
     return frozenBytes == null ? 0 : frozenBytes.getAsLong();
   }
@@ -214,7 +212,7 @@ final class ConnectionWriter {
       }
       long bytes = Reply.memoryOf(reply);
       boolean isWhole = !ReplyPieces.isLarge(reply, bytes) && mayEncodeWhole(call, bytes);
-      // After NEEDS_SLOT the call gets another answer. The reply of a write is counted already.
+      // After NEEDS_SLOT the call is answered again. A write's reply has its memory already.
       if (reply instanceof Reply.NeedsSlot
           || (!isWhole && answer instanceof Reply.Deferred && !isSent(reply) && !reserve(bytes))) {
         frozenBytes = null;
@@ -239,8 +237,8 @@ final class ConnectionWriter {
   }
 
   /**
-   * The answer of a write borrows no memory for that. It stays among the {@link Account#ANSWERS}
-   * instead, where the flow control of the gateway sees that its client has not taken it.
+   * Whether there is memory to encode the reply at once. A write's reply must not borrow any: it
+   * stays in {@link Account#ANSWERS}, so that a slow reader causes backpressure at the gateway.
    */
   private boolean mayEncodeWhole(Call call, long bytes) {
     if (bytes <= ClientMemory.SMALL) {
@@ -252,14 +250,13 @@ final class ConnectionWriter {
             || accounts.used(Account.OUTPUT) + bytes <= accounts.own(Account.OUTPUT));
   }
 
-  /** Whether another client is being sent the same, so that it needs no further memory. */
+  /** Whether the same value is being sent to another client, and so needs no more memory. */
   private boolean isSent(Reply reply) {
     return reply instanceof Reply.Bulk string && memory.accounts().isSending(string.bytes());
   }
 
   /**
-   * A reply that has had to wait keeps its reservation, although it may differ when it is read
-   * again.
+   * Reserves memory for a reply. A retried read keeps its reservation, even if its size changes.
    */
   private boolean reserve(long bytes) {
     boolean isReserved =

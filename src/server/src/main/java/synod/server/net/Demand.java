@@ -16,11 +16,11 @@ import synod.server.data.TransactionCommands;
 import synod.server.pubsub.WatchCommands;
 
 /**
- * What a request asks of its connection while it is in progress. It depends on the requests before
- * it, which may have opened a transaction.
+ * The ordering and the resources that a request needs while it is in flight. They depend on the
+ * requests before it, which may have opened a transaction.
  *
- * @param bytes of the request, or of the transaction that it runs
- * @param arguments the same for the number of arguments
+ * @param bytes the size of the request, or of the transaction that it runs
+ * @param arguments the number of arguments in that request or transaction
  * @param kind equal for commands that probably cost the same, such as the calls of one script
  */
 record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
@@ -30,17 +30,17 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     LOCAL,
     /** A read of the store. It sees the writes before it, and is piggybacked on the next write. */
     PIGGYBACKED_READ,
-    /** Any other read. It runs beside no write. */
+    /** Any other read. It never overlaps a write. */
     READ,
     WRITE,
-    /** It runs beside other changes of subscriptions, and shares their round trip to the log. */
+    /** A change of subscriptions. Several may overlap, and share one round trip to the log. */
     SUBSCRIPTION,
     EXCLUSIVE
   }
 
-  /** How much a write may do. */
+  /** The cost class of a write. */
   enum Effort {
-    /** As much as its arguments suggest. */
+    /** The cost is proportional to the size of the arguments. */
     PLAIN,
     /** See {@link Trait#RETURNS_DATA}. */
     DATA,
@@ -117,7 +117,9 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     };
   }
 
-  /** Many waiters for locks may share a connection, and mix their watches with their writes. */
+  /**
+   * A lock waiter's watch is not exclusive: it would stall other waiters on the same connection.
+   */
   private static Order orderOfExclusive(Call call) {
     if (WatchCommands.isOfOwner(call)) {
       return Order.LOCAL;

@@ -7,7 +7,7 @@ import synod.server.call.Client;
 /** Runs the requests that arrive at one port. */
 public interface Dispatcher {
 
-  /** A client has connected. Returns the error for it if it may not do so without TLS. */
+  /** Registers a new client. Returns an error if the server would refuse it without TLS. */
   default Optional<String> greet(Client client) {
     return Optional.empty();
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Finds out that the machine of a client has vanished, which closes no connection. Only the event
+ * Detects half-open connections, whose client machine has died or is unreachable. Only the event
  * loop uses it.
  *
  * <p>As in Redis, the kernel probes a connection that has been idle for the configured time, and
@@ -20,8 +20,8 @@ import jdk.net.ExtendedSocketOptions;
  *
  * <p>A job that is sent to a vanished worker is lost. So a connection that has used a blocking
  * command is probed each second, and counts as silent long before it is closed. The sockets of Java
- * do not show unanswered probes, so there the kernel closes such a connection after a few. They
- * have no bound for unacknowledged bytes but that of the system.
+ * do not show unanswered probes, so there the kernel closes such a connection after a few. For
+ * unacknowledged bytes, they have only the system's timeout.
  */
 final class KeepAlive {
   private static final int PROBES = 3;
@@ -100,7 +100,7 @@ final class KeepAlive {
     }
   }
 
-  /** A slow client may read for seconds before one large buffer has been sent. */
+  /** Whether the kernel has sent data recently. A slow client may need seconds for one buffer. */
   boolean hasSentWithin(long nanos) {
     long ms = TimeUnit.NANOSECONDS.toMillis(nanos);
     return TcpState.of(channel).filter(tcp -> tcp.sinceSentMs() < ms).isPresent();
@@ -109,7 +109,7 @@ final class KeepAlive {
   /**
    * Whether the machine of a worker has stopped answering.
    *
-   * @param quietNanos since the last read; a busy worker costs no system call
+   * @param quietNanos the time since the last read, so that a busy worker costs no system call
    */
   boolean isSilent(long quietNanos) {
     if (!isWorker || TimeUnit.NANOSECONDS.toMillis(quietNanos) < SILENT_MS) {

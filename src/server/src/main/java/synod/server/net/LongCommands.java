@@ -10,9 +10,9 @@ import synod.server.net.PipelineLimits.Cost;
 import synod.store.keys.Query;
 
 /**
- * Bounds the writes of one client that may take long, such as scripts and transactions, by their
- * expected cost in steps of a script. All that are in flight may share a slot, and everybody else
- * waits for that. A large answer counts too, since the gateway waits until there is memory for it.
+ * Limits one client's expensive writes in flight, such as scripts and transactions, by their
+ * estimated cost in script steps. They may share a slot, which delays all other clients. A large
+ * answer counts too, since the gateway waits until there is memory for it.
  *
  * <p>A command is expected to cost as much as the last one of its kind at this replica, or as the
  * last ones of this client if that is more. A long one runs alone, so the commands of other clients
@@ -23,13 +23,13 @@ import synod.store.keys.Query;
  * time, so a pipeline of large pops would take one slot for each.
  */
 final class LongCommands {
-  /** The commands in progress take about a twentieth of a second. */
+  /** The budget for the commands in flight: about 50 ms of work. */
   private static final long MAX_STEPS = Database.MAX_WORK / 2;
 
   /** The expected cost of a command of an unknown kind. One that costs more is long. */
   private static final long USUAL = MAX_STEPS / 16;
 
-  /** The answers in progress take about 10 MB. */
+  /** Converts answer bytes to steps, so that the budget allows about 10 MB of answers. */
   private static final int ANSWER_BYTES_PER_STEP = 4;
 
   private static final int SMALL_ANSWER = 64 << 10;
@@ -37,7 +37,7 @@ final class LongCommands {
   private final PipelineLimits shared;
   private long inProgress;
 
-  /** The greatest cost of the last commands. Each answer halves it. */
+  /** A decaying maximum of this client's costs. Each answer halves it. */
   private long recent;
 
   private long recentAnswer;
@@ -87,7 +87,9 @@ final class LongCommands {
     return inProgress + expected <= MAX_STEPS;
   }
 
-  /** An answer above its estimate is remembered at once: its client may not take it for long. */
+  /**
+   * Records an underestimated answer as soon as it arrives, since the client may be slow to read.
+   */
   void begin(Call call, int kind, long expected, long expectedAnswer) {
     inProgress += expected;
     if (expectedAnswer > 0 && !call.answered()) {
@@ -101,7 +103,9 @@ final class LongCommands {
     }
   }
 
-  /** A call that has failed may have ended before its work, as after {@code NOSCRIPT}. */
+  /**
+   * Updates the estimates. A failure without cost, such as NOSCRIPT, says nothing about its kind.
+   */
   void end(int kind, long expected, Call call) {
     inProgress -= expected;
     long cost = call.profile().steps();

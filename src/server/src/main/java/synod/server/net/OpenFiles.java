@@ -19,7 +19,7 @@ public final class OpenFiles {
    */
   static final int RESERVE = 450;
 
-  /** If the limit is too low for the reserve, clients get this fraction of it. */
+  /** If the limit is too low for the reserve, clients get limit / CLIENT_FRACTION files. */
   private static final int CLIENT_FRACTION = 8;
 
   private static final OptionalLong LIMIT = readLimit(Path.of("/proc/self/limits"));
@@ -31,7 +31,7 @@ public final class OpenFiles {
     return LIMIT;
   }
 
-  /** The file comes first, since the JVM's management classes would slow down each start. */
+  /** Tries /proc first, since loading the JVM's management classes slows down the start. */
   static OptionalLong readLimit(Path limits) {
     try {
       return limit(Files.readString(limits));
@@ -52,7 +52,7 @@ public final class OpenFiles {
         .findFirst();
   }
 
-  /** The most clients that each of so many ports can have in this process. */
+  /** The connection limit for each port, if the ports share the open files equally. */
   public static int mostClients(int ports) {
     OptionalLong files = limit();
     return files.isEmpty()

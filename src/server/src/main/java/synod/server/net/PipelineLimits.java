@@ -6,7 +6,7 @@ import synod.base.Rules;
 import synod.replica.api.ReplicatedStore;
 import synod.store.StoreReader;
 
-/** What the pipelines of all connections share. */
+/** The limits and cost estimates that all connections share. */
 public final class PipelineLimits {
   private static final int KINDS = 4096;
   private static final Cost FREE = new Cost(0, 0, 0);
@@ -14,7 +14,7 @@ public final class PipelineLimits {
   private final ReplicatedStore replica;
   private final long maxBytes;
 
-  /** A cache by the hash of a kind. A collision forgets the older one. */
+  /** A direct-mapped cache, indexed by kind. A collision evicts the older entry. */
   private final @Nullable Cost[] costs = new Cost[KINDS];
 
   /** What the last commands of a kind have cost, and the bytes of their answers. */
@@ -38,7 +38,6 @@ public final class PipelineLimits {
     return replica.level() > 0 && Rules.of(replica.level()).boundsSlots();
   }
 
-  /** See {@link LongCommands}. */
   @Nullable Cost costOf(int kind) {
     Cost cost = costs[Math.floorMod(kind, KINDS)];
     return cost != null && cost.kind() == kind ? cost : null;

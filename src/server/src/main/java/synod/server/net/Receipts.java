@@ -21,13 +21,13 @@ import synod.transport.JavaSocket.Peer;
  * {@link JavaSocket} shows only the reset, so there the reply counts if none comes in time.
  *
  * <p>Only the kernel knows whether the client has closed its side. The channel learns it by a read,
- * and a long slot or a pause may have kept the event loop from that.
+ * and a long slot or a pause may have delayed that read.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class Receipts {
   private static final long LOOK_MS = 5;
 
-  /** A round trip and some retransmissions. It is below the timeout of a closing connection. */
+  /** How long to wait for a reset: a few retransmissions, and less than the close timeout. */
   private static final long RESET_NANOS = Duration.ofSeconds(2).toNanos();
 
   /** Each check of a {@link JavaSocket} opens a selector. */
@@ -36,10 +36,10 @@ final class Receipts {
   private final Channel channel;
   private final EventLoop loop;
 
-  /** Those of the replies that end in the next buffer. */
+  /** The listeners of the replies that end in the next buffer. */
   private List<Consumer<Boolean>> inBuffer = List.of();
 
-  /** The buffers whose fate is not known yet. */
+  /** The number of buffers whose delivery is still unknown. */
   private int open;
 
   private Runnable afterAll = () -> {};
@@ -49,7 +49,6 @@ final class Receipts {
     this.channel = channel;
   }
 
-  /** A reply ends in the next buffer. */
   void add(Consumer<Boolean> receipt) {
     inBuffer = inBuffer.isEmpty() ? new ArrayList<>(1) : inBuffer;
     inBuffer.add(receipt);
@@ -59,7 +58,7 @@ final class Receipts {
     return !inBuffer.isEmpty();
   }
 
-  /** That buffer is written, and not flushed yet. */
+  /** Tracks the delivery of a buffer. Call it after the write and before the flush. */
   void follow(ChannelFuture written) {
     List<Consumer<Boolean>> receipts = inBuffer;
     if (receipts.isEmpty()) {
@@ -90,7 +89,7 @@ final class Receipts {
     return TcpState.isKnown(channel) && ((DuplexChannel) channel).isInputShutdown();
   }
 
-  /** {@link ConnectionTimeouts} closes a connection that stays without one. */
+  /** Polls for the TCP acknowledgement. {@link ConnectionTimeouts} bounds the wait. */
   private void awaitAcknowledgement(List<Consumer<Boolean>> receipts) {
     TcpState tcp = TcpState.of(channel).orElseThrow();
     boolean mayRead = channel.isActive() && tcp.phase() == Phase.PEER_HAS_CLOSED;
@@ -118,7 +117,7 @@ final class Receipts {
     }
   }
 
-  /** Runs the action once the fate of each buffer so far is known. No further one may follow. */
+  /** Runs the action once every buffer is delivered or lost. No further buffer may be written. */
   void afterAll(Runnable action) {
     if (open == 0) {
       action.run();

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import synod.commands.Reply;
 
-/** Encodes a large reply piece by piece, as its client takes it. */
+/** Encodes a large reply piece by piece, as its client reads it. */
 final class ReplyPieces {
   /** A reply that takes more memory is written in pieces. */
   private static final int LARGE = 2 << 20;
@@ -17,7 +17,7 @@ final class ReplyPieces {
   private final Deque<Iterator<Reply>> open = new ArrayDeque<>();
   private final int protocol;
 
-  /** A long string that has begun, and the number of its bytes that are written. */
+  /** A long string that is partly written, and the position in it. */
   private byte[] string = NOTHING;
 
   private int written;
@@ -31,7 +31,7 @@ final class ReplyPieces {
     return Reply.itemsOf(reply) instanceof Reply.LazyItems || memory > LARGE;
   }
 
-  /** Writes until the buffer has about so many bytes. Returns whether the reply is complete. */
+  /** Fills the buffer to about {@code bytes}. Returns whether the reply is complete. */
   boolean write(ByteBuf out, int bytes) {
     while (out.readableBytes() < bytes && !open.isEmpty()) {
       if (written < string.length) {

@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 import synod.server.call.Request;
 
 /**
- * Finds the pieces of requests in the bytes of a client, as Redis does (networking.c), and returns
- * each request that the {@link RequestReader} makes of them. The decoder of netty-codec-redis is
- * stricter: it refuses arrays of less than -1 elements, which Redis ignores, and lines that end
- * with LF alone, which nc sends.
+ * Tokenizes the input of a client, as Redis does (networking.c), and returns each request that the
+ * {@link RequestReader} assembles. The decoder of netty-codec-redis is stricter: it refuses arrays
+ * of less than -1 elements, which Redis ignores, and lines that end with LF alone, which nc sends.
  */
 final class RequestDecoder {
   private static final int MAX_INLINE = 64 * 1024;
@@ -57,7 +56,7 @@ final class RequestDecoder {
   private byte[] in = NOTHING;
   private int position;
 
-  /** Bytes of the open string that have not arrived, or {@link #NONE} between strings. */
+  /** The missing bytes of the current bulk string, or {@link #NONE} between strings. */
   private int missing = NONE;
 
   RequestDecoder(RequestReader reader) {
@@ -67,7 +66,7 @@ final class RequestDecoder {
   /**
    * Reads until a request is complete. Null if the bytes end before that.
    *
-   * @throws ProtocolError after which no further request can be found
+   * @throws ProtocolError if the input is invalid; decoding cannot continue
    */
   @Nullable Request decode() {
     boolean goesOn = true;
@@ -81,7 +80,7 @@ final class RequestDecoder {
     return null;
   }
 
-  /** Takes over the buffer. Its bytes are copied, since an array is much cheaper to parse. */
+  /** Copies and releases the buffer. An array is much cheaper to parse. */
   void append(ByteBuf bytes) {
     int rest = in.length - position;
     in = Arrays.copyOfRange(in, position, in.length + bytes.readableBytes());
@@ -93,7 +92,7 @@ final class RequestDecoder {
     return position == in.length;
   }
 
-  /** Frees the bytes if all are parsed, and returns the memory that is left. */
+  /** Frees the input if all of it is parsed. Returns the bytes still held. */
   int trim() {
     if (isEmpty()) {
       clear();

@@ -76,7 +76,10 @@ final class RequestQueue {
     return waiting;
   }
 
-  /** Reads keep no reply, and those of writes and subscriptions are counted where they arise. */
+  /**
+   * Charges a reply to the client's memory. Writes and subscriptions do that themselves, and reads
+   * hold no reply.
+   */
   private static void countReply(Call call) {
     Kind kind = call.kind();
     boolean isOther = kind == Kind.LOCAL || (kind == Kind.EXCLUSIVE && !call.has(Trait.SUBSCRIBES));
@@ -90,7 +93,6 @@ final class RequestQueue {
     return waiting == null;
   }
 
-  /** Whether nothing runs or waits. */
   boolean isIdle() {
     return head == null && waiting == null;
   }
@@ -103,12 +105,12 @@ final class RequestQueue {
     return Optional.ofNullable(started.peekLast()).map(Ticket::call);
   }
 
-  /** The request whose reply comes next, if it has that reply. */
+  /** The oldest request if it is answered, and otherwise null. */
   @Nullable Call ready() {
     return head != null && head.answered() ? head : null;
   }
 
-  /** The reply of that request has been written. */
+  /** Removes the oldest request after its reply has been written. */
   void finish() {
     Ticket ended = started.removeFirst();
     Ticket next = started.peekFirst();
@@ -118,7 +120,6 @@ final class RequestQueue {
     ended.call().finish();
   }
 
-  /** Forgets the requests that have not started. */
   void dropWaiting() {
     waiting = null;
     demand = null;

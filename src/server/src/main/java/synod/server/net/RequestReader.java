@@ -22,18 +22,18 @@ import synod.transport.Clock;
 /**
  * Assembles requests from the pieces that the {@link RequestDecoder} finds.
  *
- * <p>Invariants: 1. only a request that holds little waits for memory, so none waits for ever; 2.
- * the arguments of an open request stay within the {@link RequestLimits}; 3. a request that is too
- * large is read and discarded, and the connection stays open; 4. an open request counts in {@link
- * Account#REQUESTS}.
+ * <p>Invariants: 1. only a request that holds little memory waits for more, which prevents
+ * deadlock; 2. the arguments of an incomplete request stay within the {@link RequestLimits}; 3. a
+ * request that is too large is read and discarded, and the connection stays open; 4. an incomplete
+ * request counts in {@link Account#REQUESTS}.
  */
 final class RequestReader {
   private static final Bytes RESTORE = Bytes.utf8("restore");
 
-  /** A refused request keeps so many arguments, for {@code SYNOD DO}. */
+  /** A refused request keeps this many arguments, so that {@code SYNOD DO} can find its number. */
   private static final int KEPT_IF_REFUSED = 16;
 
-  /** An open argument takes at most so many times the memory of its bytes that have arrived. */
+  /** The growth factor of an argument's buffer. It bounds the allocation ahead of the input. */
   private static final int GROWTH = 16;
 
   static final long MEMORY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -49,7 +49,7 @@ final class RequestReader {
   private Optional<NotDone> refusal = Optional.empty();
   private boolean isComplete;
 
-  /** The open argument. It grows with its content, unless it is discarded. */
+  /** The argument being read. It grows with its content, unless it is discarded. */
   private byte[] argument = NOTHING;
 
   private int announced;
@@ -67,7 +67,6 @@ final class RequestReader {
     limits = present;
   }
 
-  /** Of the arguments that have arrived. */
   int unfinishedBytes() {
     return bytes;
   }
@@ -95,14 +94,14 @@ final class RequestReader {
     filled = 0;
   }
 
-  /** Whether the open argument waits for memory. Nothing may be read meanwhile. */
+  /** Whether the current argument waits for memory. Nothing may be read meanwhile. */
   boolean isWaiting() {
     return isWaiting;
   }
 
   /**
-   * Gets memory for so many more bytes of the open argument, waits for it, or refuses the request.
-   * An argument grows only while all of it would fit, so the one that has grown last can end.
+   * Grows the argument's buffer, waits for memory, or refuses the request. A buffer grows only if
+   * the whole argument would fit, so the request that grew last can always complete.
    */
   private void grow(int more) {
     long whole = (long) bytes + announced;
@@ -147,7 +146,7 @@ final class RequestReader {
     }
   }
 
-  /** Takes so many more bytes of the open argument from the buffer, or none if it has to wait. */
+  /** Appends bytes to the current argument. Returns false, and takes none, if it must wait. */
   boolean readContent(byte[] content, int from, int length) {
     if (refusal.isEmpty() && (filled + length > argument.length || announced == 0)) {
       grow(length);
@@ -159,7 +158,7 @@ final class RequestReader {
     return !isWaiting;
   }
 
-  /** Counts the open request before other clients are served. A complete one has a reservation. */
+  /** Charges the incomplete request to the client's account. A complete one has a reservation. */
   void countUnfinished() {
     charge((long) bytes + argument.length);
   }
@@ -207,12 +206,10 @@ final class RequestReader {
     return request || arguments[0].indexOf(':') >= 0;
   }
 
-  /** Whether all arguments of a request have arrived. */
   boolean isComplete() {
     return isComplete;
   }
 
-  /** Returns the complete request. The next one may begin. */
   Request take() {
     Request request = new Request(arguments, bytes, refusal);
     arguments = new ArrayList<>(4);

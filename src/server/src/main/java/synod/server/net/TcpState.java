@@ -8,8 +8,8 @@ import java.util.Optional;
 import synod.transport.JavaSocket;
 
 /**
- * What the kernel knows of a connection: see {@code TCP_INFO} in tcp(7). A {@link JavaSocket} tells
- * only the phase, and counts as open while much unread input hides its end.
+ * What the kernel knows of a connection: see {@code TCP_INFO} in tcp(7). A {@link JavaSocket}
+ * reports only the phase, and counts as open while unread input hides the peer's FIN.
  *
  * @param hasUnacknowledged whether sent bytes wait for their acknowledgement
  * @param owesAnswer whether the peer has left a probe or a retransmission unanswered
@@ -27,7 +27,6 @@ public record TcpState(
 
   private static final int CLOSE_WAIT = 8;
 
-  /** Of a socket that is gone. */
   public static final TcpState CLOSED =
       new TcpState(Phase.OVER, false, true, Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -40,12 +39,11 @@ public record TcpState(
     OVER
   }
 
-  /** A channel that tells its state without a kernel, as a simulated one does. */
+  /** A channel that reports its own state, such as a simulated one. */
   public interface Source {
     TcpState tcpState();
   }
 
-  /** Empty if the channel does not tell. */
   static Optional<TcpState> of(Channel channel) {
     if (channel instanceof EpollSocketChannel socket) {
       try {

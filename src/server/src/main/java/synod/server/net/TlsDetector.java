@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import synod.server.call.Client;
 
 /**
- * The first handler of a connection to a port with TLS. A client without TLS reads why it is
- * refused. From this machine it may ask {@code SYNOD READY}, so that a health check needs neither a
+ * The first handler of a connection to a port with TLS. A client without TLS gets a plaintext
+ * error. A local one may still send {@code SYNOD READY}, so that a health check needs neither a
  * certificate nor a password.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed

@@ -12,14 +12,14 @@
  *
  * <p><b>Large answers.</b> The replica expects a write to return as much as the last such command
  * with that key or script, or the last ones of that client. A write that is expected to return more
- * than 64 KiB waits at its connection until the account {@code answers} is within its own part, or
- * leaves a quarter of the memory for clients free. The writes of other connections pass it. After
- * 15 seconds it goes ahead as soon as the queue moves. A connection's first script, transaction or
- * write that returns data waits likewise if its kind is unknown, but for five seconds at most. The
- * answers that are expected at one time stay within about {@code clients.max-memory}. The replica
- * makes no estimate for a blocking command.
+ * than 64 KiB waits at its connection until the account {@code answers} is within its own quota, or
+ * leaves a quarter of the memory for clients free. The writes of other connections overtake it.
+ * After 15 seconds it goes ahead as soon as the queue moves. A connection's first script,
+ * transaction or write that returns data waits likewise if its kind is unknown, but for five
+ * seconds at most. The answers that are expected at one time stay within about {@code
+ * clients.max-memory}. The replica makes no estimate for a blocking command.
  *
- * <p><b>Pipelines that are sent whole.</b> When a client takes no more replies, the replica goes on
+ * <p><b>Pipelines that are sent whole.</b> When a client stops reading replies, the replica goes on
  * reading, and keeps the bytes unparsed in the account {@code input}. It also goes on running
  * requests as long as their replies are no larger than the requests were, so the writes of a client
  * that never reads take effect.
