@@ -93,7 +93,7 @@ public final class Synod implements Extension, AutoCloseable {
    * Starts a replica. It serves as soon as a quorum of the replicas runs.
    *
    * @param configuration the same file for all replicas
-   * @throws BadSettings if the file is wrong, or has no such replica
+   * @throws BadSettings if the file is invalid, or does not list this replica
    */
   public static Synod start(Path configuration, int replica) throws BadSettings {
     SettingsFile file = SettingsFile.open(configuration, Map.of());
@@ -128,8 +128,8 @@ public final class Synod implements Extension, AutoCloseable {
   }
 
   /**
-   * The replica that belongs to an actor system. The first call starts it with the configuration
-   * file and the id of {@code synod.replica}; it ends with the system.
+   * Returns the replica of an actor system. The first call starts it with the settings {@code
+   * synod.replica.configuration} and {@code synod.replica.id}. It stops when the system terminates.
    */
   public static Synod get(ClassicActorSystemProvider system) {
     return ID.get(system);
@@ -155,8 +155,8 @@ public final class Synod implements Extension, AutoCloseable {
   }
 
   /**
-   * Completes with the reason if the replica cannot go on, for example because its disk fails. Then
-   * it answers nothing any more: close it, and start it again when the cause is gone.
+   * Completes with the reason if the replica fails fatally, for example after a disk error. The
+   * replica then answers no requests. Close it, fix the cause, and start it again.
    */
   public CompletableFuture<String> failure() {
     return failure;

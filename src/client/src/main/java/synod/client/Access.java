@@ -21,18 +21,18 @@ import synod.tls.CertificateFileException;
 import synod.tls.PemFiles;
 
 /**
- * What a client needs to be let in.
+ * The credentials and TLS settings of a client.
  *
  * @param certificates the directory with {@code ca.pem}, for a cluster whose clients use TLS. If it
- *     has {@code client.pem} and {@code client.key} as well, the client shows that certificate
+ *     has {@code client.pem} and {@code client.key} as well, the client presents that certificate
  * @param user the name to log in with
  * @param password empty to use the replicas without logging in
  * @param isEncrypted whether the client uses TLS. With certificates it always does; without them it
- *     trusts the authorities that the JVM trusts
+ *     trusts the certificate authorities that the JVM trusts
  */
 public record Access(
     Optional<Path> certificates, String user, String password, boolean isEncrypted) {
-  /** For replicas that are open to everybody. */
+  /** No login and no TLS. */
   public static final Access OPEN = new Access(Optional.empty(), "default", "");
 
   private static final int HANDSHAKE_MS = 10_000;
@@ -49,8 +49,8 @@ public record Access(
   }
 
   /**
-   * Reads {@code SYNOD_TLS} (the directory), {@code SYNOD_USER} and {@code SYNOD_PASSWORD}. A value
-   * that was copied from a file may end with a line end, or begin with a byte order mark.
+   * Reads {@code SYNOD_TLS} (the certificate directory), {@code SYNOD_USER} and {@code
+   * SYNOD_PASSWORD}. A leading byte order mark and trailing line breaks are ignored.
    */
   public static Access of(Map<String, String> environment) {
     return new Access(
@@ -64,7 +64,10 @@ public record Access(
         .map(text -> text.replaceAll("^\\x{FEFF}|[\\r\\n]+$", ""));
   }
 
-  /** Encrypts the connection, and verifies that the replica's certificate names this host. */
+  /**
+   * Returns a copy that uses TLS with the certificates in this directory. The client verifies the
+   * host name in each replica's certificate.
+   */
   public Access withCertificates(Path directory) {
     return new Access(Optional.of(directory), user, password);
   }
@@ -74,11 +77,11 @@ public record Access(
   }
 
   /**
-   * Encrypts a connection and logs in, as far as this is needed.
+   * Performs the TLS handshake if TLS is on, and logs in if there is a password.
    *
    * @param host the name by which the client knows the replica
-   * @return the socket to use from now on; it closes the given one
-   * @throws IOException with the reason, also if the replica refuses the client
+   * @return the socket to use from now on; closing it also closes {@code socket}
+   * @throws IOException if the connection fails, or the replica refuses the client
    */
   public Socket admit(Socket socket, String host) throws IOException {
     int timeout = socket.getSoTimeout();
@@ -113,7 +116,7 @@ public record Access(
     }
   }
 
-  /** The replica does not let this client in, or its certificate is not trusted. */
+  /** The TLS handshake or the login failed. */
   public static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1;
 
@@ -146,7 +149,7 @@ public record Access(
     }
   }
 
-  /** Without the password, which would otherwise end up in logs. */
+  /** Omits the password, so that it does not end up in logs. */
   @Override
   public String toString() {
     return "user " + user + certificates.map(directory -> " with " + directory).orElse("");

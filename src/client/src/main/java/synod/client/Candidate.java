@@ -46,7 +46,7 @@ public final class Candidate implements AutoCloseable {
     context.host.workers().execute(this::campaignUntilStopped);
   }
 
-  /** Whether the task runs, and its leadership is certain at this moment. Sends nothing. */
+  /** Whether the task is running and this candidate certainly still leads. Sends nothing. */
   public boolean isLeader() {
     return currentRun().filter(one -> one.leadership().isHeld()).isPresent();
   }

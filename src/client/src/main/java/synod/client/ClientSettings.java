@@ -11,15 +11,15 @@ import synod.client.core.ClientCore;
 /**
  * The settings of a {@link SynodClient}.
  *
- * @param replicas their addresses for clients, each as {@code host:port} or as a URL ({@link
- *     Endpoint}); the client uses one at a time, and learns the addresses of the other members. The
- *     login, database and TLS of a URL hold for all replicas
+ * @param replicas the client addresses of the replicas, each as {@code host:port} or as a URL
+ *     ({@link Endpoint}); the client uses one at a time, and learns the addresses of the other
+ *     members. The login, database and TLS of a URL apply to all replicas
  * @param timeout how long a request may take, elections included
- * @param silence a replica that leaves a request without an answer for so long is replaced by
- *     another one; a third of the timeout, if that is less
- * @param clockDrift how much faster one clock may be than another: 0.01 for 1 %. A lock counts as
- *     lost so much earlier
- * @param access for replicas that are not open to everybody; the login of a URL wins over it
+ * @param silence the failover timeout. The client switches to another replica if a request gets no
+ *     reply within min(silence, timeout / 3)
+ * @param clockDrift how much faster one clock may be than another: 0.01 for 1 %. The client counts
+ *     a lock as lost earlier by this fraction of its time to live
+ * @param access the credentials and TLS settings; a login in a URL takes precedence
  * @param executor see {@link #withExecutor}
  * @param releasesOnClose see {@link #withReleaseOnClose}
  */
@@ -46,7 +46,7 @@ public record ClientSettings(
     }
   }
 
-  /** Settings without an executor, whose locks outlive the client. */
+  /** Creates settings without an executor and without {@link #withReleaseOnClose}. */
   public ClientSettings(
       List<String> replicas, Duration timeout, Duration silence, double clockDrift, Access access) {
     this(replicas, timeout, silence, clockDrift, access, Optional.empty(), false);
@@ -75,9 +75,9 @@ public record ClientSettings(
 
   /**
    * Runs the listeners of watches, elections and live maps on this executor. Each listener still
-   * keeps its order. Futures, {@code onLost} and the tasks of leaders stay on threads of the
-   * client, so a busy executor cannot delay them. A listener that the executor rejects runs there
-   * too.
+   * gets its events in order. Futures, {@code onLost} and the tasks of leaders stay on threads of
+   * the client, so a busy executor cannot delay them. A listener that the executor rejects also
+   * runs on a thread of the client.
    */
   public ClientSettings withExecutor(Executor next) {
     return new ClientSettings(
@@ -112,7 +112,7 @@ public record ClientSettings(
     return replicas.stream().map(Endpoint::parse);
   }
 
-  /** Without the password, which would otherwise end up in logs. */
+  /** Omits the password, so that it does not end up in logs. */
   @Override
   public String toString() {
     return String.format(

@@ -21,8 +21,9 @@ public final class Election {
   }
 
   /**
-   * Runs a task whenever this candidate leads, until the result or the client is closed. This
-   * method returns at once, and the task gets a daemon thread, which does not keep the JVM running.
+   * Runs a task whenever this candidate leads, until the returned candidate or the client is
+   * closed. This method returns at once, and the task gets a daemon thread, which does not keep the
+   * JVM running.
    *
    * <p>If the leadership is lost, the thread is interrupted. The candidate campaigns again when the
    * task has ended, so two of its runs never overlap. If the task returns or throws by itself, the
@@ -36,8 +37,8 @@ public final class Election {
   }
 
   /**
-   * Waits until this candidate leads, like {@link Lock#acquire}. Candidates lead in the order in
-   * which they came. To resign, release the result. To withdraw before, cancel the future.
+   * Waits until this candidate leads, like {@link Lock#acquire}. Candidates lead in the order of
+   * their requests. To resign, release the result. To withdraw while waiting, cancel the future.
    *
    * @param candidate any text without {@code #}; observers see it
    */
@@ -45,7 +46,10 @@ public final class Election {
     return lock(candidate).acquire();
   }
 
-  /** The lock that makes a candidate the leader, for those who do not want to wait. */
+  /**
+   * The lock whose owner is the leader. Use its {@link Lock#tryAcquire} to campaign without
+   * waiting.
+   */
   public Lock lock(String candidate) {
     return new Lock(context, termsOf(candidate));
   }
@@ -69,8 +73,9 @@ public final class Election {
   }
 
   /**
-   * Tells the listener of each new leader, beginning with the next one, and of each end. If the
-   * client has missed changes, the listener is told of the present leader.
+   * Calls the listener with the name of each new leader, beginning with the next one, and with an
+   * empty value when a leadership ends. If the client has missed changes, the listener gets the
+   * current leader.
    */
   public Watch observe(Consumer<Optional<String>> listener) {
     return new Watch(context, listener, new Observer(listener), 0)

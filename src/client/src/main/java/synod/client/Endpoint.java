@@ -91,7 +91,7 @@ public record Endpoint(
     return split(text).stream().map(Endpoint::parse).toList();
   }
 
-  /** Splits a list of addresses. A comma in a password begins no new address. */
+  /** Splits a list of addresses. A comma inside a password is not a separator. */
   public static List<String> split(String text) {
     boolean mayHoldLogin = text.contains("@") || text.contains("=");
     String separator = mayHoldLogin ? "[,\\s]+(?=" + SCHEME + "://)" : "[,\\s]+";
@@ -103,7 +103,7 @@ public record Endpoint(
     return URL.matcher(text.strip()).matches();
   }
 
-  /** A message that may quote a URL, with {@code ***} in the place of each login. */
+  /** Returns the message with the credentials of each URL replaced by {@code ***}. */
   public static String hidePasswords(String message) {
     return SECRET.matcher(message).replaceAll("***");
   }
@@ -206,8 +206,8 @@ public record Endpoint(
   // ---------------------------------------------------------------- using
 
   /**
-   * What a client needs at this address. The address wins over {@code otherwise}, but never turns
-   * TLS off.
+   * Returns {@code otherwise}, overridden by the user, password and TLS setting of this address. An
+   * address never turns TLS off.
    */
   public Access access(Access otherwise) {
     return new Access(
@@ -217,7 +217,7 @@ public record Endpoint(
         isEncrypted || otherwise.isEncrypted());
   }
 
-  /** The same for several addresses of one store: what one of them says holds for all. */
+  /** Applies {@link #access(Access)} for each address. A setting in one applies to all replicas. */
   public static Access access(List<Endpoint> all, Access otherwise) {
     Access result = otherwise;
     for (Endpoint one : all) {
@@ -232,7 +232,7 @@ public record Endpoint(
   }
 
   /**
-   * Checks that addresses can be those of one store, for one client.
+   * Checks that addresses do not contradict each other.
    *
    * @throws IllegalArgumentException if they name different users, passwords or databases
    */

@@ -15,15 +15,15 @@ public enum ErrorCode {
   BUSY,
   /** The command may have taken effect, or may still do so. */
   UNKNOWN,
-  /** Memory is short. */
+  /** There is not enough memory. */
   OOM,
-  /** Disk space is short. */
+  /** There is not enough disk space. */
   MISCONF,
   /** Nothing was done, and the same request may succeed soon. */
   TRYAGAIN,
-  /** Another replica may do what this one refuses. */
+  /** This replica refuses the request, but another one may accept it. */
   ELSEWHERE,
-  /** A Redis server still reads its data. */
+  /** The server is still loading its data. */
   LOADING,
   /** The key has a value of another type. */
   WRONGTYPE,
@@ -33,9 +33,9 @@ public enum ErrorCode {
   NOAUTH,
   /** The user or the password is wrong. */
   WRONGPASS,
-  /** The user lacks a right. */
+  /** The user lacks an ACL permission. */
   NOPERM,
-  /** The server takes no clients from other machines. */
+  /** The server accepts only local clients. */
   DENIED,
   /** The session has ended. */
   EXPIRED,
@@ -43,13 +43,13 @@ public enum ErrorCode {
   FORGOTTEN,
   /** The command was done, but its answer was not kept. */
   ANSWERLOST,
-  /** The replica no longer has the changes since that version. */
+  /** The replica no longer has the changes since the requested version. */
   TOOOLD,
-  /** The replica is no member of the cluster. */
+  /** The replica is not a member of the cluster. */
   NOTMEMBER,
   /** The state of the replica differs from that of the others. */
   DIVERGED,
-  /** An import holds the database, which takes no other writes until that ends. */
+  /** An import is running, and the database refuses other writes until it ends. */
   IMPORTING,
   /** {@code ERR no such key} */
   NO_SUCH_KEY,

@@ -9,8 +9,9 @@ import synod.client.core.LockTerms;
 import synod.client.host.ClientFuture;
 
 /**
- * A lock that one thread of all processes has at a time. It is reentrant, and fair: threads get it
- * in the order of their requests. All objects of one client with the same name are the same lock.
+ * A distributed lock that is held by one thread at a time, across all processes. It is reentrant,
+ * and fair: threads get it in the order of their requests. All objects of one client with the same
+ * name are the same lock.
  *
  * <pre>{@code
  * lock.lock();
@@ -26,7 +27,8 @@ import synod.client.host.ClientFuture;
  * the last {@code unlock}, the thread can take the lock again. As with a {@code ReentrantLock}, a
  * thread that ends without {@code unlock} keeps the lock.
  *
- * <p>A wait outlasts outages. It throws a {@link SynodException} where {@link Lock#acquire} fails.
+ * <p>A thread keeps waiting during an outage. It gets a {@link SynodException} in the cases in
+ * which {@link Lock#acquire} fails.
  */
 public final class FencedLock implements java.util.concurrent.locks.Lock {
   /** A free lock is taken even if the caller's timeout is shorter than a round trip. */
@@ -57,7 +59,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   }
 
   /**
-   * Takes the lock if it is free. It waits for the answer of the store, but for no other owner.
+   * Takes the lock if it is free. It waits for the answer of the store, but not for a release.
    *
    * @throws SynodException if the store refuses, or does not answer within the client's timeout
    */
@@ -67,8 +69,8 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   }
 
   /**
-   * Waits for the lock for at most this time. However short that is, the store gets up to a second
-   * to tell whether the lock is free.
+   * Waits for the lock until the timeout. Even with a shorter timeout, the method waits up to a
+   * second for the store to answer whether the lock is free.
    */
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
@@ -91,10 +93,10 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   }
 
   /**
-   * Ends one hold of this thread. The last one releases the lock, and waits until the store has
-   * confirmed that or the lock has expired.
+   * Decrements this thread's hold count. At zero, it releases the lock, and waits until the store
+   * has confirmed that or the lock has expired.
    *
-   * @throws LockLostException if the lock was lost. The hold ends all the same
+   * @throws LockLostException if the lock was lost. The hold count is still decremented
    * @throws IllegalMonitorStateException if this thread has not taken the lock
    */
   @Override

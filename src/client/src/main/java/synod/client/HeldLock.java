@@ -6,11 +6,12 @@ import synod.client.core.Ownership;
 import synod.client.host.ClientFuture;
 
 /**
- * A lock in the hands of its owner. The client renews it until {@link #release}.
+ * An acquired lock. The client renews it until {@link #release}.
  *
- * <p>The time for which the machine sleeps counts. A wall clock that is set forward looks like a
- * sleep. So if time leaps, the client asks the replicas at once. Their answer decides, and without
- * one the lock is lost after a second, or when its time has passed on the monotonic clock.
+ * <p>A lock can expire while the owner's machine is suspended. The client cannot tell a suspend
+ * from a wall clock that was set forward. So after a clock jump, it asks the replicas at once
+ * whether it still holds the lock. Without a reply, the lock is lost after a second, or when its
+ * time to live has passed on the monotonic clock.
  *
  * <p>An owner that was paused can only know afterwards that it has lost the lock. So pass {@link
  * #token} to the resource that the lock protects, and let it refuse a token that is lower than one
@@ -25,14 +26,17 @@ public final class HeldLock implements AutoCloseable {
     this.ownership = ownership;
   }
 
-  /** Greater than the tokens of all earlier owners, also after a restore from a backup. */
+  /**
+   * The fencing token. It is greater than the tokens of all earlier owners, also after a restore
+   * from a backup.
+   */
   public long token() {
     return ownership.token();
   }
 
   /**
-   * Whether the lock is certainly held at this moment. Sends nothing and never blocks. The time
-   * counts from the sending of the last request that was confirmed.
+   * Whether the lock is certainly held at this moment. Sends nothing and never blocks. The time to
+   * live counts from when the client sent the last confirmed request.
    */
   public boolean isHeld() {
     return remaining() > 0;

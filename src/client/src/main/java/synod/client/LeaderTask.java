@@ -4,10 +4,11 @@ package synod.client;
 @FunctionalInterface
 public interface LeaderTask {
   /**
-   * Works until the thread is interrupted, and then ends soon. To resign, it returns.
+   * Does the leader's work. It must return promptly when its thread is interrupted, and may return
+   * earlier to resign.
    *
    * @param leadership has the fencing token of this run
-   * @throws Exception is written to the log, unless the task was asked to stop
+   * @throws Exception if the task fails. The client logs it, unless the task was asked to stop
    */
   void run(HeldLock leadership) throws Exception;
 }

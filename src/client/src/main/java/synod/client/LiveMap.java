@@ -52,14 +52,14 @@ public final class LiveMap implements AutoCloseable {
     return updates.opened;
   }
 
-  /** The value of a key, which includes the prefix. */
+  /** The value of a key. Pass the full key, including the prefix. */
   public Optional<Value> get(String key) {
     synchronized (guard) {
       return Optional.ofNullable(entries.get(key));
     }
   }
 
-  /** All keys and their values. The result never changes, so use it to read several keys. */
+  /** An immutable copy of all keys and values. Use it to read several keys consistently. */
   public SortedMap<String, Value> snapshot() {
     synchronized (guard) {
       if (snapshot.isEmpty()) {
@@ -70,8 +70,8 @@ public final class LiveMap implements AutoCloseable {
   }
 
   /**
-   * Gives the listener the present {@link #snapshot}, and a new one whenever a key comes, goes or
-   * gets other bytes. A slow listener skips states, and always gets the last one.
+   * Gives the listener the current {@link #snapshot}, and a new one whenever a key is added or
+   * removed, or its value changes. A slow listener skips states, and always gets the latest one.
    */
   public void onChange(Consumer<SortedMap<String, Value>> listener) {
     synchronized (guard) {

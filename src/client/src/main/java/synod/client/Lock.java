@@ -7,13 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import synod.client.core.LockTerms;
 
 /**
- * A lock that one owner has at a time. Each successful {@link #acquire} is an owner of its own, so
- * the lock is not reentrant, and belongs to no thread. {@link FencedLock} is both.
+ * A distributed lock with one owner at a time. Each successful {@link #acquire} is an owner of its
+ * own, so the lock is not reentrant, and belongs to no thread. For a reentrant lock that a thread
+ * owns, use {@link FencedLock}.
  *
  * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile. If
- * a {@code get} on the future is interrupted or times out, the request goes on. The client then
- * releases the lock unless the application collects it within one time to live. A continuation that
- * gets the lock has collected it, and has to release it.
+ * a {@code get} on the future is interrupted or times out, the request stays active. The client
+ * then releases the lock unless the application retrieves it from the future within one time to
+ * live. A continuation that gets the lock has retrieved it, and has to release it.
  */
 public final class Lock {
   private final Context context;
@@ -25,8 +26,11 @@ public final class Lock {
   }
 
   /**
-   * The same lock, but that its owner renews it at another interval than a third of its time to
+   * Returns the same lock with another renewal interval. The default is a third of the time to
    * live.
+   *
+   * @throws IllegalArgumentException unless the interval is positive and at most half the time to
+   *     live
    */
   public Lock renewedEach(Duration interval) {
     Duration timeToLive = Duration.ofNanos(terms.timeToLive());
@@ -38,8 +42,8 @@ public final class Lock {
   }
 
   /**
-   * Takes the lock if it is free. The result is empty also if the answer came so late that the lock
-   * had ended.
+   * Takes the lock if it is free. The result is empty if the lock has another owner, or if it
+   * expired before the reply arrived.
    */
   public CompletableFuture<Optional<HeldLock>> tryAcquire() {
     return LockFuture.tryAcquire(context, List.of(terms));
@@ -48,10 +52,11 @@ public final class Lock {
   /**
    * Waits for the lock. The waiters of all clients get it in the order of their requests.
    *
-   * <p>The wait outlasts every outage, and a full store. It fails only if the client is closed, or
-   * for a mistake such as a wrong password, a missing right or a key of another type.
+   * <p>The wait continues during an outage, and while the store is full. It fails only if the
+   * client is closed, or for a mistake such as a wrong password, a missing permission or a key of
+   * another type.
    *
-   * <p>A cluster below level 10 has no queues. There all waiters ask when the lock becomes free,
+   * <p>A cluster below level 10 has no queues. There all waiters retry when the lock becomes free,
    * and any of them gets it.
    */
   public CompletableFuture<HeldLock> acquire() {

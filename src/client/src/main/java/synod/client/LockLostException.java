@@ -1,6 +1,9 @@
 package synod.client;
 
-/** A thread uses a {@link FencedLock} that it has lost. Another owner may have had it since. */
+/**
+ * Thrown when a thread uses a {@link FencedLock} that it has lost. Another owner may have held the
+ * lock in the meantime.
+ */
 public final class LockLostException extends IllegalMonitorStateException {
   private static final long serialVersionUID = 1;
 

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import synod.client.core.LockTerms;
 
 /**
- * A number of permits, each of which has one owner at a time. A permit is a {@link Lock}, and all
- * that is said there holds for it too.
+ * A distributed semaphore. Each permit is a {@link Lock}, with the same rules for ownership and
+ * cancellation.
  */
 public final class Semaphore {
   private final Context context;
@@ -30,8 +30,8 @@ public final class Semaphore {
   }
 
   /**
-   * Waits for a permit. It is told when one becomes free, and does not poll. Any of the waiters may
-   * get that permit. To give up, cancel the future.
+   * Waits for a permit. The client is notified when one becomes free, and does not poll. Any of the
+   * waiters may get that permit. To give up, cancel the future.
    */
   public CompletableFuture<HeldLock> acquire() {
     return LockFuture.acquireAny(context, prefix, permits);

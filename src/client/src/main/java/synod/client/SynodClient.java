@@ -20,7 +20,8 @@ import synod.client.host.Machine;
  * <p>Futures fail with a {@link NotDoneException} or an {@link UnknownOutcomeException}, and that
  * of a single {@code call} also with a {@link CommandException}. Their continuations run on a
  * thread of the client, one at a time and in the order of the results. A continuation may block,
- * also on another future of this client. If it takes longer than 0.2 s, later ones run beside it.
+ * also on another future of this client. If it takes longer than 0.2 s, later ones run concurrently
+ * on another thread.
  */
 public final class SynodClient implements AutoCloseable {
   private final ClientSettings settings;
@@ -34,7 +35,7 @@ public final class SynodClient implements AutoCloseable {
 
   /**
    * Creates a client of these replicas, each as {@code host:port} or as a {@code redis://} URL. One
-   * text can have several of them, separated by commas. The first request waits until one of them
+   * string can list several of them, separated by commas. The first request waits until one of them
    * can be reached.
    */
   public static SynodClient connect(String... replicas) {
@@ -47,8 +48,8 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * The same with another wall clock, for tests. When it leaps forward, the client takes the
-   * machine to have slept for that time, so a lock may have ended meanwhile.
+   * Creates a client with another wall clock, for tests. The client treats a forward jump of that
+   * clock as a suspend of its machine, during which locks may have expired.
    */
   public static SynodClient connect(ClientSettings settings, Clock clock) {
     return new SynodClient(settings, new ThisMachine(clock, settings.accessInEffect()));
@@ -75,10 +76,10 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * Sets a key if its version is still this one.
+   * Sets a key if it still has the expected version.
    *
    * @param version 0 if the key must not exist
-   * @return the new version, or empty if the key has another one
+   * @return the new version, or empty if the key has a different version
    */
   public CompletableFuture<Optional<Long>> compareAndSet(String key, long version, String value) {
     return context.command(
@@ -99,7 +100,7 @@ public final class SynodClient implements AutoCloseable {
    * such as {@code BLPOP}, {@code SELECT} and {@code CONFIG SET}. In place of {@code MULTI}, use a
    * {@link Transaction}. This needs replicas of version 0.5 or later.
    *
-   * @param arguments texts, numbers and arrays of bytes
+   * @param arguments strings, numbers and byte arrays
    * @return the reply. If that is an error, the future fails with a {@link CommandException}
    */
   public CompletableFuture<Reply> call(String command, Object... arguments) {
@@ -149,11 +150,11 @@ public final class SynodClient implements AutoCloseable {
   // ---------------------------------------------------------------- coordination
 
   /**
-   * A lock that ends by itself if its owner is gone.
+   * Returns a lock that expires when its owner stops renewing it.
    *
    * @param name the key of the lock. Nothing else may use it: any string there counts as an owner
-   * @param timeToLive how long it lasts after the owner has died. The client renews it three times
-   *     as often
+   * @param timeToLive how long the lock lasts without a renewal; at least 100 ms. The client renews
+   *     it every timeToLive / 3
    */
   public Lock lock(String name, Duration timeToLive) {
     return new Lock(context, terms(name, "", timeToLive));
@@ -195,18 +196,19 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * Ends the client, in this order:
+   * Closes the client, in this order:
    *
    * <ol>
    *   <li>Each {@link Candidate} stops its task and resigns.
    *   <li>Waiters leave their queues.
    *   <li>Each lock that is still held counts as lost, and its {@link HeldLock#onLost} tasks get a
-   *       second to run. It stays in the store until its time is over, unless the {@linkplain
+   *       second to run. It stays in the store until it expires, unless the {@linkplain
    *       ClientSettings#withReleaseOnClose settings} say otherwise.
-   *   <li>Open requests get a second to finish, and then fail.
+   *   <li>Requests in flight get a second to finish, and then fail.
    * </ol>
    *
-   * <p>If the task of a candidate calls this method, it returns at once, and the rest follows.
+   * <p>If the task of a candidate calls this method, it returns at once, and the client closes in
+   * the background.
    */
   @Override
   public void close() {

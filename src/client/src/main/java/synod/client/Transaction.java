@@ -4,20 +4,20 @@ import java.util.List;
 import synod.client.core.Request;
 
 /**
- * Commands for {@link SynodClient#call(Transaction)}. Like a {@link StringBuilder}, it is for one
- * thread at a time.
+ * Commands for {@link SynodClient#call(Transaction)}. Like a {@link StringBuilder}, it is not
+ * thread-safe.
  */
 public final class Transaction {
   private final List<byte[]> words = Request.words("SYNOD", "CALL");
   private boolean isEmpty = true;
 
-  /** Begins without commands. */
+  /** Creates an empty transaction. */
   public Transaction() {}
 
   /**
    * Appends a command, and returns this transaction.
    *
-   * @param arguments texts, numbers and arrays of bytes
+   * @param arguments strings, numbers and byte arrays
    * @throws IllegalArgumentException for an argument of any other type
    */
   public Transaction add(String command, Object... arguments) {

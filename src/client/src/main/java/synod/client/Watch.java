@@ -12,10 +12,10 @@ import synod.client.core.WatchEvent;
 import synod.client.host.Mailbox;
 
 /**
- * A subscription to changes. It goes on over broken connections until it is closed.
+ * A subscription to changes. It continues across reconnects until it is closed.
  *
- * <p>At most about 8 MiB of changes wait for a slow listener. Further ones wait in the history of
- * the replicas, and are {@linkplain WatchListener#lost lost} if they leave it.
+ * <p>At most about 8 MiB of changes are queued for a slow listener. Later ones stay in the history
+ * of the replicas, and are {@linkplain WatchListener#lost lost} if the replicas discard them first.
  */
 public final class Watch implements AutoCloseable {
   private static final long MAX_QUEUED_BYTES = 8 << 20;
@@ -54,14 +54,16 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * The version up to which the listener knows everything, 0 before the watch has begun. A later
-   * watch can continue here.
+   * The version that the listener has reached; 0 until a watch without a start version has begun.
+   * Pass it to a new watch to resume. That watch reports the changes of this version again.
    */
   public long version() {
     return version;
   }
 
-  /** Drops the changes that still wait for the listener. A call that has begun goes on. */
+  /**
+   * Ends the watch and drops its queued changes. A running call of the listener is not interrupted.
+   */
   @Override
   public void close() {
     if (!isClosed.getAndSet(true)) {

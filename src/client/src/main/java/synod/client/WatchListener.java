@@ -7,7 +7,8 @@ import java.util.Optional;
  * Receives the changes of the keys that a {@link Watch} covers, in the order in which they took
  * effect. The methods of one listener are called one at a time, also if it has several watches. By
  * default, all listeners of a client share one thread. A method may block, and may wait for futures
- * of the client: after 0.2 s, other listeners run beside it. An exception is written to the log.
+ * of the client: after 0.2 s, other listeners run concurrently on another thread. An exception is
+ * written to the log.
  */
 public interface WatchListener {
   /**
@@ -27,8 +28,8 @@ public interface WatchListener {
   default void lost(long version) {}
 
   /**
-   * The store refuses the watch, which has ended: the user may not watch these keys. Unless this
-   * method does something else, it writes a warning to the log.
+   * Called if the store refuses the watch because the user may not watch these keys. The watch has
+   * ended. The default implementation logs a warning.
    */
   default void failed(SynodException reason) {
     System.getLogger("synod.client")

@@ -36,9 +36,9 @@ public final class SynodLease extends Lease {
   }
 
   /**
-   * The lease of a cluster singleton, for its fencing token.
+   * Returns the lease of a cluster singleton, so that the singleton can read its fencing token.
    *
-   * @param name of the singleton, as in {@code SingletonActor.of}
+   * @param name the name of the singleton, as in {@code SingletonActor.of}
    */
   public static SynodLease ofSingleton(ActorSystem<?> system, String name) {
     String manager = "pekko://" + system.name() + "/system/singletonManager" + name;
@@ -63,11 +63,11 @@ public final class SynodLease extends Lease {
   /**
    * Acquires the lease if it is free.
    *
-   * @param onLost is called when the lease is lost before it is released, and never before the
-   *     answer. The call is repeated until this lease is acquired or released, for 41 s at most
+   * @param onLost called if the lease is lost before it is released, but never before the result is
+   *     complete. The call is repeated until this lease is acquired or released, for 41 s at most
    * @return true only if the lease is held at that moment; false if another owner has it, or if it
-   *     has been released or lost meanwhile. It fails with a {@link LeaseTimeoutException} if the
-   *     outcome is not known in time; then the lease is given back as soon as that is possible
+   *     has been released or lost meanwhile. The result fails with a {@link LeaseTimeoutException}
+   *     if the outcome is not known in time; the client then releases the lease as soon as it can
    */
   @Override
   public CompletionStage<Boolean> acquire(Consumer<Optional<Throwable>> onLost) {
@@ -75,7 +75,7 @@ public final class SynodLease extends Lease {
   }
 
   /**
-   * Releases the lease. An acquisition under way is given up, and answered with false.
+   * Releases the lease. An acquisition in flight is cancelled, and completes with false.
    *
    * @return whether this owner still had the lease
    */
@@ -85,8 +85,8 @@ public final class SynodLease extends Lease {
   }
 
   /**
-   * Whether the lease is certainly held at this moment. Sends nothing and never blocks; the time
-   * counts from the sending of the last renewal that was confirmed.
+   * Whether the lease is certainly held at this moment. Sends nothing and never blocks. The lease's
+   * time to live counts from when the client sent the last confirmed renewal.
    */
   @Override
   public boolean checkLease() {
@@ -94,8 +94,8 @@ public final class SynodLease extends Lease {
   }
 
   /**
-   * The fencing token, if the lease is held: greater than those of all earlier owners. A store that
-   * refuses lower ones is safe from an owner that was paused.
+   * The fencing token, if the lease is held. It is greater than the tokens of all earlier owners. A
+   * resource that rejects lower tokens is safe from an owner that was paused.
    */
   public OptionalLong token() {
     return lease.token();

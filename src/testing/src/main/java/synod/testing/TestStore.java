@@ -26,8 +26,8 @@ import synod.store.log.Command.CallLimits;
 import synod.transport.EventLoopThread;
 
 /**
- * A store for tests, in this JVM. Its replicas are numbered from 1, and each takes clients on a
- * free port of 127.0.0.1: the Java client and all clients of Redis. Nothing is written to a disk.
+ * A store for tests, in this JVM. Its replicas are numbered from 1, and each listens on a free port
+ * of 127.0.0.1, for the Java client and any Redis client. Nothing is written to a disk.
  *
  * <pre>{@code
  * try (TestStore store = TestStore.start()) {
@@ -38,7 +38,7 @@ import synod.transport.EventLoopThread;
  *
  * <p>The replicas run the same code as in production: they elect a leader, agree on each command,
  * and answer none without a majority. All methods may be called by any thread of the test, but not
- * by one of the store.
+ * by the store's own threads.
  */
 public final class TestStore implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
@@ -94,7 +94,7 @@ public final class TestStore implements AutoCloseable {
     return start(REPLICAS);
   }
 
-  /** Starts an empty store of so many replicas: from 1 to 9. */
+  /** Starts an empty store with the given number of replicas, from 1 to 9. */
   public static TestStore start(int replicas) {
     if (replicas < 1 || replicas > MOST_REPLICAS) {
       throw new IllegalArgumentException(
@@ -139,12 +139,12 @@ public final class TestStore implements AutoCloseable {
     return machines.keySet().stream().map(id -> HOST + ":" + port(id)).toList();
   }
 
-  /** The port on which this replica takes clients. It keeps it when it is stopped. */
+  /** The client port of a replica. It stays the same across a stop and a restart. */
   public int port(int replica) {
     return machine(replica).port();
   }
 
-  /** Connects a new client, which ends with the store. It knows when the test moves the clock. */
+  /** Connects a new client that uses {@link #clock}. Closing the store also closes the client. */
   public synchronized SynodClient client() {
     checkOpen();
     SynodClient client = SynodClient.connect(ClientSettings.of(addresses()), clock);
@@ -155,17 +155,17 @@ public final class TestStore implements AutoCloseable {
   // ---------------------------------------------------------------- time
 
   /**
-   * The time of day in the store, for the parts of the application that need it, and for clients
-   * that the application makes itself: {@link SynodClient#connect(ClientSettings, Clock)}.
+   * The store's wall clock, which {@link #advance} moves. Pass it to the code under test, and to
+   * {@link SynodClient#connect(ClientSettings, Clock)} for clients that you create yourself.
    */
   public Clock clock() {
     return clock;
   }
 
   /**
-   * Lets so much time pass at once. When this method returns, keys and locks whose time is over are
-   * gone. So is a lock whose owner would have renewed it: for the owner, it is as if its machine
-   * had slept.
+   * Moves the store's time forward. When this method returns, keys and locks whose time to live has
+   * passed are gone. Owners cannot renew their locks during the jump, as if their machines were
+   * suspended.
    */
   public synchronized void advance(Duration time) {
     if (time.isNegative()) {
@@ -198,7 +198,7 @@ public final class TestStore implements AutoCloseable {
 
   // ---------------------------------------------------------------- replicas
 
-  /** The replica that leads, if a majority runs and has one. */
+  /** The current leader, if a majority is running and has elected one. */
   public synchronized OptionalInt leader() {
     return running().stream()
         .filter(one -> one.leader().equals(Optional.of(one.self())))
@@ -207,7 +207,7 @@ public final class TestStore implements AutoCloseable {
   }
 
   /**
-   * Stops a replica, as if its process had ended. Its clients go on with another one, and if it
+   * Stops a replica, as if its process had ended. Its clients fail over to another one, and if it
    * led, the others elect a leader. Without a majority nothing is answered. Does nothing if it is
    * stopped already.
    */
