@@ -170,7 +170,7 @@ final class RequestDecoder {
     if (!isWhole && end - start < MAX_NUMBER && (at == end || in[at] == '\r')) {
       return false;
     }
-    boolean isInRange = type == '*' || (number >= 0 && number <= MAX_STRING);
+    boolean isInRange = number >= 0 && (type == '*' || number <= MAX_STRING); // 19 digits overflow
     if (!isWhole || at == from || !isCrLf(at) || !isInRange) {
       throw new ProtocolError(type == '*' ? "invalid multibulk length" : "invalid bulk length");
     }

@@ -72,6 +72,7 @@ final class RequestFramingTest extends SimulatedFixture {
       value = {
         "*1\\r\\n$-1\\r\\n | invalid bulk length",
         "*2147483648\\r\\n | invalid multibulk length",
+        "*9999999999999999999\\r\\n | invalid multibulk length",
         "*1\\r\\n*1\\r\\n | expected '$', got '*'",
         "*1\\r\\nPING\\r\\n | expected '$', got 'P'",
         "*1\\r\\n\\r\\n | expected '$'",
