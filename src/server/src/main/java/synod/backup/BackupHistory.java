@@ -80,19 +80,6 @@ public final class BackupHistory {
     return files.snapshots();
   }
 
-  public Optional<StoredSnapshot> snapshotAtOrBefore(long slot) {
-    return snapshots().stream()
-        .takeWhile(snapshot -> snapshot.point().slot() <= slot)
-        .reduce((earlier, later) -> later);
-  }
-
-  /** The last snapshot before the first one that is later than this time. */
-  public Optional<StoredSnapshot> snapshotAtOrBefore(Instant time) {
-    return snapshots().stream()
-        .takeWhile(snapshot -> !snapshot.point().time().isAfter(time))
-        .reduce((earlier, later) -> later);
-  }
-
   /** The slots that can be restored, by the headers of the blocks. See also {@link #verify}. */
   public List<Range> ranges() {
     List<Range.Run> runs = new ArrayList<>();

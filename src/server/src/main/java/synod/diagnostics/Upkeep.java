@@ -22,9 +22,4 @@ public record Upkeep(
     Optional<Instant> snapshotAt,
     Optional<Instant> backupAt,
     Optional<Instant> certificateEnds,
-    List<String> progress) {
-  /** Of a replica that has neither a disk nor certificates. */
-  public static final Upkeep IN_MEMORY =
-      new Upkeep(
-          OptionalLong.empty(), 0, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
-}
+    List<String> progress) {}

@@ -3,7 +3,6 @@ package synod.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -122,15 +121,12 @@ class BackupHistoryTest {
   }
 
   @Test
-  void findsTheSnapshotAtOrBeforeASlotOrATime() throws IOException {
+  void listsItsSnapshotsInTheOrderOfTheirSlots() throws IOException {
     Path first = snapshot(2);
     Path second = snapshot(10);
 
-    assertEquals(first, history().snapshotAtOrBefore(9).orElseThrow().file());
-    assertEquals(second, history().snapshotAtOrBefore(10).orElseThrow().file());
     assertEquals(
-        second, history().snapshotAtOrBefore(Instant.ofEpochSecond(10)).orElseThrow().file());
-    assertTrue(history().snapshotAtOrBefore(Instant.ofEpochMilli(1_999)).isEmpty());
+        List.of(first, second), history().snapshots().stream().map(StoredSnapshot::file).toList());
     assertEquals(-2, BackupDirectory.histories(folder).get(0).clusterId());
     assertFalse(BackupDirectory.isOne(first));
   }

@@ -44,9 +44,7 @@ public interface Administration extends Diagnostics {
   void backup(Path to, Consumer<CopyResult> then);
 
   /** Makes backups that a client reads; empty if nothing is on a disk. */
-  default Optional<BackupSource> backupSource() {
-    return Optional.empty();
-  }
+  Optional<BackupSource> backupSource();
 
   /** The result of {@link #snapshot} and {@link #backup}. */
   sealed interface CopyResult {

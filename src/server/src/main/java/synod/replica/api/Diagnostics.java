@@ -35,9 +35,7 @@ public interface Diagnostics {
   Epoch members();
 
   /** Where clients are told to find a member. */
-  default Epoch.Announced announced(Epoch.Member member) {
-    return member.announced().orElseGet(() -> Epoch.Announced.at(member.address()));
-  }
+  Epoch.Announced announced(Epoch.Member member);
 
   /** Replicas that are no members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers();
@@ -49,17 +47,13 @@ public interface Diagnostics {
   Subscription followLeader(Runnable follower);
 
   /** Only the event loop may ask. */
-  default Contact contact() {
-    return Contact.IN_TOUCH;
-  }
+  Contact contact();
 
   /** The event loop runs the follower when the {@link Contact} has changed. */
-  default Subscription followCuts(Runnable follower) {
-    return () -> {};
-  }
+  Subscription followCuts(Runnable follower);
 
   /** Ends each pending command and read as its timeout would. None of them is sent again. */
-  default void giveUpPending() {}
+  void giveUpPending();
 
   Wakeup wakeup();
 
@@ -76,29 +70,19 @@ public interface Diagnostics {
    */
   record LeaseUse(long remainingMs, long reads) {}
 
-  default LeaseUse leaseUse() {
-    return new LeaseUse(0, 0);
-  }
+  LeaseUse leaseUse();
 
   /** The id of this history of the store; 0 until the replica knows it. */
-  default long clusterId() {
-    return 0;
-  }
+  long clusterId();
 
   /** The members whose limit of memory holds for all; empty if no other has a higher one. */
-  default List<ReplicaId> leastMemory() {
-    return List.of();
-  }
+  List<ReplicaId> leastMemory();
 
   /** The free disk, and the ages of snapshots, backups and certificates. */
-  default Upkeep upkeep() {
-    return Upkeep.IN_MEMORY;
-  }
+  Upkeep upkeep();
 
   /** Empty if the replica has no backup directory. */
-  default Optional<BackupState> backupState() {
-    return Optional.empty();
-  }
+  Optional<BackupState> backupState();
 
   /** The recent history of slots, elections and crashes in this process. */
   FlightRecorder flightRecorder();
