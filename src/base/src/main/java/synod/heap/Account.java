@@ -8,37 +8,38 @@ public enum Account {
   REQUESTS(
       2,
       "parsed requests, open transactions and their watched keys",
-      "connections run one request at a time; a large one waits in a queue, or gets `BUSY`"),
+      "connections run one request at a time; a large request is queued, or gets `BUSY`"),
   COMMANDS(
       3,
       "requests that wait for the log or a quorum",
-      "connections run one request at a time; one of more than 2 KiB waits in a queue"),
+      "connections run one request at a time; a request above 2 KiB is queued"),
   RIDING(
       1,
-      "replies and frozen states of reads that ride on a write",
-      "the write waits; `BUSY` for a read that has grown since"),
+      "replies and data views of reads that are piggybacked on a pipeline's next write",
+      "the write waits; a piggybacked read that needs more memory gets `BUSY`"),
   RESULTS(
       2,
-      "answers and events of applied slots, until the event loop delivers them",
-      "`ANSWERLOST`; subscribers are disconnected, and caches end"),
+      "replies and notifications that wait for the event loop to deliver them",
+      "large replies become `ANSWERLOST`; subscribers are disconnected;"
+          + " client-side caches are invalidated"),
   ANSWERS(
       1,
-      "large replies of writes, until their clients take them",
-      "writes that return much data wait in a queue; then `ANSWERLOST`"),
-  REPLIES(2, "large replies of reads, while they are written", "the read waits in a queue"),
+      "large replies of writes, until their clients read them",
+      "such writes are queued; as a last resort, replies become `ANSWERLOST`"),
+  REPLIES(2, "large replies of reads, while they are sent", "the read waits in a queue"),
   OUTPUT(
       1,
-      "encoded bytes that the network has not taken",
+      "encoded bytes not yet written to a socket",
       "replies and messages are written in small pieces"),
   MESSAGES(
       1,
-      "messages for subscribers, watchers and caches",
-      "watchers read the history later; a slow cache is emptied"),
+      "messages for subscribers, watchers and client-side caches",
+      "watchers get their changes later; a slow client's cache is invalidated"),
   SUBSCRIPTIONS(
       1,
-      "subscriptions, and the keys that caches track",
-      "`OOM` for a subscription; the largest cache loses keys"),
-  FROZEN(1, "old records that only a slow read still needs", "nothing: the read has begun");
+      "subscriptions, and the keys tracked for client-side caches",
+      "new subscriptions get `OOM`; keys of the largest client-side cache are invalidated"),
+  FROZEN(1, "old versions of data that a slow read still needs", "running reads continue");
 
   /** The own parts of all accounts add up to this number. */
   public static final int PARTS = 16;
