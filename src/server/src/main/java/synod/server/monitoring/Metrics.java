@@ -110,8 +110,8 @@ public final class Metrics {
       List.of(
           gauge(
               "synod_alive_timestamp_seconds",
-              "When this replica last ran. An old time means that it has died, hangs or is paused,"
-                  + " and that its other metrics are old as well",
+              "When this replica last reported its metrics. An old time means that the replica is"
+                  + " dead, hung or paused",
               now -> now.of.clock.timeOfDayMs() / MILLIS),
           gauge(
               "synod_start_timestamp_seconds",
@@ -120,7 +120,8 @@ public final class Metrics {
           new Metric(
               "synod_info",
               GAUGE,
-              "The version of Synod, and the level of the log that the cluster has agreed on",
+              "Labels with the version of Synod and the cluster's level (the version of its log"
+                  + " rules)",
               (now, to) ->
                   to.sample(
                       1,
@@ -138,16 +139,17 @@ public final class Metrics {
               now -> now.status.leader().map(ReplicaId::number).orElse(0)),
           counter(
               "synod_elections_total",
-              "New leaders that this replica has heard of, the first one after its start included",
+              "Leader changes that this replica has seen, counting the first leader after its"
+                  + " start",
               now -> now.replica().flightRecorder().elections()),
           gauge(
               "synod_leases",
-              "1 if the cluster reads under leases, else 0",
+              "1 if read leases are on, else 0",
               now -> flag(now.replica().members().leases())),
           counter(
               "synod_lease_reads_total",
-              "Reads of its clients and questions of followers that this replica has answered under"
-                  + " a lease",
+              "Read requests from clients and followers that this replica has answered under a"
+                  + " lease",
               now -> now.replica().leaseUse().reads()),
           gauge(
               "synod_voters",
@@ -164,7 +166,7 @@ public final class Metrics {
           new Metric(
               "synod_peer_reached",
               GAUGE,
-              "1 if the other member answers this replica, else 0",
+              "1 if the peer answers this replica, else 0",
               (now, to) ->
                   now.status.ring().stream()
                       .filter(peer -> !peer.id().equals(now.status.self()))
@@ -188,7 +190,7 @@ public final class Metrics {
               now -> flag(!now.status.comparison().diverged().isEmpty())),
           gauge(
               "synod_differing_replicas",
-              "Other replicas that have another state than this one at the same slot",
+              "Peers whose state differs from this replica's at the same slot",
               now -> now.status.comparison().differsFrom().size()),
           gauge(
               "synod_open_slots",
@@ -198,7 +200,7 @@ public final class Metrics {
           new Metric(
               "synod_role_restarts_total",
               COUNTER,
-              "Crashes of a role, after which supervision has restarted it",
+              "Restarts of a role after a crash",
               (now, to) ->
                   now.status
                       .roles()
@@ -206,26 +208,25 @@ public final class Metrics {
           new Metric(
               "synod_command_duration_seconds",
               HISTOGRAM,
-              "From the arrival of a client's command to its answer, for reads and writes of the"
-                  + " store",
+              "Latency of reads and writes, from the arrival of a command to its answer",
               (now, to) -> now.of.durations(to)),
           new Metric(
               "synod_commands_total",
               COUNTER,
-              "Commands of clients by their outcome: done, failed (answered by an error), or refused"
-                  + " before they began. Those of the kind local need no other replica",
+              "Client commands by outcome: done, failed with an error, or refused before they ran."
+                  + " Commands with kind=local need no other replica",
               (now, to) -> now.of.outcomes(to)),
           new Metric(
               "synod_errors_total",
               COUNTER,
-              "Errors by their code. UNKNOWN: the command may have taken effect; BUSY, OOM, MISCONF:"
-                  + " the replica was short of something",
+              "Errors by code. UNKNOWN: the command may have taken effect. BUSY: the replica could"
+                  + " not serve it. OOM: out of memory. MISCONF: out of disk space",
               (now, to) ->
                   now.of.stats.errors().forEach((code, count) -> to.sample(count, "code", code))),
           new Metric(
               "synod_script_limits_total",
               COUNTER,
-              "Scripts that have met a limit, by their hash or function and the setting to raise",
+              "Script runs that exceeded a limit. Labels name the script and the setting to raise",
               (now, to) -> now.of.scriptLimits(to)),
           gauge(
               "synod_clients",
@@ -233,19 +234,20 @@ public final class Metrics {
               now -> now.of.connections.present().count()),
           gauge(
               "synod_clients_limit",
-              "Clients that may be connected",
+              "Maximum number of client connections",
               now -> now.of.connections.max()),
           counter(
               "synod_clients_refused_total",
-              "Clients that were refused because there were too many",
+              "Clients refused at the connection limit",
               now -> now.of.stats.rejectedConnections.sum()),
           gauge(
               "synod_request_memory_bytes",
-              "Memory of the requests and answers that are under way",
+              "Memory of requests and answers in flight",
               now -> now.of.memory.used()),
           gauge(
               "synod_request_memory_limit_bytes",
-              "What the heap has for them now. Beyond it the largest client is closed",
+              "Current memory limit for requests and answers. Above it, the client that uses the"
+                  + " most is disconnected",
               now -> now.of.memory.size()),
           gauge(
               "synod_data_memory_bytes",
@@ -253,11 +255,11 @@ public final class Metrics {
               now -> now.status.resources().memory()),
           gauge(
               "synod_data_memory_limit_bytes",
-              "What they may take. Beyond it the replica refuses to store more",
+              "Memory limit for keys. Above it, the replica refuses to store more",
               now -> now.status.resources().maxMemory()),
           gauge(
               "synod_cache_memory_bytes",
-              "The part of their memory that eviction frees when other data needs it",
+              "Memory of cached keys that eviction can free",
               now -> now.replica().state().caches().bytes()),
           counter(
               "synod_evicted_keys_total",
@@ -265,7 +267,7 @@ public final class Metrics {
               now -> now.of.stats.evictedKeys.sum()),
           gauge(
               "synod_held_pops",
-              "Blocking pops at all replicas whose delivery is not reported yet",
+              "Blocking pops in the cluster whose delivery to the client is not confirmed yet",
               now -> now.replica().state().heldPops()),
           gauge(
               "synod_sessions",
@@ -273,11 +275,13 @@ public final class Metrics {
               now -> now.replica().state().clientSessions()),
           counter(
               "synod_orphans_returned_total",
-              "Elements of such pops that went back to their keys without a report",
+              "Elements of blocking pops that were requeued because their delivery was never"
+                  + " confirmed",
               now -> now.of.stats.orphansReturned.sum()),
           counter(
               "synod_orphans_dropped_total",
-              "Elements of such pops that were dropped without a report",
+              "Elements of blocking pops that were dropped because their delivery was never"
+                  + " confirmed",
               now -> now.of.stats.orphansDropped.sum()),
           gauge(
               "synod_heap_bytes",
@@ -290,16 +294,17 @@ public final class Metrics {
           new Metric(
               "synod_disk_free_bytes",
               GAUGE,
-              "Space that the disk has left for this replica",
+              "Free disk space available to this replica",
               (now, to) -> now.upkeep.diskFree().ifPresent(to::sample)),
           gauge(
               "synod_disk_reserve_bytes",
-              "Space for the log and the next snapshot. With less, the replica refuses to store more",
+              "Free disk space needed for the log and the next snapshot. With less, the replica"
+                  + " refuses to store more",
               now -> now.upkeep.diskReserve()),
           new Metric(
               "synod_disk_sync_duration_seconds",
               HISTOGRAM,
-              "Syncs of the log on this replica's disk",
+              "Duration of log syncs on this replica's disk",
               (now, to) -> {
                 Durations syncs = now.replica().flightRecorder().syncs();
                 to.histogram(n -> syncs.below((int) n), SYNCS, syncs.count(), syncs.micros());
@@ -310,18 +315,18 @@ public final class Metrics {
               now -> now.replica().flightRecorder().waitsForDisk() / MICROS),
           gauge(
               "synod_clock_wrong",
-              "1 if the wall clock of this machine differs from those of a majority by more than 2 s,"
-                  + " or if no majority agrees, else 0",
+              "0 if this machine's wall clock agrees with a majority of the clocks within 2 s,"
+                  + " else 1",
               now -> flag(!now.status.clock().equals("right"))),
           gauge(
               "synod_clock_ahead_seconds",
-              "How far a wrong wall clock is ahead of the others. It is negative if the clock is"
-                  + " behind, and 0 if it is right or no majority agrees",
+              "How far this wall clock is ahead of the majority (negative: behind). 0 if the clock"
+                  + " is right, or if no majority agrees",
               Reading::ahead),
           gauge(
               "synod_clock_rate_wrong",
-              "1 if the monotonic clocks of this replica and another run apart by more than 1 %,"
-                  + " else 0",
+              "1 if the monotonic clocks of this replica and a peer differ in rate by more than 1"
+                  + " %, else 0",
               now -> flag(!now.status.clockRate().equals("right"))),
           time(
               "synod_snapshot_timestamp_seconds",
@@ -329,7 +334,8 @@ public final class Metrics {
               now -> now.upkeep.snapshotAt()),
           time(
               "synod_backup_timestamp_seconds",
-              "When this replica last wrote a backup; missing if it has not since its start",
+              "When this replica last wrote a backup; missing until the first backup after its"
+                  + " start",
               now -> now.upkeep.backupAt()),
           ofBackups(
               "synod_restorable_age_seconds",
@@ -346,7 +352,7 @@ public final class Metrics {
               (state, time) -> state.problem().isPresent() ? 1 : 0),
           time(
               "synod_certificate_expiry_timestamp_seconds",
-              "When the certificate of this replica expires, or that of its authority if it is"
+              "When this replica's certificate or its CA certificate expires, whichever is"
                   + " earlier; missing without TLS",
               now -> now.upkeep.certificateEnds()));
 
