@@ -16,7 +16,10 @@ import synod.tools.console.shell.Await;
 record StartedProcesses(Path run) {
   private static final char STOPPED = 'T';
   private static final char ZOMBIE = 'Z';
-  private static final int TERM_MS = 20_000;
+
+  /** Longer than the 25 s that a replica allows itself for its last snapshot. */
+  private static final int TERM_MS = 30_000;
+
   private static final int KILL_MS = 5_000;
   private static final int POLL_MS = 50;
 
@@ -148,7 +151,7 @@ record StartedProcesses(Path run) {
     }
   }
 
-  /** Sends TERM, and KILL to what has not ended after twenty seconds. */
+  /** Sends TERM, and KILL to what has not ended after thirty seconds. */
   static void end(List<ProcessHandle> processes) throws Refused, IOException {
     for (ProcessHandle process : processes) {
       process.destroy();
@@ -160,7 +163,7 @@ record StartedProcesses(Path run) {
     List<ProcessHandle> left = await(processes, TERM_MS);
     if (!left.isEmpty()) {
       System.out.println(
-          "killing what did not end within 20 s: "
+          "killing what did not end within 30 s: "
               + String.join(" ", left.stream().map(p -> String.valueOf(p.pid())).toList()));
       kill(left);
     }
