@@ -62,11 +62,28 @@ build() {
     command -v mvn >/dev/null || die "Maven is needed to build Synod: install it (Debian: apt install maven)"
     "$java" --list-modules | grep -q '^jdk.compiler@' || die "$java has no compiler: install a JDK, not a JRE"
     say "building target/synod.jar (a first time takes minutes: Maven fetches what it needs) ..."
-    (cd "$here" && mvn -B -q -Pquick -pl src/dist -am -Dcyclonedx.skip package) >&2 || die "the build failed: what Maven says stands above"
+    (cd "$here" && mvn -B -Pquick -pl src/dist -am -Dcyclonedx.skip package && echo 'exit code 0') |
+      show_progress >&2 || die "the build failed: what Maven says stands above"
     # Maven leaves the jar alone if only its contents' dates changed.
     touch "$jar"
   fi
   exec 8>&-
+}
+
+# Prints a line for each module, and Maven's errors. Fails unless the output ends with the exit code
+# 0, which a pipe would lose.
+show_progress() {
+  shown=true
+  while IFS= read -r line; do
+    case $line in
+      *'exit code 0') return 0 ;;
+      *'[INFO] Building '*/*']') printf '  %s\n' "${line#*Building }" && shown= ;;
+      *'[INFO]'* | *'[WARNING]'*) shown= ;;
+      *'[ERROR]'* | *'[FATAL]'*) shown=true ;;
+    esac
+    [ -z "$shown" ] || printf '%s\n' "$line"
+  done
+  return 1
 }
 
 say() { printf '%s\n' "$1" >&2; }
