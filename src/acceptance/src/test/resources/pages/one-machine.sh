@@ -3,6 +3,7 @@ cp /shared/dist/* .
 typed {{installing.md#installing: `sha256sum}}
 typed {{installing.md#the-archive: tar .. cd}}
 like_a_checkout .
+./run-cluster.sh archives >/dev/null 2>&1
 typed {{operating.md#operating: `help}}
 says 'usage: synod'
 with='synod.jar=synod.jar version' typed {{installing.md#installing: `java}}

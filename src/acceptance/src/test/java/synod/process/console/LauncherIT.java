@@ -37,6 +37,7 @@ import redis.clients.jedis.Jedis;
 import synod.client.SynodClient;
 import synod.fixtures.FreePorts;
 import synod.fixtures.Tools;
+import synod.process.Await;
 import synod.process.ClassArchive;
 
 /** run-cluster.sh in a copy of the checkout, in a directory whose name has a space. */
@@ -138,16 +139,46 @@ class LauncherIT {
     Files.writeString(copy.resolve("target/replica.jsa"), "of no use here");
     Files.writeString(copy.resolve("target/console.jsa"), "of no use here");
     try {
-      String first = launch(0, List.of("start"));
-      assertTrue(first.contains("preparing quick starts"), first);
-      assertTrue(first.contains("replica 1 serves"), first);
-      assertTrue(Files.readString(fits).startsWith(copy.toRealPath().toString()), first);
-
-      String second = launch(0, List.of("restart"));
-      assertFalse(second.contains("preparing"), second);
+      String said = launch(0, List.of("start"));
+      assertTrue(said.matches("(?s).*replica 1 serves.*quick starts in the background.*"), said);
+      Await.until("it trains", () -> runs("-Dsynod.training="), () -> said);
     } finally {
       launch(0, List.of("stop"));
     }
+    assertFalse(runs("java"));
+
+    // At its low priority, the training in the background could starve beside other tests.
+    String made = launch(0, List.of("archives"));
+    assertTrue(Files.readString(fits).startsWith(copy.toRealPath().toString()), made);
+    assertTrue(Files.size(copy.resolve("target/replica.jsa")) > 1 << 20, made);
+    assertFalse(launch(0, List.of("archives")).contains("preparing"));
+  }
+
+  /** Whether a process of the copy has this in its command line. */
+  private boolean runs(String part) {
+    return ProcessHandle.allProcesses()
+        .map(process -> process.info().commandLine().orElse(""))
+        .anyMatch(line -> line.contains(copy.toString()) && line.contains(part));
+  }
+
+  @Test
+  void aBuildNamesItsModulesAndItsErrors() throws IOException, InterruptedException {
+    Files.delete(copy.resolve("target/synod.jar"));
+    Path maven = Files.createDirectory(copy.resolve("tools")).resolve("mvn");
+    Files.writeString(
+        maven,
+        """
+        #!/bin/sh
+        printf '%s\\n' '[INFO] Building base [2/9]' '[INFO] Copying' '[ERROR] A.java' ' symbol: b'
+        exit 1
+        """);
+    assertTrue(maven.toFile().setExecutable(true));
+
+    String said =
+        launch(2, List.of("start"), "PATH", maven.getParent() + ":" + System.getenv("PATH"));
+
+    assertTrue(said.contains("\n  base [2/9]\n[ERROR] A.java\n symbol: b\n"), said);
+    assertTrue(said.contains("the build failed"), said);
   }
 
   @Test

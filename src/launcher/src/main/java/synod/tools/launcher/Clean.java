@@ -21,7 +21,7 @@ record Clean(Path run) {
   static final String YES = "--yes";
 
   private static final String DATA = "[0-9]+(\\.format-3|\\.migrated)?";
-  private static final String LOGS = "replica-[0-9]+\\..*|hs_err_.*";
+  private static final String LOGS = "replica-[0-9]+\\..*|hs_err_.*|archives\\.out";
   private static final String ARCHIVES =
       "fits|archives\\.lock|(replica|console)\\.jsa|training\\.\\d+";
 

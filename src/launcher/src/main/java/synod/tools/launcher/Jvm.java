@@ -159,15 +159,14 @@ final class Jvm {
         String.join(" ", userOptions(installation)));
   }
 
-  /** A JVM in the background; its process id is that of the program. */
-  static Process detach(Installation installation, List<String> options, Path output)
+  /** Starts a command in the background; the process id is that of its program. */
+  static Process detach(Installation installation, List<String> command, Path output)
       throws IOException {
     List<String> line = new ArrayList<>();
     if (!Installation.isWindows()) {
       line.addAll(List.of("sh", "-c", DETACHED));
     }
-    line.add(program());
-    line.addAll(options);
+    line.addAll(command);
     Process process =
         start(
             installation,

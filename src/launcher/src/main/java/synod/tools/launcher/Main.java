@@ -89,6 +89,7 @@ public final class Main {
       case "archives" -> prepareArchives();
       // For run-cluster.sh, which builds only while nothing runs.
       case "runs" -> {
+        processes.endIdleTraining();
         return processes.all().isEmpty() ? 1 : 0;
       }
       default -> {
@@ -125,6 +126,7 @@ public final class Main {
         if (Installation.isCalledByScript()) {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
+        // Not in the background: a supervisor expects one process, which may take all memory.
         prepareArchives();
         yield programs.replica(arguments.get(0), out);
       }
@@ -150,7 +152,7 @@ public final class Main {
     }
   }
 
-  private void prepareArchives() throws Refused, IOException {
+  private void prepareArchives() throws IOException {
     new ClassArchives(installation, HeapOptions.Share.ALONE).prepare(startLimit);
   }
 
@@ -202,8 +204,8 @@ public final class Main {
     settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
     Replicas replicas = new Replicas(installation, settings, startLimit);
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
-    new ClassArchives(installation, replicas.share(ids.get(0))).prepare(startLimit);
     replicas.start(ids, waits);
+    new ClassArchives(installation, replicas.share(ids.get(0))).prepareInBackground(startLimit);
   }
 
   /** Stops nothing if the configuration would not let it start again. */

@@ -137,10 +137,11 @@ final class Replicas {
   private Started launch(String id) throws Refused, IOException {
     List<String> properties = new ArrayList<>(List.of("-Dsynod.stdout=OFF"));
     properties.addAll(processes.marks(id));
-    List<String> options = Jvm.replicaLine(installation, share(id), id, properties);
+    List<String> line = new ArrayList<>(List.of(Jvm.program()));
+    line.addAll(Jvm.replicaLine(installation, share(id), id, properties));
     Path log = installation.log(id);
     long length = Files.exists(log) ? Files.size(log) : 0;
-    Process process = Jvm.detach(installation, options, installation.output(id));
+    Process process = Jvm.detach(installation, line, installation.output(id));
     Files.writeString(processes.pidFile(id), process.pid() + "\n");
     return new Started(process.toHandle(), length);
   }
@@ -248,6 +249,7 @@ final class Replicas {
         refuseStranger(member(id));
       }
       end(process.stream().toList());
+      processes.endIdleTraining();
       Files.deleteIfExists(processes.pidFile(id));
     }
   }
@@ -279,6 +281,7 @@ final class Replicas {
         DataInUse.refuseAny(installation.run());
       }
       end(running);
+      new StartedProcesses(installation.run()).endIdleTraining();
       new Clean(installation.run()).deletePids();
     }
   }

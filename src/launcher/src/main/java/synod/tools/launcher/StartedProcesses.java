@@ -36,11 +36,29 @@ record StartedProcesses(Path run) {
     return matching(id + "\0").stream().findFirst();
   }
 
+  /** The option by which a {@link BackgroundTraining} is recognised. */
+  String trainingMark() {
+    return "-Dsynod.training=" + run;
+  }
+
+  List<ProcessHandle> trainings() {
+    return marked("\0" + trainingMark() + "\0");
+  }
+
+  /** Ends the training if no replica runs, and waits for that. */
+  void endIdleTraining() throws Refused, IOException {
+    if (all().isEmpty()) {
+      end(trainings());
+    }
+  }
+
+  private static List<ProcessHandle> marked(String mark) {
+    return ProcessHandle.allProcesses().filter(p -> commandLine(p).contains(mark)).toList();
+  }
+
   private List<ProcessHandle> matching(String id) {
     String mark = "\0" + String.join("\0", marks(id));
-    List<ProcessHandle> found =
-        new ArrayList<>(
-            ProcessHandle.allProcesses().filter(p -> commandLine(p).contains(mark)).toList());
+    List<ProcessHandle> found = new ArrayList<>(marked(mark));
     if (Installation.isWindows()) {
       found.addAll(recorded(id.replace("\0", "")));
     }

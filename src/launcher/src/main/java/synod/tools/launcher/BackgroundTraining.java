@@ -1,0 +1,67 @@
+package synod.tools.launcher;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import synod.tools.console.shell.Await;
+
+/**
+ * The process that makes the {@link ClassArchives} after a start. It lives only as long as replicas
+ * of its run directory do.
+ */
+public final class BackgroundTraining {
+  private static final Duration MAX_LIFE = Duration.ofMinutes(15);
+  private static final int POLL_MS = 1_000;
+
+  /**
+   * The replicas go first, for processors and memory. Linux may schedule each session as a group,
+   * and then ignores the priority of its processes. Without setsid the session is the user's.
+   */
+  private static final String LOW_PRIORITY =
+      """
+      {
+        command -v setsid && echo 19 >/proc/self/autogroup
+        echo 1000 >/proc/self/oom_score_adj
+      } >/dev/null 2>&1
+      exec nice -n 19 "$0" "$@"
+      """;
+
+  private BackgroundTraining() {}
+
+  /** Does nothing if one runs already. */
+  static void start(Installation installation, List<String> layout, Duration startLimit)
+      throws IOException {
+    StartedProcesses processes = new StartedProcesses(installation.run());
+    if (!processes.trainings().isEmpty()) {
+      return;
+    }
+    List<String> line = new ArrayList<>();
+    if (!Installation.isWindows()) {
+      line.addAll(List.of("sh", "-c", LOW_PRIORITY));
+    }
+    line.addAll(List.of(Jvm.program(), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
+    line.addAll(List.of(processes.trainingMark(), "-Dsynod.script=" + installation.script()));
+    line.addAll(List.of("-cp", installation.classPath(), BackgroundTraining.class.getName()));
+    line.add(startLimit.toString());
+    line.addAll(layout);
+    Jvm.detach(installation, line, installation.run().resolve("logs/archives.out"));
+    System.out.println("preparing quick starts in the background (once for each build and JDK)");
+  }
+
+  /** Takes the timeout of a start, and then the options for the layout of objects. */
+  public static void main(String[] line) throws IOException {
+    Installation installation = Installation.find();
+    Thread watcher = new Thread(() -> endWithReplicas(installation), "end-with-the-replicas");
+    watcher.setDaemon(true);
+    watcher.start();
+    new ClassArchives(installation, List.of(line).subList(1, line.length))
+        .prepare(Duration.parse(line[0]));
+  }
+
+  private static void endWithReplicas(Installation installation) {
+    StartedProcesses replicas = new StartedProcesses(installation.run());
+    new Await(MAX_LIFE, POLL_MS).until(() -> replicas.all().isEmpty());
+    System.exit(1);
+  }
+}

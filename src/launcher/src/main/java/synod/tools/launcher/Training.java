@@ -1,0 +1,175 @@
+package synod.tools.launcher;
+
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import synod.config.Settings;
+import synod.tools.console.shell.Await;
+
+/** A short life of two replicas and a console, which records the {@link ClassArchives}. */
+final class Training implements AutoCloseable {
+  /** Since JDK 25 an archive also holds what a run has called most (JEP 514, JEP 515). */
+  static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
+
+  private static final Duration LOAD_OF_A_ROLE = Duration.ofSeconds(HAS_PROFILES ? 4 : 0);
+  private static final long TRAINING_HEAP = 3L << 30;
+  private static final int POLL_MS = 100;
+
+  private final Installation installation;
+  private final List<String> layout;
+  private final Path directory;
+  private final List<Process> trained = new ArrayList<>();
+  private boolean isClosed;
+
+  /** {@code directory}: for all its files. It is made by the run, and deleted at the close. */
+  Training(Installation installation, List<String> layout, Path directory) {
+    this.installation = installation;
+    this.layout = layout;
+    this.directory = directory;
+  }
+
+  /** Moves an archive out of the directory in one step, since a JVM may map it at any time. */
+  synchronized void publish(String name) throws IOException {
+    requireOpen();
+    if (Files.exists(directory.resolve(name))) {
+      Files.move(
+          directory.resolve(name), directory.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /** Another thread may call this during the run. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    for (Process process : trained) {
+      // Since JDK 25 a child process writes the archive.
+      StartedProcesses.kill(
+          Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList());
+    }
+    trained.clear();
+    try {
+      ClassArchives.delete(directory);
+    } catch (IOException e) {
+      System.err.println("cannot delete " + directory + ": " + e.getMessage());
+    }
+  }
+
+  private void requireOpen() throws IOException {
+    if (isClosed) {
+      throw new IOException("the training was stopped");
+    }
+  }
+
+  /** Whether a replica served. One that does not has not loaded all classes that one needs. */
+  boolean run(Duration startLimit) throws IOException {
+    List<Integer> ports = freePorts();
+    configure(
+        String.format(
+            Locale.ROOT,
+            "cluster = training%nreplicas = [%n"
+                + "  { id = 1, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n"
+                + "  { id = 2, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n]%n",
+            ports.toArray()));
+    Process recorded = replica("1", making("replica.jsa"));
+    Process peer = replica("2", List.of());
+    Await await = new Await(startLimit, POLL_MS);
+    if (!await.until(() -> !recorded.isAlive() || Serving.serves("127.0.0.1", ports.get(2)))
+        || !recorded.isAlive()) {
+      return false;
+    }
+    console().onExit().join();
+    try {
+      // A failover should not have to load the classes of a leader, or those of a follower.
+      for (int leader : List.of(ports.get(5), ports.get(2))) {
+        TrainingLoad.lead(leader);
+        TrainingLoad.run(ports.get(2), LOAD_OF_A_ROLE);
+      }
+    } catch (IOException notServed) {
+      return false;
+    }
+    peer.destroy();
+    recorded.destroy();
+    recorded.onExit().join();
+    return true;
+  }
+
+  private synchronized void configure(String settings) throws IOException {
+    requireOpen();
+    Files.writeString(Files.createDirectory(directory).resolve("two.conf"), settings);
+  }
+
+  /** An archive may move to another processor, so it gets no machine code. */
+  private List<String> making(String name) {
+    Path archive = directory.resolve(name);
+    return HAS_PROFILES
+        ? List.of(
+            "-XX:AOTCacheOutput=" + archive,
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTAdapterCaching")
+        : List.of("-XX:ArchiveClassesAtExit=" + archive);
+  }
+
+  private Process replica(String id, List<String> more) throws IOException {
+    List<String> options =
+        new ArrayList<>(Jvm.replica(installation, memory -> Math.min(memory / 2, TRAINING_HEAP)));
+    options.addAll(layout);
+    options.addAll(more);
+    options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
+    return start(id, options, "synod.Main", directory.resolve("two.conf").toString(), id);
+  }
+
+  /** With the options that {@code run-cluster.sh} gives the launcher. */
+  private Process console() throws IOException {
+    List<String> options =
+        new ArrayList<>(
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms96m", "-Xlog:disable"));
+    options.addAll(making("console.jsa"));
+    options.addAll(Jvm.nativeAccess());
+    options.add("-Dsynod.script=" + installation.script());
+    return start("console", options, "synod.tools.launcher.Main", "train");
+  }
+
+  private synchronized Process start(String name, List<String> options, String... program)
+      throws IOException {
+    requireOpen();
+    List<String> line = new ArrayList<>(List.of(Jvm.program()));
+    line.addAll(options);
+    // The jar names its libraries. The order of lib/* would differ in a copy of the directory.
+    line.addAll(List.of("-cp", installation.jar().toString()));
+    line.addAll(List.of(program));
+    ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+    builder.environment().putAll(installation.environment());
+    // A service manager waits for the replica, not for its training.
+    builder.environment().remove("NOTIFY_SOCKET");
+    builder.environment().remove(Settings.JOIN);
+    builder.environment().put("SYNOD_CONF", directory.resolve("two.conf").toString());
+    builder.environment().put("SYNOD_RUN", directory.toString());
+    builder.environment().put("SYNOD_DATA", directory.resolve("data-" + name).toString());
+    Process process = builder.redirectOutput(directory.resolve("out-" + name).toFile()).start();
+    trained.add(process);
+    process.getOutputStream().close();
+    return process;
+  }
+
+  private static List<Integer> freePorts() throws IOException {
+    List<ServerSocket> held = new ArrayList<>();
+    try {
+      for (int i = 0; i < 6; i++) {
+        held.add(new ServerSocket(0));
+      }
+      return held.stream().map(ServerSocket::getLocalPort).toList();
+    } finally {
+      for (ServerSocket socket : held) {
+        socket.close();
+      }
+    }
+  }
+}
