@@ -20,27 +20,6 @@ final class Jvm {
       "command -v setsid >/dev/null && exec setsid \"$0\" \"$@\"\n"
           + "trap '' HUP INT QUIT TSTP; exec \"$0\" \"$@\"";
 
-  /**
-   * Most code runs once a slot, and is slow while it gathers its profile. With these thresholds
-   * that ends after a thousand slots. The compiler works more during a start, on another core.
-   */
-  private static final List<String> OPTIMIZE_SOON =
-      List.of(
-          "-XX:Tier4InvocationThreshold=600",
-          "-XX:Tier4MinInvocationThreshold=200",
-          "-XX:Tier4CompileThreshold=2000",
-          "-XX:Tier3InvokeNotifyFreqLog=8");
-
-  /**
-   * For replicas that share their cores. With the default thresholds the optimizing compiler takes
-   * a quarter of a start, for code that never runs again.
-   */
-  private static final List<String> OPTIMIZE_LATE =
-      List.of(
-          "-XX:Tier4InvocationThreshold=15000",
-          "-XX:Tier4MinInvocationThreshold=2000",
-          "-XX:Tier4CompileThreshold=50000");
-
   private Jvm() {}
 
   static String program() {
@@ -52,7 +31,8 @@ final class Jvm {
   }
 
   /** The options of a replica: its heap, small stacks, no files in /tmp. */
-  static List<String> replica(Installation installation, HeapOptions.Share share) {
+  static List<String> replica(
+      Installation installation, HeapOptions.Share share, CompilerOptions compilers) {
     List<String> options = new ArrayList<>(heap(installation).options(share));
     options.addAll(
         List.of(
@@ -64,20 +44,6 @@ final class Jvm {
             "-XX:ErrorFile=" + installation.run().resolve("logs/hs_err_%p.log"),
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
-            // A loop of the start needs no optimizing compiler.
-            "-XX:Tier4BackEdgeThreshold=150000",
-            // The time of that compiler grows faster than the code that it inlines. With these
-            // bounds a replica is
-            // warm much sooner, and then as fast as without them.
-            "-XX:InlineSmallCode=1000",
-            "-XX:FreqInlineSize=120",
-            // The first compiler inlines less, too, which saves a twentieth of a start.
-            "-XX:C1MaxInlineSize=8",
-            // It takes a method after 128 calls instead of 256. Much code runs only once a slot,
-            // so the first seconds under load are about a third faster.
-            "-XX:Tier3InvocationThreshold=100",
-            "-XX:Tier3MinInvocationThreshold=50",
-            "-XX:Tier0InvokeNotifyFreqLog=5",
             // New objects miss the processor's cache. Fetching their memory earlier, and for
             // writing, saves about a thirtieth of a replica's time.
             "-XX:AllocatePrefetchDistance=512",
@@ -94,7 +60,7 @@ final class Jvm {
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
-    options.addAll(share.equals(HeapOptions.Share.ALONE) ? OPTIMIZE_SOON : OPTIMIZE_LATE);
+    options.addAll(compilers.options());
     options.addAll(nativeAccess());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages");
@@ -114,7 +80,9 @@ final class Jvm {
   static List<String> replicaLine(
       Installation installation, HeapOptions.Share share, String id, List<String> properties)
       throws IOException {
-    List<String> line = new ArrayList<>(replica(installation, share));
+    CompilerOptions compilers =
+        CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors());
+    List<String> line = new ArrayList<>(replica(installation, share, compilers));
     if (!Installation.isWindows()) {
       line.add(heap(installation).adviceWhenFull(share));
     }

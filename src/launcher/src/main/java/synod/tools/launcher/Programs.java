@@ -216,7 +216,9 @@ record Programs(Installation installation) {
 
   /** For a program that has all keys in memory, and so may take the heap of a replica. */
   private List<String> large(String... defaults) {
-    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
+    List<String> options =
+        new ArrayList<>(
+            Jvm.replica(installation, HeapOptions.Share.ALONE, CompilerOptions.SPARE_CORES));
     options.addAll(List.of(defaults));
     options.addAll(Jvm.userOptions(installation));
     return options;

@@ -1,6 +1,5 @@
 package synod.tools.launcher;
 
-
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -119,7 +118,11 @@ final class Training implements AutoCloseable {
 
   private Process replica(String id, List<String> more) throws IOException {
     List<String> options =
-        new ArrayList<>(Jvm.replica(installation, memory -> Math.min(memory / 2, TRAINING_HEAP)));
+        new ArrayList<>(
+            Jvm.replica(
+                installation,
+                memory -> Math.min(memory / 2, TRAINING_HEAP),
+                CompilerOptions.SHARED_CORES));
     options.addAll(layout);
     options.addAll(more);
     options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
