@@ -36,6 +36,11 @@ public class Budget {
   /** The rules of the log by which the script runs. */
   public final Rules rules;
 
+  private final Prices prices;
+
+  /** Each access to a table needs this price. */
+  final int freeProbes;
+
   /** The steps that are left in this lap, and after it. A step then needs one comparison. */
   private long steps;
 
@@ -55,6 +60,8 @@ public class Budget {
 
   public Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
+    this.prices = rules.prices();
+    this.freeProbes = prices.scripts().freeProbes();
     this.largest = Math.min(memory, LARGEST);
     this.limit = memory;
     this.maxSteps = steps;
@@ -66,7 +73,7 @@ public class Budget {
   }
 
   public final Prices prices() {
-    return rules.prices();
+    return prices;
   }
 
   /** For a script that is compiled before it runs. */

@@ -23,6 +23,8 @@ public final class LuaRun extends Budget {
    */
   public record Environment(TableTemplate globals, LuaTable strings) {}
 
+  private static final Bytes GLOBALS = Bytes.utf8("_G");
+
   final Collector collector = new Collector(this);
   final LuaTable strings;
   LuaTable globals;
@@ -39,7 +41,7 @@ public final class LuaRun extends Budget {
     this.seed = seed;
     strings = environment.strings();
     globals = environment.globals().copyFor(this);
-    global("_G", globals);
+    global(GLOBALS, globals);
     globals.readOnly = true;
   }
 
@@ -82,8 +84,8 @@ public final class LuaRun extends Budget {
   }
 
   /** Sets a global variable, which the script can read but not replace. */
-  public void global(String name, Object value) {
-    globals.set(Bytes.utf8(name), value);
+  public void global(Bytes name, Object value) {
+    globals.set(name, value);
   }
 
   /**

@@ -48,7 +48,9 @@ public final class LuaTable extends Collector.Traced {
     this.budget = budget;
     this.number = budget.nextNumber();
     budget.made(this);
-    resize(listed, others);
+    if (listed != 0 || others != 0) {
+      resize(listed, others);
+    }
   }
 
   /** A copy that scripts may change. It has the same metatable. The origin must not change. */

@@ -1,5 +1,7 @@
 package synod.lua;
 
+import java.util.Arrays;
+
 /**
  * The entries of a table in the order of their insertion, with an index by hash. A removed entry
  * keeps its key, and its value is nil.
@@ -12,10 +14,16 @@ final class TableEntries {
   private final int capacity;
 
   /** Keys and values take turns. There is room for twice the capacity, also for removed keys. */
-  private final Object[] content;
+  private Object[] content;
 
   /** For each hash, the entry plus one. At most half of the places are in use. */
-  private final int[] places;
+  private int[] places;
+
+  /**
+   * Until its first new key, a copy shares the index of its origin, and has no spare content. Each
+   * run copies the globals, and only replaces a few values.
+   */
+  private boolean sharesIndex;
 
   private int used;
   private int live;
@@ -26,10 +34,12 @@ final class TableEntries {
     this.places = new int[Math.max(1, 4 * capacity)];
   }
 
+  /** The origin must not change any more. */
   TableEntries(TableEntries origin) {
     capacity = origin.capacity;
-    content = origin.content.clone();
-    places = origin.places.clone();
+    content = Arrays.copyOf(origin.content, 2 * origin.used);
+    places = origin.places;
+    sharesIndex = true;
     used = origin.used;
     live = origin.live;
   }
@@ -58,7 +68,7 @@ final class TableEntries {
 
   /** Whether removed entries take all the room that is left. */
   boolean needsCleaning() {
-    return 2 * used == content.length;
+    return used == 2 * capacity;
   }
 
   Object key(int entry) {
@@ -76,6 +86,11 @@ final class TableEntries {
 
   /** Adds a key that is not here yet, if there is room. */
   void add(Object key, int hash, Object value) {
+    if (sharesIndex) {
+      content = Arrays.copyOf(content, 4 * capacity);
+      places = places.clone();
+      sharesIndex = false;
+    }
     content[2 * used] = key;
     content[2 * used + 1] = value;
     used++;
@@ -94,7 +109,7 @@ final class TableEntries {
     int place = hash & (places.length - 1);
     int probes = 0;
     while (places[place] != 0) {
-      if (++probes > payer.prices().scripts().freeProbes()) {
+      if (++probes > payer.freeProbes) {
         payer.charge(1);
       }
       int entry = places[place] - 1;

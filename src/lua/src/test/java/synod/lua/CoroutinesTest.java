@@ -45,8 +45,8 @@ final class CoroutinesTest {
           trace.add(shown(values[0]));
           return values;
         };
-    run.global("note", note);
-    run.global("isPlain", isPlain);
+    run.global(Bytes.utf8("note"), note);
+    run.global(Bytes.utf8("isPlain"), isPlain);
     try {
       trace.add(shown(run.call(script)));
     } catch (LuaException error) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.base.Bytes;
 import synod.lua.LuaRun.Limits;
 
 /** A script has one result, whatever the machine, the thread and the history of the process. */
@@ -65,7 +66,7 @@ final class DeterminismTest {
             return Lua.NIL;
           };
       LuaRun limited = LuaFixture.newRun(new Limits(100_000, 1 << 20, 100), 0);
-      limited.global("seen", remember);
+      limited.global(Bytes.utf8("seen"), remember);
       assertThrows(BudgetExceeded.class, () -> limited.call(script));
     }
     assertEquals(seen[0], seen[1]);

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
 import synod.lua.library.Library;
@@ -60,8 +61,8 @@ class TableTemplateTest {
     LuaRun prepared = new LuaRun(LuaRun.Limits.DEFAULT, 1, Rules.of(level), Library.with(names));
 
     for (String name : names) {
-      plain.global(name, 1.0);
-      prepared.global(name, 1.0);
+      plain.global(Bytes.utf8(name), 1.0);
+      prepared.global(Bytes.utf8(name), 1.0);
     }
 
     assertEquals(describe(plain.globals, plain), describe(prepared.globals, prepared));

@@ -2,6 +2,7 @@ package synod.commands.script;
 
 import java.util.List;
 import java.util.stream.Stream;
+import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
@@ -15,12 +16,12 @@ import synod.lua.library.Library;
 public class ScriptApi {
   static final ScriptApi PRESENT = new ScriptApi(List.of("redis", "server"));
 
-  private final List<String> names;
+  private final List<Bytes> names;
   private final LuaRun.Environment globals;
 
   /** The {@link RedisTable} has these names. */
   protected ScriptApi(List<String> names) {
-    this.names = names;
+    this.names = names.stream().map(Bytes::utf8).toList();
     this.globals = Library.with(Stream.concat(Stream.of("KEYS", "ARGV"), names.stream()).toList());
   }
 

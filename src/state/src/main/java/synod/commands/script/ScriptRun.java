@@ -31,6 +31,8 @@ import synod.lua.library.Library;
  */
 final class ScriptRun {
   private static final int DEPTH = 1000;
+  private static final Bytes KEYS = Bytes.utf8("KEYS");
+  private static final Bytes ARGV = Bytes.utf8("ARGV");
 
   private final ScriptApi api;
   private final Database database;
@@ -49,7 +51,8 @@ final class ScriptRun {
       if (keys < 0) {
         throw CommandError.of("Number of keys can't be negative");
       }
-      return new Input(arguments.from(3).subList(0, (int) keys), arguments.from(3 + (int) keys));
+      int end = 3 + (int) keys;
+      return new Input(arguments.all().subList(3, end), arguments.from(end));
     }
   }
 
@@ -90,8 +93,8 @@ final class ScriptRun {
         "@user_script",
         input,
         () -> {
-          run.global("KEYS", values.list(input.keys()));
-          run.global("ARGV", values.list(input.argv()));
+          run.global(KEYS, values.list(input.keys()));
+          run.global(ARGV, values.list(input.argv()));
           api.show(redis.create(), run);
           return run.call(script.code());
         });
