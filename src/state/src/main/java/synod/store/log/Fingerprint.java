@@ -19,6 +19,8 @@ public final class Fingerprint {
   /** In the place of the real ones. */
   private static final CallLimits NO_LIMITS = new CallLimits(0, 0, false);
 
+  private static final CommandId NO_ID = new CommandId(0, 1, 0);
+
   private Fingerprint() {}
 
   /** The hash that a log with these rules has for a command. */
@@ -26,8 +28,13 @@ public final class Fingerprint {
     if (!rules.repeatsIgnoreLimits()) {
       return ofAll(command);
     }
-    Command unlimited = withoutLimits(command).orElseGet(() -> ScriptGrant.removeFrom(command));
-    return ofAll(withNameInLowerCase(unlimited));
+    if (command instanceof Command.Call call) {
+      // A client may write the name in another case when it repeats a command.
+      List<Bytes> arguments = new ArrayList<>(call.arguments());
+      arguments.set(0, Arguments.lowerCase(arguments.get(0)));
+      return ofAll(new Command.Call(arguments, NO_LIMITS.in(call.limits().database())));
+    }
+    return ofAll(withoutLimits(command).orElseGet(() -> ScriptGrant.removeFrom(command)));
   }
 
   /**
@@ -43,7 +50,7 @@ public final class Fingerprint {
 
   /** Hashes the command and all its fields. */
   public static long ofAll(Command command) {
-    return Hash64.mix(0, CommandCodec.encode(new CommandId(0, 1, 0), command));
+    return Hash64.mix(0, CommandCodec.encode(NO_ID, command));
   }
 
   /** Returns the command without its {@link CallLimits}; empty if it has none. */
@@ -57,13 +64,8 @@ public final class Fingerprint {
         : Optional.empty();
   }
 
-  /** A client may write the name in another case when it repeats a command. */
-  private static Command withNameInLowerCase(Command command) {
-    if (!(command instanceof Command.Call call)) {
-      return command;
-    }
-    List<Bytes> arguments = new ArrayList<>(call.arguments());
-    arguments.set(0, Arguments.lowerCase(arguments.get(0)));
-    return new Command.Call(arguments, call.limits());
+  /** Whether {@link #withoutLimits} has a result. */
+  public static boolean hasLimits(Command command) {
+    return command instanceof Command.Call || withoutLimits(command).isPresent();
   }
 }

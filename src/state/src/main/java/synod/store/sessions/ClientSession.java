@@ -1,8 +1,9 @@
 package synod.store.sessions;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -57,11 +58,19 @@ public final class ClientSession {
   private long writtenDigest;
 
   private boolean changed = true;
+  private boolean isSorted = true;
 
-  /** The numbers without a record, and the records to delete with their digests. */
+  /** The answers without a record, and the records to delete. */
   private static final class Unstaged {
-    final TreeSet<Long> unwritten = new TreeSet<>();
-    final TreeMap<Long, Long> toDelete = new TreeMap<>();
+    final TreeMap<Long, SavedAnswer> unwritten = new TreeMap<>();
+    final List<Written> toDelete = new ArrayList<>(1);
+  }
+
+  /** A record in {@link Table#ANSWERS}. */
+  private record Written(Bytes key, long digest) {
+    void delete(Changes changes) {
+      changes.deleteOfSession(Table.ANSWERS, key, digest);
+    }
   }
 
   ClientSession(long id, long timeoutMs) {
@@ -80,6 +89,15 @@ public final class ClientSession {
 
   long lastUsed() {
     return lastUsed;
+  }
+
+  /** Whether the session is in the orders of its {@link SessionIndex}. */
+  boolean isSorted() {
+    return isSorted;
+  }
+
+  void setSorted(boolean sorted) {
+    isSorted = sorted;
   }
 
   /** The bytes that the session and its answers count for in the {@link SessionQuota}. */
@@ -145,7 +163,7 @@ public final class ClientSession {
   /** Saves an answer, unless the number has one. */
   void save(long number, SavedAnswer answer) {
     if (answers.putIfAbsent(number, answer) == null) {
-      unstaged().unwritten.add(number);
+      unstaged().unwritten.put(number, answer);
       count(1, answer);
       while (bytes > ANSWERS * maxAnswer) {
         forgetLowest();
@@ -159,8 +177,8 @@ public final class ClientSession {
     count(-1, lowest.getValue());
     forgottenBelow = Math.max(forgottenBelow, number + 1);
     changed = true;
-    if (!unstaged().unwritten.remove(number)) {
-      unstaged().toDelete.put(number, digest(number, lowest.getValue()));
+    if (unstaged().unwritten.remove(number) == null) {
+      unstaged().toDelete.add(written(number, lowest.getValue()));
     }
   }
 
@@ -181,10 +199,9 @@ public final class ClientSession {
   /** Writes the changes of this slot. */
   public void stage(Changes changes) {
     deleteForgotten(changes);
-    for (long number : unstaged().unwritten) {
-      answer(number)
-          .ifPresent(a -> changes.putOfSession(Table.ANSWERS, key(number), a.encode(), 0));
-    }
+    unstaged()
+        .unwritten
+        .forEach((n, a) -> changes.putOfSession(Table.ANSWERS, key(n), a.encode(), 0));
     unstaged = null;
     if (changed) {
       writtenDigest = changes.putOfSession(Table.CLIENTS, key(), record(), writtenDigest);
@@ -195,15 +212,13 @@ public final class ClientSession {
   /** Deletes all records. */
   void stageEnd(Changes changes) {
     deleteForgotten(changes);
-    unstaged().unwritten.forEach(answers::remove);
-    answers.forEach((n, a) -> changes.deleteOfSession(Table.ANSWERS, key(n), digest(n, a)));
+    unstaged().unwritten.keySet().forEach(answers::remove);
+    answers.forEach((n, a) -> written(n, a).delete(changes));
     changes.deleteOfSession(Table.CLIENTS, key(), writtenDigest);
   }
 
   private void deleteForgotten(Changes changes) {
-    unstaged()
-        .toDelete
-        .forEach((n, digest) -> changes.deleteOfSession(Table.ANSWERS, key(n), digest));
+    unstaged().toDelete.forEach(record -> record.delete(changes));
   }
 
   public static ClientSession load(long id, Bytes record) {
@@ -243,7 +258,8 @@ public final class ClientSession {
     return new ByteWriter(2 * Long.BYTES).putLong(session).putLong(number).done();
   }
 
-  private long digest(long number, SavedAnswer answer) {
-    return Changes.digest(Table.ANSWERS, key(number), answer.encode());
+  private Written written(long number, SavedAnswer answer) {
+    Bytes key = key(number);
+    return new Written(key, Changes.digest(Table.ANSWERS, key, answer.encode()));
   }
 }

@@ -69,8 +69,11 @@ public final class ClientSessions {
   private long writtenLastId;
   private long lastIdDigest;
   private long now;
-  private long quota = Long.MAX_VALUE;
-  private long maxAnswer = SavedAnswer.MAX_ANSWER_BYTES;
+  private Command.Capacity agreed = Command.Capacity.UNLIMITED;
+
+  /** The footprint of the state before the slot, without the sessions. */
+  private long otherBytes;
+
   private Rules rules = Rules.of(Level.FIRST);
 
   private static Bytes key(long id) {
@@ -87,16 +90,16 @@ public final class ClientSessions {
   }
 
   /** See {@link ExactlyOnce#limitTo}. */
-  void limitTo(Command.Capacity agreed, long stateBytes) {
-    maxAnswer = agreed.commands().maxAnswer();
-    quota = SessionQuota.of(agreed, stateBytes - sessions.footprint());
+  void limitTo(Command.Capacity capacity, long stateBytes) {
+    agreed = capacity;
+    otherBytes = stateBytes - sessions.footprint();
   }
 
   /** Begins a slot with the given time in the log, and removes sessions past their deadline. */
   void beginSlot(long time, Rules rulesOfSlot) {
     now = time;
     rules = rulesOfSlot;
-    if (keepsExpired && !rules.endsExpiredSessions()) {
+    if (!sessions.mayHaveExpired(now) || (keepsExpired && !rules.endsExpiredSessions())) {
       return;
     }
     for (int i = 0; i < rules.prices().quotas().expiredSessions(); i++) {
@@ -254,7 +257,10 @@ public final class ClientSessions {
    * quota that has fallen makes no slot long.
    */
   private void evictFor(ClientSession session, long footprintBefore) {
-    long allowed = Math.max(quota, footprintBefore);
+    if (sessions.footprint() <= footprintBefore) {
+      return;
+    }
+    long allowed = Math.max(SessionQuota.of(agreed, otherBytes), footprintBefore);
     while (rules.evictsSessions() && sessions.footprint() > allowed && sessions.size() > 1) {
       end(sessions.leastRecentlyUsedExcept(session));
     }
@@ -262,7 +268,7 @@ public final class ClientSessions {
 
   private void use(ClientSession session) {
     sessions.use(session, now);
-    session.limitTo(maxAnswer);
+    session.limitTo(agreed.commands().maxAnswer());
     used.put(session.id(), session);
   }
 

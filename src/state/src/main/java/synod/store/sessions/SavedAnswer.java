@@ -72,7 +72,7 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
       return new Copy(
           isFirst ? Kind.OF_FIRST_LEVEL : Kind.APPLIED,
           Fingerprint.of(command, rules),
-          isFirst ? Optional.empty() : Fingerprint.withoutLimits(command).map(any -> command));
+          !isFirst && Fingerprint.hasLimits(command) ? Optional.of(command) : Optional.empty());
     }
 
     static Copy of(SessionRequest.Refuse refusal) {
