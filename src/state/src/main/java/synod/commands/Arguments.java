@@ -15,6 +15,15 @@ public final class Arguments {
   private static final List<String> PARENTS =
       List.of("synod", "script", "function", "object", "memory", "xgroup", "xinfo");
 
+  /** By unsigned byte. */
+  private static final byte[] LOWER_CASE = new byte[256];
+
+  static {
+    for (int i = 0; i < LOWER_CASE.length; i++) {
+      LOWER_CASE[i] = lowerCase((byte) i);
+    }
+  }
+
   private final List<Bytes> arguments;
 
   public Arguments(List<Bytes> arguments) {
@@ -35,13 +44,32 @@ public final class Arguments {
   public static Bytes lowerCase(Bytes argument) {
     byte[] lower = argument.array().clone();
     for (int i = 0; i < lower.length; i++) {
-      lower[i] = lowerCase(lower[i]);
+      lower[i] = LOWER_CASE[lower[i] & 0xff];
     }
     return Bytes.of(lower);
   }
 
   public static byte lowerCase(byte letter) {
     return letter >= 'A' && letter <= 'Z' ? (byte) (letter + 'a' - 'A') : letter;
+  }
+
+  /** Continues a hash with a word in lower case. */
+  public static int hashIgnoringCase(int before, byte[] word) {
+    int hash = before;
+    for (byte letter : word) {
+      hash = 31 * hash + LOWER_CASE[letter & 0xff];
+    }
+    return hash;
+  }
+
+  /** Whether a name in lower case has this word, in any case, at an offset. */
+  public static boolean matchesIgnoringCase(byte[] name, int offset, byte[] word) {
+    for (int i = 0; i < word.length; i++) {
+      if (name[offset + i] != LOWER_CASE[word[i] & 0xff]) {
+        return false;
+      }
+    }
+    return true;
   }
 
   public List<Bytes> all() {
@@ -61,9 +89,14 @@ public final class Arguments {
     return arguments.subList(index, arguments.size());
   }
 
-  /** Whether an argument is this keyword; case does not matter. */
+  /** Whether an argument is this ASCII keyword; case does not matter. */
   public boolean is(int index, String keyword) {
-    return get(index).size() == keyword.length() && get(index).utf8().equalsIgnoreCase(keyword);
+    byte[] word = get(index).array();
+    boolean isSame = word.length == keyword.length();
+    for (int i = 0; isSame && i < word.length; i++) {
+      isSame = LOWER_CASE[word[i] & 0xff] == LOWER_CASE[keyword.charAt(i) & 0xff];
+    }
+    return isSame;
   }
 
   /** Whether there is this keyword, and an argument after it. */

@@ -7,9 +7,7 @@ import static synod.commands.usage.RedisCommand.adds;
 import static synod.commands.usage.RedisCommand.reads;
 import static synod.commands.usage.RedisCommand.removes;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -162,13 +160,8 @@ public final class ScriptCommands {
   private static Bytes known(Arguments arguments, Database database) {
     return database
         .scripts()
-        .find(lowerCase(arguments.get(1)))
+        .find(Arguments.lowerCase(arguments.get(1)))
         .orElseThrow(() -> new CommandError("NOSCRIPT No matching script. Please use EVAL."));
-  }
-
-  private static Bytes lowerCase(Bytes hash) {
-    return Bytes.utf8(
-        new String(hash.array(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT));
   }
 
   private static Reply run(Bytes text, Arguments arguments, Database database, Mode mode) {
@@ -181,7 +174,7 @@ public final class ScriptCommands {
   }
 
   private static Reply show(Arguments arguments, Database database) {
-    Optional<Bytes> text = database.scripts().find(lowerCase(arguments.get(2)));
+    Optional<Bytes> text = database.scripts().find(Arguments.lowerCase(arguments.get(2)));
     return new Reply.Bulk(text.orElseThrow(() -> new CommandError("NOSCRIPT No matching script.")));
   }
 
@@ -200,7 +193,8 @@ public final class ScriptCommands {
 
   private static Reply exist(Arguments arguments, Database database) {
     return new Reply.Array(
-        arguments.map(2, hash -> Reply.of(database.scripts().find(lowerCase(hash)).isPresent())));
+        arguments.map(
+            2, hash -> Reply.of(database.scripts().find(Arguments.lowerCase(hash)).isPresent())));
   }
 
   private static Reply flush(Arguments arguments, Database database) {

@@ -51,11 +51,12 @@ import synod.commands.usage.RedisCommand;
  * the old commands of its log again.
  */
 public final class RedisCommands {
-  private static final Bytes SPACE = Bytes.utf8(" ");
+  private static final byte[] SPACE = {' '};
+  private static final byte[] NO_SUBCOMMAND = {};
   private static final Map<String, RedisCommand> ALL = new TreeMap<>();
 
   /** Mostly empty, so that a search is short. A command stands at its hash, or after it. */
-  private static final @Nullable RedisCommand[] BY_HASH = new RedisCommand[1024];
+  private static final @Nullable Entry[] BY_HASH = new Entry[1024];
 
   static {
     List<RedisCommand> all = new ArrayList<>(PutCommands.ALL);
@@ -99,62 +100,55 @@ public final class RedisCommands {
 
   private RedisCommands() {}
 
+  /** A name, and the result of each search for it. */
+  private static final class Entry {
+    private final byte[] name;
+    private final Optional<RedisCommand> command;
+
+    Entry(RedisCommand command) {
+      this.name = Bytes.utf8(command.usage().name()).array();
+      this.command = Optional.of(command);
+    }
+  }
+
   public static Collection<RedisCommand> all() {
     return ALL.values();
   }
 
   private static void add(RedisCommand command) {
-    String name = command.usage().name();
-    ALL.put(name, command);
-    int at = place(Bytes.utf8(name), 0);
+    ALL.put(command.usage().name(), command);
+    Entry entry = new Entry(command);
+    int at = Arguments.hashIgnoringCase(0, entry.name) & (BY_HASH.length - 1);
     while (BY_HASH[at] != null) {
       at = (at + 1) % BY_HASH.length;
     }
-    BY_HASH[at] = command;
+    BY_HASH[at] = entry;
   }
 
   /** Finds the command of a request. Each request looks here several times. */
   public static Optional<RedisCommand> find(Arguments arguments) {
-    Bytes name = arguments.get(0);
-    RedisCommand found = find(place(name, 0), name, Bytes.EMPTY);
+    byte[] name = arguments.get(0).array();
+    int hash = Arguments.hashIgnoringCase(0, name);
+    Entry found = find(hash, name, NO_SUBCOMMAND);
     if (found == null && arguments.size() > 1) {
-      int parent = place(SPACE, place(name, 0));
-      found = find(place(arguments.get(1), parent), name, arguments.get(1));
+      byte[] subcommand = arguments.get(1).array();
+      int ofParent = Arguments.hashIgnoringCase(hash, SPACE);
+      found = find(Arguments.hashIgnoringCase(ofParent, subcommand), name, subcommand);
     }
-    return Optional.ofNullable(found);
+    return found == null ? Optional.empty() : found.command;
   }
 
-  private static @Nullable RedisCommand find(int place, Bytes name, Bytes subcommand) {
-    int length = name.size() + (subcommand.size() == 0 ? 0 : 1 + subcommand.size());
-    RedisCommand command = BY_HASH[place];
-    for (int at = place; command != null; command = BY_HASH[at]) {
-      String known = command.usage().name();
-      if (known.length() == length
-          && contains(known, 0, name)
-          && contains(known, length - subcommand.size(), subcommand)) {
-        return command;
-      }
-      at = (at + 1) % BY_HASH.length;
-    }
-    return null;
-  }
-
-  /** Continues the hash of a name in any case. */
-  private static int place(Bytes argument, int before) {
-    int hash = before;
-    for (byte each : argument.array()) {
-      hash = 31 * hash + Arguments.lowerCase(each);
-    }
-    return hash & (BY_HASH.length - 1);
-  }
-
-  private static boolean contains(String name, int at, Bytes argument) {
-    byte[] bytes = argument.array();
-    for (int i = 0; i < bytes.length; i++) {
-      if (name.charAt(at + i) != Arguments.lowerCase(bytes[i])) {
-        return false;
+  private static @Nullable Entry find(int hash, byte[] name, byte[] subcommand) {
+    int length = name.length + (subcommand.length == 0 ? 0 : 1 + subcommand.length);
+    for (int at = hash; ; at++) {
+      Entry entry = BY_HASH[at & (BY_HASH.length - 1)];
+      if (entry == null
+          || (entry.name.length == length
+              && Arguments.matchesIgnoringCase(entry.name, 0, name)
+              && Arguments.matchesIgnoringCase(
+                  entry.name, length - subcommand.length, subcommand))) {
+        return entry;
       }
     }
-    return true;
   }
 }
