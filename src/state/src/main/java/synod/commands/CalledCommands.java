@@ -25,8 +25,8 @@ public final class CalledCommands {
   /** Of a function, for the log and the metrics. */
   private static final int MOST_OF_NAME = 128;
 
-  private final List<Call> first = new ArrayList<>();
-  private final Map<String, Count> counts = new LinkedHashMap<>();
+  private final List<Call> first = new ArrayList<>(4);
+  private final Map<String, Count> counts = new LinkedHashMap<>(8);
   private long listedBytes;
   private long unlisted;
   private @Nullable Bytes script;

@@ -67,6 +67,9 @@ public interface Database {
 
   LockQueues lockQueues();
 
+  /** Whether any of the {@link #lockQueues} has a waiter. */
+  boolean hasLockWaiters();
+
   /** Makes the versions and fencing tokens of all later commands of the log greater. */
   void raiseVersionsAbove(long token);
 

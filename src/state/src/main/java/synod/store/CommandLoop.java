@@ -46,7 +46,8 @@ final class CommandLoop {
   List<CommandResult> runAll(List<Command.Numbered> commands, ExactlyOnce sessions) {
     List<CommandResult> results = new ArrayList<>(commands.size());
     hooks.meter.begins();
-    for (Command.Numbered command : commands) {
+    for (int i = 0; i < commands.size(); i++) {
+      Command.Numbered command = commands.get(i);
       CommandId id = command.id();
       boolean hasRun =
           work.admits(id.session()) && !slot.isBehind() && tryToRun(command, sessions, results);
@@ -61,22 +62,24 @@ final class CommandLoop {
   private boolean tryToRun(
       Command.Numbered command, ExactlyOnce sessions, List<CommandResult> results) {
     CommandId id = command.id();
+    long session = id.session();
     long workBefore = keys.work();
+    CommandResult result;
     try {
-      Optional<CommandResult> result = sessions.apply(command, effect -> run(id, effect));
-      List<Clearing> clearings = keys.events().takeClearings();
-      if (result.isPresent()) {
-        work.answered(id.session(), result.get().answer().size());
-        long steps = keys.work() - workBefore;
-        results.add(hooks.handOver.apply(result.get().withWork(steps).with(clearings)));
-      }
-      hooks.meter.applied(command);
-      return true;
+      result = sessions.apply(command, effect -> run(id, effect));
     } catch (CrowdedOut later) {
+      work.add(session, keys.work() - workBefore);
       return false;
-    } finally {
-      work.add(id.session(), keys.work() - workBefore);
     }
+    long steps = keys.work() - workBefore;
+    work.add(session, steps);
+    List<Clearing> clearings = keys.events().takeClearings();
+    if (result != null) {
+      work.answered(session, result.answer().size());
+      results.add(hooks.handOver.apply(result.withWork(steps).with(clearings)));
+    }
+    hooks.meter.applied(command);
+    return true;
   }
 
   private Bytes run(CommandId id, Command command) {

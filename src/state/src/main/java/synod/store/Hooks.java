@@ -1,11 +1,11 @@
 package synod.store;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.Follower;
@@ -22,7 +22,7 @@ final class Hooks {
   volatile InterimState.Observer observer = InterimState.Observer.NONE;
   volatile Meter meter = new Meter() {};
   volatile UnaryOperator<CommandResult> handOver = UnaryOperator.identity();
-  volatile Optional<CallTrace> trace = Optional.empty();
+  volatile @Nullable CallTrace trace;
   private volatile Follower[] followers = {};
 
   final Consumer<CalledCommands> ofReads = called -> scriptsCalled(OptionalLong.empty(), called);

@@ -10,6 +10,7 @@ import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
+import synod.store.tables.TooLongForLock;
 
 /**
  * The state between two commands of the slot that is being applied. Only this replica reads it.
@@ -62,13 +63,21 @@ public final class InterimState {
     slot.writeKeys(); // a fault here is one of the slot, which would write the same keys at its end
     try {
       Keyspace view = reader.readerOf(slot, limits);
-      Optional<Reply> reply = TableReader.readBriefly(query, view.tables(), () -> view);
+      Optional<Reply> reply = readBriefly(query, view);
       steps +=
           (long) STEPS_PER_ARGUMENT * query.size()
               + Math.max(view.work(), reply.isPresent() ? 0 : TableReader.ALLOWANCE);
       return reply;
     } catch (RuntimeException fault) {
       return Optional.of(Calls.fault(fault));
+    }
+  }
+
+  private static Optional<Reply> readBriefly(Query query, Keyspace view) {
+    try {
+      return Optional.of(view.tables().readWithin(TableReader.ALLOWANCE, () -> query.run(view)));
+    } catch (TooLongForLock tooLong) {
+      return Optional.empty();
     }
   }
 

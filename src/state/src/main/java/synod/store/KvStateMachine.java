@@ -13,7 +13,6 @@ import synod.base.Invariant;
 import synod.base.Level;
 import synod.commands.CalledCommands;
 import synod.commands.Database;
-import synod.commands.Database.Cursors;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -27,8 +26,8 @@ import synod.store.caches.Caches;
 import synod.store.held.StoredPops;
 import synod.store.keys.CallTrace;
 import synod.store.keys.ChangeHistory;
-import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
+import synod.store.keys.ReadView;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.ScriptTrial;
 import synod.store.keys.SlotEvents;
@@ -204,8 +203,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return done.results();
   }
 
-  Keyspace.Helpers helpers(Cursors ofScans) {
-    return applier.helpers(ofScans);
+  ReadView readView() {
+    return applier.readView();
   }
 
   private void tellFollowers(SlotEvents events) {
@@ -344,7 +343,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   /** Adds the calls of each command to the trace, before {@link Follower#ran} is called. */
   public void traceWith(CallTrace trace) {
-    hooks.trace = Optional.of(trace);
+    hooks.trace = trace;
   }
 
   /** Replaces the observer. */

@@ -11,6 +11,7 @@ import synod.store.KvStateMachine.Storage;
 import synod.store.caches.Caches;
 import synod.store.keys.Keyspace;
 import synod.store.keys.ParsedUsers;
+import synod.store.keys.ReadView;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.StagedSlot;
 import synod.store.log.Command;
@@ -36,8 +37,13 @@ final class LogApplier {
   private final TableReader reads;
   private final CompiledScripts compiled = new CompiledScripts();
   private final ParsedUsers users = new ParsedUsers();
+
+  /** Empty between slots. */
+  private Changes sessions;
+
   private ExactlyOnce exactlyOnce;
   private Keyspace.Helpers ofSlots;
+  private volatile ReadView readView;
   private volatile ExpiryIndex expiry;
   private volatile StoredCapacities capacities;
   private volatile Caches caches;
@@ -53,11 +59,13 @@ final class LogApplier {
   /** The storage has other tables, or something else than a slot has changed them. */
   final void reload() {
     exactlyOnce = ExactlyOnce.load(storage.tables());
+    sessions = new Changes();
     clientSessions = exactlyOnce.clientSessions();
     expiry = new ExpiryIndex(storage.tables());
     ofSlots = helpers(Cursors.NONE);
     capacities = StoredCapacities.read(storage.tables());
     caches = Caches.read(storage.tables());
+    readView = new ReadView(storage.tables(), helpers(reads.cursors()), this::capacities);
   }
 
   ExpiryIndex expiry() {
@@ -104,10 +112,10 @@ final class LogApplier {
     StagedSlot slot = begin(atLevelOf(summary, batch), batch, watch);
     long editsBefore = tables.edits();
     List<CommandResult> results = runWithinHeap(commands, slot, watch);
-    Changes sessions = new Changes();
     exactlyOnce.stage(summary.applied() + 1, sessions);
     StateSummary after = slot.finish(sessions);
     tables.commit(sessions);
+    sessions.clear();
     keep(slot.keys().limit().capacities(), slot.caches());
     long operations = Math.max(commands.size(), tables.edits() - editsBefore);
     operations += slot.keys().work() / STEPS_OF_OPERATION;
@@ -148,7 +156,7 @@ final class LogApplier {
     if (hooks.wantNotifications()) {
       keys.events().collectNotifications();
     }
-    hooks.trace.ifPresent(keys::traceWith);
+    keys.traceWith(hooks.trace);
     slot.beginCaches(caches);
     slot.removeExpired(commands.size());
     slot.handOverLocks();
@@ -188,7 +196,11 @@ final class LogApplier {
     return before;
   }
 
-  Keyspace.Helpers helpers(Cursors ofScans) {
+  ReadView readView() {
+    return readView;
+  }
+
+  private Keyspace.Helpers helpers(Cursors ofScans) {
     return new Keyspace.Helpers(expiry, compiled, users, ofScans, hooks.ofReads);
   }
 }

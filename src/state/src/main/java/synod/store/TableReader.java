@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
 import synod.commands.CompiledScripts;
@@ -18,6 +17,7 @@ import synod.store.caches.Caches;
 import synod.store.held.StoredPops;
 import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
+import synod.store.keys.ReadView;
 import synod.store.keys.ScanCursors;
 import synod.store.keys.ScriptTrial;
 import synod.store.keys.StagedSlot;
@@ -38,40 +38,41 @@ import synod.store.tables.VersionOffset;
 
 /** Reads the tables of a state machine between two of its commits. Safe for any thread. */
 final class TableReader implements StoreReader {
-  /** A read may hold up the event loop for so many steps of a script: a few ms. */
+  /**
+   * A read may hold up the event loop for so many steps of a script: a few ms. A longer one starts
+   * again on a {@link FrozenState}.
+   */
   static final long ALLOWANCE = 150_000;
 
   private final KvStateMachine machine;
   private final ScanCursors cursors;
   private final ToLongFunction<StateSummary> age;
+  private final LongSupplier ageOfLastSlot;
 
   /** {@code age}: how many ms have passed since a state. */
   TableReader(KvStateMachine machine, ScanCursors cursors, ToLongFunction<StateSummary> age) {
     this.machine = machine;
     this.cursors = cursors;
     this.age = age;
+    this.ageOfLastSlot = () -> age.applyAsLong(machine.summary());
+  }
+
+  ScanCursors cursors() {
+    return cursors;
   }
 
   @Override
   public Reply read(Query query, CallLimits limits, long time) {
-    Tables tables = machine.tables();
+    ReadView view = machine.readView();
+    Tables tables = view.tables();
     if (tables.lacksKeys()) {
       return LOADING;
     }
     Keyspace.Reading reading = reading(time);
-    Optional<Reply> reply = readBriefly(query, tables, () -> keyspace(tables, limits, reading));
-    return reply.isPresent() ? reply.get() : freeze(tables, reading).read(query, limits);
-  }
-
-  /**
-   * Every read begins here, also one between the commands of a slot. If it needs more than the
-   * {@link #ALLOWANCE}, the result is empty, and the read goes on with a {@link FrozenState}.
-   */
-  static Optional<Reply> readBriefly(Query query, Tables tables, Supplier<Keyspace> keys) {
     try {
-      return Optional.of(tables.readWithin(ALLOWANCE, state -> query.run(keys.get())));
+      return tables.readWithin(ALLOWANCE, () -> view.read(query, limits, reading));
     } catch (TooLongForLock tooLong) {
-      return Optional.empty();
+      return freeze(tables, reading).read(query, limits);
     }
   }
 
@@ -115,7 +116,7 @@ final class TableReader implements StoreReader {
 
   private Keyspace.Helpers helpers(Tables state, CallLimits limits) {
     boolean isTrial = limits.grant().isPresent() && !limits.grant().get().isInitial();
-    return isTrial ? ownHelpers(state) : machine.helpers(cursors);
+    return isTrial ? ownHelpers(state) : machine.readView().helpers();
   }
 
   @Override
@@ -130,8 +131,7 @@ final class TableReader implements StoreReader {
 
   /** At the time of the state, or at a later one. */
   private Keyspace.Reading reading(long time) {
-    LongSupplier ageNow = () -> age.applyAsLong(machine.summary());
-    return new Keyspace.Reading(cursors.nextSeed(), time, ageNow, false);
+    return new Keyspace.Reading(cursors.nextSeed(), time, ageOfLastSlot, false);
   }
 
   private <T> T inspect(Function<? super Keyspace, T> look, CallLimits limits, long time) {

@@ -155,6 +155,9 @@ public class ScriptCalls {
   }
 
   protected Bytes argument(Object value) {
+    if (value instanceof Bytes text) {
+      return text;
+    }
     boolean isZero = value instanceof Double number && number == 0;
     return ScriptValues.text(isZero ? 0.0 : value, database.dialect()); // never "-0"
   }

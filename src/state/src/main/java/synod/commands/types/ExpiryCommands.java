@@ -95,11 +95,12 @@ public final class ExpiryCommands {
 
   /** Gives an existing key another lifetime, with the notification of {@code EXPIRE}. */
   static void change(Database.Key key, Lifetime lifetime) {
-    boolean wasLimited = !key.expiry().isNever();
+    boolean isLimited = !(lifetime instanceof Lifetime.Unlimited);
+    boolean persists = !isLimited && !key.expiry().isNever();
     key.expire(lifetime);
-    if (!(lifetime instanceof Lifetime.Unlimited)) {
+    if (isLimited) {
       key.emit(key.type().isPresent() ? "expire" : "del");
-    } else if (wasLimited) {
+    } else if (persists) {
       key.emit("persist");
     }
   }

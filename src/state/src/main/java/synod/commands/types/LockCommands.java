@@ -36,6 +36,7 @@ import synod.commands.usage.RedisCommand;
  */
 public final class LockCommands {
   public static final String LOCK = "synod lock";
+  private static final String RENEW = "synod renew";
 
   /** The position of the option {@code WAIT}. */
   private static final int WAIT = 6;
@@ -53,7 +54,7 @@ public final class LockCommands {
               .addsNothingIf(LockCommands::isRepeat)
               .claims(LockCommands::claim),
           removes(
-                  "synod renew",
+                  RENEW,
                   6,
                   Keys.SECOND,
                   O_1,
@@ -95,12 +96,15 @@ public final class LockCommands {
     if (arguments.size() > WAIT + 1 || (arguments.size() > WAIT && !arguments.is(WAIT, "WAIT"))) {
       throw CommandError.syntax();
     }
-    Lifetime lifetime = lifetime(arguments);
+    Lifetime lifetime = lifetime(arguments, LOCK);
     Database.Key key = database.key(arguments.get(2));
     Bytes owner = arguments.get(3);
     Optional<Bytes> holder = key.string();
     if (holder.isEmpty()) {
-      Optional<Waiter> due = database.lockQueues().dueOwnerOf(lockOf(arguments, database));
+      Optional<Waiter> due =
+          database.hasLockWaiters()
+              ? database.lockQueues().dueOwnerOf(lockOf(arguments, database))
+              : Optional.empty();
       if (due.isPresent() && !due.get().owner().equals(owner)) {
         long left = due.get().expiry().left(database.now());
         return taken(due.get().owner(), left, arguments, database);
@@ -111,7 +115,7 @@ public final class LockCommands {
     } else {
       return taken(holder.get(), key.timeToLive(), arguments, database);
     }
-    database.lockQueues().leave(lockOf(arguments, database), owner);
+    leaveQueue(arguments, database);
     return held(key);
   }
 
@@ -120,7 +124,7 @@ public final class LockCommands {
     List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(holder), new Reply.Int(left)));
     if (arguments.size() > WAIT) {
       Waiter waiter =
-          new Waiter(arguments.get(3), lifetime(arguments).expiry(Expiry.NONE, database));
+          new Waiter(arguments.get(3), lifetime(arguments, LOCK).expiry(Expiry.NONE, database));
       reply.add(new Reply.Int(database.lockQueues().join(lockOf(arguments, database), waiter)));
       reply.add(new Reply.Int(database.nextVersion()));
     }
@@ -131,8 +135,14 @@ public final class LockCommands {
     return new DatabaseKey(database.databases().selected(), arguments.get(2));
   }
 
+  /** Returns whether the owner was waiting. */
+  private static boolean leaveQueue(Arguments arguments, Database database) {
+    return database.hasLockWaiters()
+        && database.lockQueues().leave(lockOf(arguments, database), arguments.get(3));
+  }
+
   private static Reply renew(Arguments arguments, Database database) {
-    Lifetime lifetime = lifetime(arguments);
+    Lifetime lifetime = lifetime(arguments, RENEW);
     Database.Key key = database.key(arguments.get(2));
     if (!isOwner(arguments, key)) {
       return Reply.NIL;
@@ -147,16 +157,18 @@ public final class LockCommands {
   }
 
   /** A lock cannot end at a time of day: that may have passed already. */
-  private static Lifetime lifetime(Arguments arguments) {
-    return Lifetime.Option.find(arguments.get(4))
-        .filter(List.of(Lifetime.Option.EX, Lifetime.Option.PX)::contains)
-        .orElseThrow(CommandError::syntax)
-        .readPositive(arguments.get(5), arguments.name());
+  private static Lifetime lifetime(Arguments arguments, String command) {
+    boolean isInMs = arguments.is(4, "PX");
+    if (!isInMs && !arguments.is(4, "EX")) {
+      throw CommandError.syntax();
+    }
+    Lifetime.Option unit = isInMs ? Lifetime.Option.PX : Lifetime.Option.EX;
+    return unit.readPositive(arguments.get(5), command);
   }
 
   private static Reply unlock(Arguments arguments, Database database) {
     Database.Key key = database.key(arguments.get(2));
-    boolean hasLeft = database.lockQueues().leave(lockOf(arguments, database), arguments.get(3));
+    boolean hasLeft = leaveQueue(arguments, database);
     // The error for another type would undo that.
     if (hasLeft && !isString(key)) {
       return Reply.of(false);

@@ -53,8 +53,9 @@ public final class StoredElements implements Elements {
   @Override
   public Optional<Bytes> put(Bytes name, Bytes value) {
     ensureId();
-    Optional<Bytes> before = get(name);
-    tables.elements().put(ElementTables.key(id, name), value);
+    Bytes key = ElementTables.key(id, name);
+    Optional<Bytes> before = size == 0 ? Optional.empty() : tables.elements().get(key);
+    tables.elements().put(key, value);
     size += before.isPresent() ? 0 : 1;
     owner.changed(new ElementsInfo(type, id, size));
     return before;

@@ -29,7 +29,8 @@ public final class ByteReader {
   }
 
   public static ByteReader of(Bytes bytes) {
-    return of(bytes.array(), bytes.size());
+    byte[] array = bytes.array();
+    return new ByteReader(array, 0, array.length);
   }
 
   /** Reads the first bytes of an array. */
@@ -44,10 +45,11 @@ public final class ByteReader {
 
   /** Like {@link #readLong}, without a reader. A command looks at one header many times. */
   public static long longAt(Bytes bytes, int at) {
-    if (bytes.size() - at < Long.BYTES) {
-      throw of(bytes.array(), at, bytes.size()).truncated(Long.BYTES);
+    byte[] array = bytes.array();
+    if (array.length - at < Long.BYTES) {
+      throw of(array, at, array.length).truncated(Long.BYTES);
     }
-    return (long) LONG.get(bytes.array(), at);
+    return (long) LONG.get(array, at);
   }
 
   public boolean atEnd() {
@@ -59,14 +61,10 @@ public final class ByteReader {
   }
 
   public int readByte() {
-    return array[claim(1)] & 0xff;
-  }
-
-  /** The next byte, which stays unread. */
-  public int peekByte() {
-    int next = readByte();
-    at--;
-    return next;
+    if (at >= end) {
+      throw truncated(1);
+    }
+    return array[at++] & 0xff;
   }
 
   public int readInt() {
@@ -153,7 +151,7 @@ public final class ByteReader {
   }
 
   private int claim(long bytes) {
-    if (bytes > remaining()) {
+    if (bytes > end - at) {
       throw truncated(bytes);
     }
     int from = at;

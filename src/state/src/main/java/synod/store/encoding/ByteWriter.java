@@ -9,7 +9,7 @@ public final class ByteWriter implements ByteSink {
   private int at;
 
   public ByteWriter(int size) {
-    this(new byte[size], 0);
+    this.array = new byte[size];
   }
 
   /** Writes into an array from this position on. */
@@ -25,7 +25,8 @@ public final class ByteWriter implements ByteSink {
 
   /** The number of bytes that {@link #bytes} writes. */
   public static int bytesSize(Bytes bytes) {
-    return varintSize(bytes.size()) + bytes.size();
+    int size = bytes.size();
+    return varintSize(size) + size;
   }
 
   @Override
@@ -68,8 +69,9 @@ public final class ByteWriter implements ByteSink {
 
   @Override
   public ByteWriter raw(Bytes bytes) {
-    System.arraycopy(bytes.array(), 0, array, at, bytes.size());
-    at += bytes.size();
+    byte[] source = bytes.array();
+    System.arraycopy(source, 0, array, at, source.length);
+    at += source.length;
     return this;
   }
 

@@ -40,6 +40,7 @@ public final class AgreedLimit {
   private final long usedBefore;
   private final long wasteBefore;
   private StoredCapacities capacities = StoredCapacities.NONE;
+  private Capacity agreed = capacities.agreed();
   private boolean hasChanged;
   private long spare;
 
@@ -60,7 +61,8 @@ public final class AgreedLimit {
   /** The capacities in the state before the slot. */
   public void begin(StoredCapacities stored) {
     capacities = stored;
-    long heap = agreed().heap();
+    agreed = stored.agreed();
+    long heap = agreed.heap();
     budget.limitTo(rules.prices().heap().roomOfSlot(heap, usedBefore));
     budget.reserveForRemovals(heap / 10);
     limitUndo();
@@ -75,21 +77,17 @@ public final class AgreedLimit {
 
   /** Whether a member has announced its heap. Until then a slot has unlimited room. */
   boolean isHeapKnown() {
-    return agreed().heap() != Capacity.UNLIMITED.heap();
+    return agreed.heap() != Capacity.UNLIMITED.heap();
   }
 
   /** The limits of each command. */
   CommandLimits commands() {
-    return agreed().commands();
+    return agreed.commands();
   }
 
   /** The capacities after the commands so far. */
   public StoredCapacities capacities() {
     return capacities;
-  }
-
-  private Capacity agreed() {
-    return capacities.agreed();
   }
 
   /** The bytes that the state takes after the commands so far. */
@@ -99,7 +97,7 @@ public final class AgreedLimit {
 
   /** See {@link synod.store.caches.EvictionView#waste}. */
   long waste() {
-    boolean mayHaveRegions = agreed().heap() > rules.prices().heap().smallHeap();
+    boolean mayHaveRegions = agreed.heap() > rules.prices().heap().smallHeap();
     return mayHaveRegions && !rules.trustsCountedMemory() ? wasteBefore : 0;
   }
 
@@ -123,7 +121,7 @@ public final class AgreedLimit {
    * is being written shares these copies, so its room counts too.
    */
   boolean hasRoomForCopies(long bytes) {
-    long ofSnapshot = rules.prices().heap().ofSnapshot(agreed().heap(), usedBefore);
+    long ofSnapshot = rules.prices().heap().ofSnapshot(agreed.heap(), usedBefore);
     return Math.min(bytes, used()) - ofSnapshot <= budget.room() - budget.needed();
   }
 
@@ -134,12 +132,13 @@ public final class AgreedLimit {
 
   /** The spare bytes are an estimate, and may exceed the state. */
   private long fixed() {
-    return used() - Math.min(spare, Math.max(0, used()));
+    long used = used();
+    return spare == 0 ? used : used - Math.min(spare, Math.max(0, used));
   }
 
   /** The room for a command that begins now. */
   Room room() {
-    return Room.of(fixed(), agreed().maxMemory());
+    return Room.of(fixed(), agreed.maxMemory());
   }
 
   /**
@@ -149,23 +148,26 @@ public final class AgreedLimit {
    * @param adds whether it has run a command that adds data
    */
   void check(long usedAtStart, boolean adds) {
-    long limit = agreed().maxMemory();
+    if (used() <= usedAtStart) {
+      return;
+    }
+    long limit = agreed.maxMemory();
     long beyond = fixed() - limit;
     boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
-    if ((isTooFar || endangersLargeHeap(beyond)) && used() > usedAtStart) {
+    if (isTooFar || endangersLargeHeap(beyond)) {
       throw LimitExceeded.ofState();
     }
   }
 
   /** The limit may be so large a part of such a heap that a third more would not fit. */
   private boolean endangersLargeHeap(long beyond) {
-    long heap = agreed().heap();
+    long heap = agreed.heap();
     return heap > rules.prices().heap().smallHeap()
-        && beyond > Math.max(0, heap - agreed().maxMemory()) / 2;
+        && beyond > Math.max(0, heap - agreed.maxMemory()) / 2;
   }
 
   private long halfTheHeap() {
-    return agreed().heap() / 2;
+    return agreed.heap() / 2;
   }
 
   // ---------------------------------------------------------------- changes

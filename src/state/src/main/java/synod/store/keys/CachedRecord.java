@@ -131,18 +131,19 @@ abstract sealed class CachedRecord permits StagedKey {
     }
   }
 
-  /** A key that expires has a second record, with its name. */
+  /** Counts the replacement of a record, and of its entries in the {@link ExpiryIndex}. */
   void countMemory(KeyRecord last, KeyRecord next) {
-    MemoryBudget budget = keys.undo().budget();
+    MemoryBudget budget = keys.budget();
     budget.hold(sizeIfNew(next) - sizeIfNew(last));
     int nameBytes = space.space().prefix() + name.size();
-    budget.count(-count(last), nameBytes, last.size());
-    budget.count(count(next), nameBytes, next.size());
-    budget.count(inExpiryIndex(next) - inExpiryIndex(last), Long.BYTES + nameBytes, 0);
-    int addedToFieldIndex = inFieldIndex(next) - inFieldIndex(last);
-    if (addedToFieldIndex != 0) {
-      int id = ByteWriter.varintSize(space.space().id());
-      budget.count(addedToFieldIndex, Long.BYTES + id + name.size(), 0);
+    budget.resize(nameBytes, last, next);
+    if (last.mayExpire() || next.mayExpire()) {
+      budget.count(inExpiryIndex(next) - inExpiryIndex(last), Long.BYTES + nameBytes, 0);
+      int addedToFieldIndex = inFieldIndex(next) - inFieldIndex(last);
+      if (addedToFieldIndex != 0) {
+        int id = ByteWriter.varintSize(space.space().id());
+        budget.count(addedToFieldIndex, Long.BYTES + id + name.size(), 0);
+      }
     }
   }
 
@@ -152,11 +153,11 @@ abstract sealed class CachedRecord permits StagedKey {
   }
 
   private static int inExpiryIndex(KeyRecord record) {
-    return expiresAt(record) == Lifetime.NEVER ? 0 : 1;
+    return record.expiresAt() == Lifetime.NEVER ? 0 : 1;
   }
 
   private static int inFieldIndex(KeyRecord record) {
-    return firstFieldExpiry(record) == Lifetime.NEVER ? 0 : 1;
+    return record.firstFieldExpiry() == Lifetime.NEVER ? 0 : 1;
   }
 
   static int count(KeyRecord record) {
@@ -195,15 +196,18 @@ abstract sealed class CachedRecord permits StagedKey {
 
   private void write(Bytes stored, KeyRecord next) {
     keys.tables().setKey(space.space().table(), stored, next, place);
-    ExpiryIndex index = keys.expiry();
-    index.move(space.space(), stored, expiresAt(written), expiresAt(next));
-    index.moveFields(space.space(), name, firstFieldExpiry(written), firstFieldExpiry(next));
+    if (written.mayExpire() || next.mayExpire()) {
+      ExpiryIndex index = keys.expiry();
+      index.move(space.space(), stored, written.expiresAt(), next.expiresAt());
+      index.moveFields(space.space(), name, written.firstFieldExpiry(), next.firstFieldExpiry());
+    }
     written = next;
   }
 
   /** Writes the record for the last time, and returns what its change adds to the digest. */
   long finish() {
     isListed = false;
+    keys.budget().wrote();
     KeyRecord whole = record();
     if (whole.isSame(recordBefore)) {
       write(whole);
@@ -221,13 +225,5 @@ abstract sealed class CachedRecord permits StagedKey {
    */
   int addedToExpiryIndex() {
     return inExpiryIndex(record) - inExpiryIndex(recordBefore);
-  }
-
-  static long firstFieldExpiry(KeyRecord record) {
-    return record.isPresent() ? StoredValue.firstFieldExpiry(record.head()) : Lifetime.NEVER;
-  }
-
-  static long expiresAt(KeyRecord record) {
-    return record.isPresent() ? StoredValue.expiresAt(record.head()) : Lifetime.NEVER;
   }
 }

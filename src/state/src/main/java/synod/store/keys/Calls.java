@@ -237,10 +237,13 @@ public final class Calls {
 
   static Reply run(Arguments arguments, Keyspace keys) {
     RedisCommand command = find(arguments, keys);
-    if (!command.usage().accepts(arguments.size())) {
-      throw command.usage().wrongArity();
+    Usage usage = command.usage();
+    if (!usage.accepts(arguments.size())) {
+      throw usage.wrongArity();
     }
-    if (keys.limit().room() != Command.Room.FREE && addsData(command, arguments, keys)) {
+    if (usage.kind() == Kind.ADD
+        && keys.limit().room() != Command.Room.FREE
+        && addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
     return run(command, arguments, keys);
@@ -354,9 +357,12 @@ public final class Calls {
 
   /** In steps of a script, besides the records that the command visits. */
   private static long workOf(List<Bytes> arguments, Prices prices) {
-    long work = prices.steps().call();
-    for (Bytes argument : arguments) {
-      work += prices.steps().argument() + argument.size() / prices.steps().argumentBytesPerStep();
+    Prices.Steps steps = prices.steps();
+    int count = arguments.size();
+    int bytesPerStep = steps.argumentBytesPerStep();
+    long work = steps.call() + (long) steps.argument() * count;
+    for (int i = 0; i < count; i++) {
+      work += arguments.get(i).size() / bytesPerStep;
     }
     return work;
   }

@@ -2,10 +2,10 @@ package synod.store.keys;
 
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandLimits;
@@ -16,7 +16,6 @@ import synod.commands.Topic;
 import synod.commands.legacy.ByLevel;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
-import synod.paxos.Batch;
 import synod.paxos.time.TimeOfDay;
 import synod.store.legacy.StagingCharges;
 import synod.store.tables.CommandClock;
@@ -38,12 +37,12 @@ public abstract sealed class CommandContext implements Database permits Keyspace
 
   final Tables tables;
   final StateSummary before;
-  final Batch batch;
   final Rules rules;
-  final CommandClock time;
   final Undo undo;
-  final OutputMemory memory;
   final AgreedLimit limit;
+  CommandClock time;
+  private final Prices prices;
+  private final MemoryBudget budget;
   private final boolean isReadOnly;
   private int elementIds;
   private long version;
@@ -51,21 +50,21 @@ public abstract sealed class CommandContext implements Database permits Keyspace
   /** Null until it is asked for. Most reads have no events. */
   private SlotEvents.@Nullable Collector events;
 
+  private @Nullable OutputMemory memory;
   private @Nullable CallTrace trace;
   private @Nullable RedisCommand running;
   private int notifiedBefore;
   private boolean isInParts;
 
-  /** {@code age}: how many ms ago the last slot was applied; null unless this is for a read. */
-  CommandContext(Tables tables, StateSummary before, Batch batch, @Nullable LongSupplier age) {
+  CommandContext(Tables tables, StateSummary before, Rules rules, CommandClock time) {
     this.tables = tables;
-    this.isReadOnly = age != null;
     this.before = before;
-    this.batch = batch;
-    this.rules = Rules.of(before.levelWith(batch));
+    this.rules = rules;
+    this.prices = rules.prices();
+    this.time = time;
+    this.isReadOnly = time.isOfRead();
     this.undo = new Undo(rules, isReadOnly ? Undo.Tariff.READ_ONLY : tariffOf(rules));
-    this.time = new CommandClock(before, batch, age == null ? () -> 0 : age);
-    this.memory = new OutputMemory(undo, rules);
+    this.budget = undo.budget();
     this.limit = new AgreedLimit(tables, undo, rules);
   }
 
@@ -90,6 +89,11 @@ public abstract sealed class CommandContext implements Database permits Keyspace
   }
 
   @Override
+  public Prices prices() {
+    return prices;
+  }
+
+  @Override
   public Dialect dialect() {
     return ByLevel.dialect(rules);
   }
@@ -99,14 +103,10 @@ public abstract sealed class CommandContext implements Database permits Keyspace
     return version;
   }
 
-  /** The time of day or {@link TimeOfDay#UNKNOWN}. */
-  long dayTime() {
-    return time.ofDay();
-  }
-
   @Override
   public OptionalLong timeOfDay() {
-    return dayTime() == TimeOfDay.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(dayTime());
+    long ms = time.ofDay();
+    return ms == TimeOfDay.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(ms);
   }
 
   @Override
@@ -132,14 +132,28 @@ public abstract sealed class CommandContext implements Database permits Keyspace
 
   public SlotEvents.Collector events() {
     if (events == null) {
-      events = new SlotEvents.Collector(undo, memory);
+      events = new SlotEvents.Collector(undo, memory());
     }
     return events;
   }
 
   /** The memory that the present slot may still take. */
   OutputMemory memory() {
+    if (memory == null) {
+      memory = new OutputMemory(undo, rules);
+    }
     return memory;
+  }
+
+  void beginOutput() {
+    if (memory != null) {
+      memory.beginCommand();
+    }
+  }
+
+  /** Whether any events or replies were collected. Each change of a key is an event. */
+  boolean hasOutput() {
+    return memory != null;
   }
 
   public AgreedLimit limit() {
@@ -148,7 +162,7 @@ public abstract sealed class CommandContext implements Database permits Keyspace
 
   /** All that the slot holds in memory. */
   public MemoryBudget budget() {
-    return undo.budget();
+    return budget;
   }
 
   long nextElementId() {
@@ -201,8 +215,8 @@ public abstract sealed class CommandContext implements Database permits Keyspace
     return events == null ? 0 : events.notifications().all().size();
   }
 
-  /** Adds the calls from now on to the trace. */
-  public void traceWith(CallTrace calls) {
+  /** Adds the calls from now on to the trace, if there is one. */
+  public void traceWith(@Nullable CallTrace calls) {
     trace = calls;
   }
 

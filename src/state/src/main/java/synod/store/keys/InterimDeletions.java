@@ -17,16 +17,19 @@ public final class InterimDeletions {
   private static final Comparator<KeyChange> ORDER =
       Comparator.comparingLong(KeyChange::version).thenComparing(KeyChange::databaseKey);
 
+  /** Nothing is added to it. */
+  private static final InterimDeletions NONE = new InterimDeletions();
+
   private final Set<KeyChange> deletions = new TreeSet<>(ORDER);
 
   InterimDeletions() {}
 
   /** Finds them among all changes of one slot. */
   public static InterimDeletions of(List<KeyChange> changes) {
-    InterimDeletions found = new InterimDeletions();
-    if (changes.size() < 2) {
-      return found;
+    if (!hasDeletionBeforeLast(changes)) {
+      return NONE;
     }
+    InterimDeletions found = new InterimDeletions();
     Map<DatabaseKey, KeyChange> missing = new TreeMap<>();
     for (KeyChange change : changes) {
       if (change.isOfAllKeys()) {
@@ -42,6 +45,15 @@ public final class InterimDeletions {
       }
     }
     return found;
+  }
+
+  private static boolean hasDeletionBeforeLast(List<KeyChange> changes) {
+    for (int i = changes.size() - 2; i >= 0; i--) {
+      if (changes.get(i).isDeletion()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void add(KeyChange deletion) {

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
-import synod.base.Level;
+import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CalledCommands;
 import synod.commands.CommandError;
@@ -30,6 +30,7 @@ import synod.store.locks.StoredLockQueues;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.members.StoredSubscribers;
+import synod.store.tables.CommandClock;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
 import synod.store.tables.LoggedTable;
@@ -49,7 +50,7 @@ public final class Keyspace extends CommandContext {
   private final Helpers helpers;
   private boolean isFrozen;
   private StagedDatabases databases;
-  private final SideTables side;
+  private SideTables side;
   private final CallRights rights = new CallRights(this);
 
   /** For a read between two commands: the memory that their slot holds. */
@@ -72,16 +73,17 @@ public final class Keyspace extends CommandContext {
 
   /** The keys for the commands of a batch. */
   Keyspace(Tables tables, Helpers helpers, StateSummary before, Batch batch) {
-    this(tables, helpers, before, batch, null);
+    this(
+        tables,
+        helpers,
+        before,
+        Rules.of(before.levelWith(batch)),
+        CommandClock.forSlot(before, batch));
   }
 
   private Keyspace(
-      Tables tables,
-      Helpers helpers,
-      StateSummary before,
-      Batch batch,
-      @Nullable LongSupplier age) {
-    super(tables, before, batch, age);
+      Tables tables, Helpers helpers, StateSummary before, Rules rules, CommandClock time) {
+    super(tables, before, rules, time);
     this.helpers = helpers;
     this.databases = new StagedDatabases(this, before.digest(), before.keys());
     this.side = new SideTables(this, helpers.compiled());
@@ -103,14 +105,35 @@ public final class Keyspace extends CommandContext {
       Tables tables, Helpers helpers, CallLimits limits, Reading reading) {
     StateSummary last = StateSummary.read(tables);
     // A log that has not begun will begin with the newest level.
-    int level = last.applied() == 0 ? Level.NEWEST : last.level();
-    Batch none = new Batch(level, last.time(), last.timeOfDay(), Bytes.EMPTY);
-    Keyspace keys = new Keyspace(tables, helpers, last, none, reading.age());
+    Rules rules = last.applied() == 0 ? Rules.NEWEST : last.rules();
+    CommandClock time = CommandClock.forRead(last, reading.time(), reading.age());
+    Keyspace keys = new Keyspace(tables, helpers, last, rules, time);
     keys.isFrozen = reading.isFrozen() && keys.rules.takesLargeCommands();
     keys.begin(limits);
     keys.random = reading.seed();
-    keys.time.advanceTo(reading.time());
     return keys;
+  }
+
+  /**
+   * Drops the records of a finished read. Returns false if it has changed a key or run a script, so
+   * that no further read may use this object.
+   */
+  boolean recycle() {
+    if (hasOutput() || side.usedCredit() != null) {
+      return false;
+    }
+    databases.unloadAll();
+    budget().releaseAll();
+    side = new SideTables(this, helpers.compiled());
+    work = 0;
+    return true;
+  }
+
+  /** Another read of the same state begins, after {@link #recycle}. */
+  void beginRead(CallLimits limits, Reading reading) {
+    time = CommandClock.forRead(before, reading.time(), reading.age());
+    random = reading.seed();
+    begin(limits);
   }
 
   /**
@@ -139,8 +162,7 @@ public final class Keyspace extends CommandContext {
   }
 
   private Keyspace reader(Tables state, Helpers ofReads) {
-    Batch none = new Batch(batch.level(), time.now(), time.ofDay(), Bytes.EMPTY);
-    Keyspace reader = new Keyspace(state, ofReads, before.withLastTime(time.last()), none, () -> 0);
+    Keyspace reader = new Keyspace(state, ofReads, before, rules, time.forInterimRead());
     reader.limit.begin(limit.capacities());
     reader.takenBySlot = takenBySlot + budget().needed();
     return reader;
@@ -149,7 +171,7 @@ public final class Keyspace extends CommandContext {
   /** A command begins that has these limits. */
   void begin(CallLimits limits) {
     rights.use(limits, limit.room());
-    memory.beginCommand();
+    beginOutput();
     side.beginCommand();
     databases.select(limits.database());
   }
@@ -231,6 +253,11 @@ public final class Keyspace extends CommandContext {
   @Override
   public StoredLockQueues lockQueues() {
     return side.lockQueues();
+  }
+
+  @Override
+  public boolean hasLockWaiters() {
+    return side.hasLockWaiters();
   }
 
   @Override

@@ -3,6 +3,7 @@ package synod.store.keys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Clearing;
 import synod.base.DatabaseKey;
@@ -201,8 +202,11 @@ public record SlotEvents(
     private List<String> log = List.of();
     private List<Orphaned> orphaned = List.of();
 
-    /** The keys that the present command has changed. */
-    private final List<StagedKey> touched = new ArrayList<>(2);
+    /** The last key that the present command has changed. Most commands change one. */
+    private @Nullable StagedKey lastTouched;
+
+    /** The keys before {@link #lastTouched}. */
+    private List<StagedKey> touched = List.of();
 
     /** The changes that were added without their records. */
     private List<Drafted> drafted = List.of();
@@ -269,26 +273,35 @@ public record SlotEvents(
     }
 
     void touched(StagedKey key) {
-      if (touched.isEmpty() || touched.get(touched.size() - 1) != key) {
-        touched.add(key);
+      if (lastTouched != null && lastTouched != key) {
+        touched = growing(touched);
+        touched.add(lastTouched);
       }
+      lastTouched = key;
     }
 
     /** The present command ends here. */
     void end(long version, String event) {
-      for (int i = 0; i < touched.size(); i++) {
-        StagedKey key = touched.get(i);
-        String what = key.header().isPresent() || isOfStore(event) ? event : "del";
-        KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
-        if (key.draftBytes() == 0 && (key.bulkyBytes() == 0 || !undo.isNested())) {
-          add(change, key);
-        } else {
-          add(change.superseded(), key);
-          drafted = growing(drafted);
-          drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
+      StagedKey last = lastTouched;
+      if (last != null) {
+        for (int i = 0; i < touched.size(); i++) {
+          addChange(touched.get(i), version, event);
         }
+        addChange(last, version, event);
+        forgetTouched();
       }
-      touched.clear();
+    }
+
+    private void addChange(StagedKey key, long version, String event) {
+      String what = key.header().isPresent() || isOfStore(event) ? event : "del";
+      KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
+      if (key.draftBytes() == 0 && (!undo.isNested() || key.bulkyBytes() == 0)) {
+        add(change, key);
+      } else {
+        add(change.superseded(), key);
+        drafted = growing(drafted);
+        drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
+      }
     }
 
     private static boolean isOfStore(String event) {
@@ -329,9 +342,10 @@ public record SlotEvents(
           && changes.get(some.place()) == some.change();
     }
 
-    /** The present command has failed, and its changes are taken back. */
+    /** The changes of the present command were added, or undone. */
     void forgetTouched() {
-      touched.clear();
+      lastTouched = null;
+      touched = List.of();
     }
 
     private void add(KeyChange change, StagedKey key) {
@@ -368,7 +382,7 @@ public record SlotEvents(
     }
 
     void allChanged(long version, String event, int database) {
-      touched.clear();
+      forgetTouched();
       firstClearing = Math.min(firstClearing, changes.size());
       add(changes, new KeyChange(version, event, database, Bytes.EMPTY, KeyRecord.NONE), 0);
     }

@@ -1,9 +1,5 @@
 package synod.store.keys;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -54,10 +50,7 @@ final class StagedDatabases implements Databases {
   private final class Content {
     private final boolean isCleared;
     private final SpaceDirectory directory;
-    private final List<StagedSpace> spaces = new ArrayList<>(2);
-
-    /** Null while there is only one, as in most slots and reads. */
-    private @Nullable Map<Space, StagedSpace> laterSpaces;
+    private final SmallMap<Space, StagedSpace> spaces = new SmallMap<>();
 
     /** Of all databases. */
     private long keys;
@@ -119,22 +112,11 @@ final class StagedDatabases implements Databases {
   }
 
   StagedSpace in(Space space) {
-    if (content.spaces.isEmpty()) {
-      return open(space);
+    StagedSpace staged = content.spaces.get(space);
+    if (staged == null) {
+      staged = new StagedSpace(slot, space, content.directory.ownerOf(space), content.isCleared);
+      content.spaces.add(space, staged);
     }
-    StagedSpace first = content.spaces.get(0);
-    if (first.space().id() == space.id()) {
-      return first;
-    }
-    if (content.laterSpaces == null) {
-      content.laterSpaces = new LinkedHashMap<>();
-    }
-    return content.laterSpaces.computeIfAbsent(space, this::open);
-  }
-
-  private StagedSpace open(Space space) {
-    var staged = new StagedSpace(slot, space, content.directory.ownerOf(space), content.isCleared);
-    content.spaces.add(staged);
     return staged;
   }
 
@@ -277,9 +259,17 @@ final class StagedDatabases implements Databases {
 
   /** See {@link Keyspace#writeKeys}. */
   void writeKeys() {
-    for (StagedSpace space : content.spaces) {
-      space.writeKeys();
+    content.spaces.forEach(StagedSpace::writeKeys);
+  }
+
+  /** See {@link Keyspace#recycle}. */
+  void unloadAll() {
+    if (content.spaces.size() > 1) {
+      content.spaces.clear();
+      current = null;
     }
+    content.spaces.forEach(StagedSpace::unloadAll);
+    content.elements = null;
   }
 
   /**
@@ -304,9 +294,7 @@ final class StagedDatabases implements Databases {
     if (hasMovedImport) {
       slot.expiry().rewind();
     }
-    for (StagedSpace space : content.spaces) {
-      digest += space.finish(content.directory);
-    }
+    digest += content.spaces.sum(space -> space.finish(content.directory));
     digest += content.directory.digestChange();
     return digest + (content.elements == null ? 0 : content.elements.digestChange());
   }

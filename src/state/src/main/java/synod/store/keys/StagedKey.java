@@ -25,6 +25,7 @@ import synod.store.tables.KeyRecord;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;
 import synod.store.tables.StoredValue.ElementsInfo;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
@@ -80,14 +81,14 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   boolean exists() {
-    return record.isPresent() && space.isAlive(record.head());
+    return record.isPresent() && (!record.mayExpire() || space.isAlive(record));
   }
 
   /** Whether the record has fields that have expired, while the key's own time has not passed. */
   boolean hasExpiredFields() {
     return !space.isImporting()
-        && keys.time().hasPassed(firstFieldExpiry(record))
-        && expiresAt(record) >= keys.now();
+        && keys.time().hasPassed(record.firstFieldExpiry())
+        && record.expiresAt() >= keys.now();
   }
 
   Optional<Bytes> value() {
@@ -145,7 +146,8 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   /** {@code keptOfDraft}: the bytes of the present draft that only the undo log has afterwards. */
   private void replace(KeyRecord next, @Nullable Draft nextDraft, int keptOfDraft) {
-    if (!space.isDropped()) {
+    boolean isVisible = !space.isDropped();
+    if (isVisible) {
       keys.events().notifications().willChange(this);
       if (keys.side().watchesMissingKeys() && exists() != next.isPresent()) {
         keys.side().missingKeys().forget(database(), name);
@@ -166,7 +168,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
       log(last, lastDraft, kept);
     }
     keys.copied(next.size());
-    if (!space.isDropped()) {
+    if (isVisible) {
       keys.events().touched(this);
     }
   }
@@ -182,10 +184,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
         };
     Undo undo = keys.undo();
     Prices.Heap prices = keys.prices().heap();
-    if (keys.rules().changesStringsInPlace()
-        && (kept >= prices.largeString() || keys.rules().forgetsAfterCalls())
+    if (undo.isOfOuterEffect(logged)
         && lastDraft == null // the undo of its writes would keep it anyway
-        && undo.isOfOuterEffect(logged)) {
+        && keys.rules().changesStringsInPlace()
+        && (kept >= prices.largeString() || keys.rules().forgetsAfterCalls())) {
       undo.addPassing(prices.change(), kept, restore);
     } else {
       logged = undo.nextNumber();
@@ -349,7 +351,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private boolean mayHaveHeldPops() {
-    return keys.heldPops().mayHaveAny() && !space.isDropped();
+    return keys.tables().size(Table.HELD) > 0 && !space.isDropped();
   }
 
   /** Its time is over. The elements that are held would have expired with it. */
@@ -450,7 +452,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (!exists()) {
       return NO_KEY;
     }
-    return expiresAt(record) == Lifetime.NEVER ? NO_EXPIRY : expiry().left(keys.now());
+    return record.expiresAt() == Lifetime.NEVER ? NO_EXPIRY : expiry().left(keys.now());
   }
 
   @Override

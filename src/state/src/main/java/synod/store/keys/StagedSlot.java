@@ -82,7 +82,9 @@ public final class StagedSlot {
       locks().removeExpiredWaiters();
     }
     long used = keys.limit().used();
-    DroppedKeys.deleteSome(keys.databases(), keys.prices());
+    if (keys.tables().size(Table.SPACES) > 0) {
+      DroppedKeys.deleteSome(keys.databases(), keys.prices());
+    }
     if (garbage > 0) {
       keys.elements().deleteGarbage(garbage);
     }

@@ -1,9 +1,7 @@
 package synod.store.keys;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -38,10 +36,10 @@ final class StagedSpace {
   /** The slot has deleted all keys. It then pays for each key that it looks at. */
   private final boolean isCleared;
 
-  private final Map<Bytes, StagedKey> keys;
+  private final SmallMap<Bytes, StagedKey> keys = new SmallMap<>();
 
-  /** Those of them that may differ from their records in the tables. */
-  private final List<StagedKey> unwritten = new ArrayList<>(4);
+  /** The keys that have changed since the last {@link #writeKeys}. Null before the first one. */
+  private @Nullable List<StagedKey> unwritten;
 
   private Owner owner;
   private @Nullable KeyOrder order;
@@ -54,7 +52,6 @@ final class StagedSpace {
     this.space = space;
     this.owner = owner;
     this.isCleared = isCleared;
-    this.keys = slot.isReadOnly() ? new LinkedHashMap<>(2) : new LinkedHashMap<>();
   }
 
   Keyspace slot() {
@@ -74,7 +71,7 @@ final class StagedSpace {
   }
 
   boolean isDropped() {
-    return owner.database() == Owner.NONE.database();
+    return owner.isNone();
   }
 
   boolean isImporting() {
@@ -84,6 +81,12 @@ final class StagedSpace {
   /** Whether the key of a record exists now. */
   boolean isAlive(Bytes record) {
     return StoredValue.isAlive(record, slot.now()) || isImporting() || slot.time().isAlive(record);
+  }
+
+  boolean isAlive(KeyRecord record) {
+    long now = slot.now();
+    return (record.expiresAt() >= now && record.firstFieldExpiry() >= now)
+        || isAlive(record.head());
   }
 
   // ---------------------------------------------------------------- keys
@@ -98,7 +101,7 @@ final class StagedSpace {
   }
 
   private boolean isStaged(Bytes name) {
-    return isCleared || keys.containsKey(name);
+    return isCleared || keys.get(name) != null;
   }
 
   /** The {@linkplain StagedKey#header header} of a key that the slot has, or the stored record. */
@@ -140,7 +143,7 @@ final class StagedSpace {
     if (slot.isFrozen() && budget.needed() + key.header().size() > KEPT_BY_PAGES) {
       return;
     }
-    keys.put(key.name(), key);
+    keys.add(key.name(), key);
     long bytes = key.load();
     Undo undo = slot.undo();
     if (budget.needed() > SMALL_SLOT && undo.isActive() && slot.rules().boundsSlots()) {
@@ -178,6 +181,12 @@ final class StagedSpace {
     return new StagedKey(this, name, found.record(), found.place());
   }
 
+  /** Drops the records that a read has loaded. It must not have changed any. */
+  void unloadAll() {
+    keys.clear();
+    order = null;
+  }
+
   /** The number of keys, with those that have expired. */
   long count() {
     return space.size(slot.tables()) + added;
@@ -186,7 +195,7 @@ final class StagedSpace {
   /** A key has got another record, or its old one again. It came (1), went (-1) or stayed (0). */
   void changed(StagedKey key, int difference) {
     added += difference;
-    if (!isDropped()) {
+    if (difference != 0 && !isDropped()) {
       slot.databases().countKeys(difference);
     }
     markUnwritten(key);
@@ -217,10 +226,9 @@ final class StagedSpace {
    */
   KeyOrder order() {
     if (order == null || !slot.rules().chargesForActualWork()) {
-      order = new KeyOrder(this);
-      for (StagedKey key : keys.values()) {
-        order.changed(key, true);
-      }
+      KeyOrder sorted = new KeyOrder(this);
+      keys.forEach(key -> sorted.changed(key, true));
+      order = sorted;
     }
     return order;
   }
@@ -238,13 +246,17 @@ final class StagedSpace {
   // ---------------------------------------------------------------- the tables
 
   private void markUnwritten(StagedKey key) {
-    if (key.markListed(true)) {
+    if (unwritten != null && key.markListed(true)) {
       unwritten.add(key);
     }
   }
 
   /** See {@link Keyspace#writeKeys}. */
   void writeKeys() {
+    if (unwritten == null) {
+      keys.forEach(this::write);
+      unwritten = new ArrayList<>();
+    }
     for (StagedKey key : unwritten) {
       key.markListed(false);
       write(key);
@@ -262,26 +274,24 @@ final class StagedSpace {
 
   /** Gives the tables the records that the slot has found in them. */
   void takeKeysBack() {
-    for (StagedKey key : keys.values()) {
-      added -= key.addedToTables();
-      key.takeBack();
-      added += key.addedToTables();
-      markUnwritten(key);
-    }
+    keys.forEach(this::takeBack);
+  }
+
+  private void takeBack(StagedKey key) {
+    added -= key.addedToTables();
+    key.takeBack();
+    added += key.addedToTables();
+    markUnwritten(key);
   }
 
   /** Writes all keys, and returns what their changes add to the digest. */
   long finish(SpaceDirectory directory) {
-    long digest = 0;
-    long expiring = 0;
-    for (StagedKey key : keys.values()) {
-      digest += key.finish();
-      slot.budget().wrote();
-      expiring += space.isFirst() ? 0 : key.addedToExpiryIndex();
-    }
+    long digest = keys.sum(StagedKey::finish);
     added = 0;
-    unwritten.clear();
-    directory.addExpiring(space, expiring);
+    unwritten = null;
+    if (!space.isFirst()) {
+      directory.addExpiring(space, keys.sum(StagedKey::addedToExpiryIndex));
+    }
     if (isDropped()) {
       directory.setKeysLeft(space, count());
     }
@@ -291,7 +301,7 @@ final class StagedSpace {
   /** The counted memory of a key's record, and of its entry among the keys that expire. */
   long footprintOfRecords(Bytes name, KeyRecord header, int draftBytes) {
     int nameBytes = space().prefix() + name.size();
-    boolean expires = StoredValue.expiresAt(header.head()) != Lifetime.NEVER;
+    boolean expires = header.expiresAt() != Lifetime.NEVER;
     return Footprint.of(nameBytes, header.size() + draftBytes)
         + (expires ? Footprint.of(Long.BYTES + nameBytes, 0) : 0);
   }

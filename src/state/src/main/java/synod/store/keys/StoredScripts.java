@@ -46,7 +46,7 @@ public final class StoredScripts implements Database.Scripts {
   private final Keyspace keys;
   private final LoggedTable table;
   private final CompiledScripts compiled;
-  private final StoredLibraries libraries;
+  private @Nullable StoredLibraries libraries;
 
   /** The scripts that are not there for ever, the oldest first; null if they must be read. */
   private @Nullable NavigableMap<Age, Integer> temporary;
@@ -81,14 +81,14 @@ public final class StoredScripts implements Database.Scripts {
   StoredScripts(Keyspace keys, Tables tables, CompiledScripts compiled) {
     this.keys = keys;
     this.table = new LoggedTable(tables, Table.SCRIPTS, keys.undo());
-    this.libraries = new StoredLibraries(keys, tables, compiled.libraries());
     this.compiled = compiled;
     this.room = keys.isReadOnly() ? 0 : MOST_FOUND_BYTES;
   }
 
   @Override
   public Optional<Bytes> find(Bytes hash) {
-    Optional<Bytes> text = Optional.ofNullable(found.get(hash)).or(() -> load(hash));
+    Bytes known = found.get(hash);
+    Optional<Bytes> text = known == null ? load(hash) : Optional.of(known);
     if (text.isPresent() && keys.rules().chargesForCopies()) {
       keys.addWork((Long.BYTES + text.get().size()) / keys.prices().steps().copiedBytesPerStep());
     }
@@ -96,18 +96,21 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   private Optional<Bytes> load(Bytes hash) {
-    Optional<Bytes> record = table.get(hash);
-    Optional<Bytes> text = record.map(StoredScripts::text);
-    long since = record.map(StoredScripts::since).orElse(FOR_EVER);
-    if (since > 0 && !keys.isReadOnly() && keys.rules().keepsUsedScripts()) {
-      table.put(hash, record(-since, text.orElseThrow()));
+    Bytes record = table.get(hash).orElse(null);
+    if (record == null) {
+      return Optional.empty();
     }
-    long bytes = (long) keys.prices().heap().record() + hash.size() + LoggedTable.sizeOf(text);
-    if (text.isPresent() && bytes <= room) {
-      found.put(hash, text.get());
+    Bytes text = text(record);
+    long since = since(record);
+    if (since > 0 && !keys.isReadOnly() && keys.rules().keepsUsedScripts()) {
+      table.put(hash, record(-since, text));
+    }
+    long bytes = (long) keys.prices().heap().record() + hash.size() + text.size();
+    if (bytes <= room) {
+      found.put(hash, text);
       room -= bytes;
     }
-    return text;
+    return Optional.of(text);
   }
 
   /** The change may be undone later, so the rest of the slot reads each text from the table. */
@@ -202,6 +205,9 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public Libraries libraries() {
+    if (libraries == null) {
+      libraries = new StoredLibraries(keys, keys.tables(), compiled.libraries());
+    }
     return libraries;
   }
 
@@ -255,7 +261,7 @@ public final class StoredScripts implements Database.Scripts {
 
   /** What the changes so far add to the digest. */
   long digestChange() {
-    return table.digestChange() + libraries.digestChange();
+    return table.digestChange() + (libraries == null ? 0 : libraries.digestChange());
   }
 
   /**

@@ -160,6 +160,7 @@ final class CallCodec {
 
   private static void encode(CallLimits limits, ByteSink to) {
     to.varint(limits.maxKeyBytes()).varint(limits.maxValueBytes());
+    ScriptGrant grant = limits.grant().orElse(null);
     boolean hasUser = limits.user().size() > 0;
     boolean hasDatabase = limits.database() != 0;
     boolean hasCount = limits.databases() != Databases.DEFAULT_COUNT;
@@ -168,7 +169,7 @@ final class CallCodec {
             + (hasUser ? HAS_USER : 0)
             + (hasDatabase ? HAS_DATABASE : 0)
             + (hasCount ? HAS_COUNT : 0)
-            + (limits.grant().isPresent() ? HAS_GRANT : 0));
+            + (grant != null ? HAS_GRANT : 0));
     if (hasUser) {
       to.bytes(limits.user());
     }
@@ -178,8 +179,8 @@ final class CallCodec {
     if (hasCount) {
       to.varint(limits.databases());
     }
-    if (limits.grant().isPresent()) {
-      ScriptGrant grant = limits.grant().get();
+    if (grant != null) {
+
       to.varint(grant.generation())
           .varint(grant.steps())
           .varint(grant.heap())
@@ -226,8 +227,9 @@ final class CallCodec {
   }
 
   private static void encode(List<Bytes> arguments, ByteSink to) {
-    to.varint(arguments.size());
-    for (int i = 0; i < arguments.size(); i++) {
+    int count = arguments.size();
+    to.varint(count);
+    for (int i = 0; i < count; i++) {
       to.bytes(arguments.get(i));
     }
   }

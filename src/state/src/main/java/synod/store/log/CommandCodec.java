@@ -59,20 +59,26 @@ public final class CommandCodec {
       int unanswered = ByteWriter.varintSize(id.number() - id.answeredBelow());
       return Math.addExact(code + Long.BYTES + number + unanswered, fields);
     }
+
+    private void encode(ByteWriter to) {
+      to.varint(length()).putByte(code(command));
+      id.encode(to);
+      encodeFields(command, to);
+    }
   }
 
   public static Bytes encode(CommandId id, Command command) {
     Measured measured = new Measured(id, command, size(command));
-    return encode(List.of(measured), measured.size());
+    ByteWriter to = new ByteWriter(measured.size());
+    measured.encode(to);
+    return to.done();
   }
 
   /** Encodes a payload. {@code size} is the sum of {@link Measured#size}. */
   public static Bytes encode(List<Measured> commands, int size) {
     ByteWriter to = new ByteWriter(size);
-    for (Measured each : commands) {
-      to.varint(each.length()).putByte(code(each.command()));
-      each.id().encode(to);
-      encodeFields(each.command(), to);
+    for (int i = 0; i < commands.size(); i++) {
+      commands.get(i).encode(to);
     }
     return to.done();
   }

@@ -32,6 +32,11 @@ public record SessionId(ReplicaId replica, long incarnation) {
     return replica > 0 && value != replica << INCARNATION_BITS;
   }
 
+  /** Whether two ids belong to one replica. The greater one then has the higher incarnation. */
+  public static boolean areOfOneReplica(long one, long other) {
+    return one >> INCARNATION_BITS == other >> INCARNATION_BITS;
+  }
+
   public static SessionId of(long value) {
     return new SessionId(
         new ReplicaId((int) Math.max(0, value >> INCARNATION_BITS)), value & LAST_INCARNATION);

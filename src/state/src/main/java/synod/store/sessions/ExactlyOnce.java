@@ -2,6 +2,7 @@ package synod.store.sessions;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.paxos.CommandResult;
@@ -80,22 +81,20 @@ public final class ExactlyOnce {
    * Applies a command of the log, unless it is a repeat or too late.
    *
    * @param keys applies a command to the keys and returns the encoded answer
-   * @return the reply, or empty if the gateway no longer expects one
+   * @return the reply, or null if the gateway no longer expects one
    */
-  public Optional<CommandResult> apply(Command.Numbered command, Function<Command, Bytes> keys) {
+  public @Nullable CommandResult apply(Command.Numbered command, Function<Command, Bytes> keys) {
     CommandId id = command.id();
     Optional<SessionId> later = gateways.laterSession(id.session());
     if (later.isPresent()) {
       return result(id, superseded(later.get()));
     }
-    Optional<GatewaySession> session = gateways.admit(id);
-    return session.isPresent()
-        ? result(id, answer(session.get(), command, keys))
-        : Optional.empty();
+    GatewaySession session = gateways.admit(id);
+    return session == null ? null : result(id, answer(session, command, keys));
   }
 
-  private static Optional<CommandResult> result(CommandId id, Bytes answer) {
-    return Optional.of(new CommandResult(id.session(), id.number(), answer));
+  private static CommandResult result(CommandId id, Bytes answer) {
+    return new CommandResult(id.session(), id.number(), answer);
   }
 
   private static Bytes superseded(SessionId later) {
@@ -105,10 +104,10 @@ public final class ExactlyOnce {
   private Bytes answer(
       GatewaySession session, Command.Numbered numbered, Function<Command, Bytes> keys) {
     long number = numbered.id().number();
-    Bytes first =
-        session
-            .answer(number)
-            .orElseGet(() -> session.remember(number, effect(numbered.command(), keys), agreed));
+    Bytes first = session.answer(number).orElse(null);
+    if (first == null) {
+      first = session.remember(number, effect(numbered.command(), keys), agreed);
+    }
     if (numbered.command() instanceof SessionRequest.GiveUp giveUp) {
       clients.saveOutcome(numbered.id(), first, giveUp.limits());
       return AnswerCodec.encode(new SessionAnswer.OutcomeSaved());
@@ -134,7 +133,7 @@ public final class ExactlyOnce {
     }
     return clients
         .savedOutcome(question)
-        .orElseGet(() -> gateways.outcome(SessionId.of(question.session()), question.number()));
+        .orElseGet(() -> gateways.outcome(question.session(), question.number()));
   }
 
   /** Adds the changed records of all sessions to the changes of the slot. */

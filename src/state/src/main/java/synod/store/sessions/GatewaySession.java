@@ -41,7 +41,9 @@ final class GatewaySession {
   /** Where the members have agreed on a limit of memory, no larger one than this is. */
   private static final int SHORT_ANSWER = 256;
 
-  private final SessionId id;
+  /** A {@link SessionId} as a long. */
+  private final long id;
+
   private final SequenceMap<Bytes> answers = new SequenceMap<>();
 
   /** Those of the answers that the present slot has added. */
@@ -58,13 +60,13 @@ final class GatewaySession {
   private boolean changed;
 
   /** A record in the table, the highest number in it, and its digest. */
-  private record Written(long slot, long highest, long digest) {}
+  private record Written(Bytes key, long highest, long digest) {}
 
   GatewaySession(SessionId id) {
-    this.id = id;
+    this.id = id.value();
   }
 
-  SessionId id() {
+  long id() {
     return id;
   }
 
@@ -140,8 +142,9 @@ final class GatewaySession {
     }
     Invariant.check(
         answers.isEmpty() || answers.first() >= answeredBelow, "%s has not forgotten answers", id);
-    long digest = changes.putOfSession(Table.SESSIONS, key(slot), takeRecord(), 0);
-    records.add(new Written(slot, highestNew, digest));
+    Bytes key = key(slot);
+    long digest = changes.putOfSession(Table.SESSIONS, key, takeRecord(), 0);
+    records.add(new Written(key, highestNew, digest));
     highestNew = 0;
     changed = false;
     while (records.size() > 1 && hasForgotten(records.element().highest())) {
@@ -155,11 +158,11 @@ final class GatewaySession {
   }
 
   private void delete(Written record, Changes changes) {
-    changes.deleteOfSession(Table.SESSIONS, key(record.slot()), record.digest());
+    changes.deleteOfSession(Table.SESSIONS, record.key(), record.digest());
   }
 
   private Bytes key(long slot) {
-    return new ByteWriter(2 * Long.BYTES).putLong(id.value()).putLong(slot).done();
+    return new ByteWriter(2 * Long.BYTES).putLong(id).putLong(slot).done();
   }
 
   private Bytes takeRecord() {
@@ -188,8 +191,9 @@ final class GatewaySession {
         put(number, answer);
       }
     }
-    long digest = Changes.digest(Table.SESSIONS, key(slot), value);
-    records.add(new Written(slot, highest, digest));
+    Bytes key = key(slot);
+    long digest = Changes.digest(Table.SESSIONS, key, value);
+    records.add(new Written(key, highest, digest));
     findNext();
     changed = false;
   }

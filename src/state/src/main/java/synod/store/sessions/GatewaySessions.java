@@ -1,11 +1,13 @@
 package synod.store.sessions;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
-import synod.paxos.ReplicaId;
 import synod.store.encoding.ByteReader;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -31,7 +33,9 @@ final class GatewaySessions {
   /** A question may rule out a number that has not arrived, but not one further ahead. */
   static final int MAX_AHEAD = 1_000;
 
-  private final TreeMap<ReplicaId, GatewaySession> sessions = new TreeMap<>();
+  /** In the order of their ids. They are few, so a linear search is the fastest. */
+  private GatewaySession[] sessions = {};
+
   private final List<GatewaySession> ended = new ArrayList<>();
 
   static GatewaySessions load(Tables tables) {
@@ -42,44 +46,55 @@ final class GatewaySessions {
 
   private boolean load(Bytes key, Bytes value) {
     ByteReader from = ByteReader.of(key);
-    GatewaySession session = newest(SessionId.of(from.readLong()));
+    GatewaySession session = newest(from.readLong());
     session.load(from.readLong(), value);
     return true;
   }
 
   /** Returns the session that has superseded this one, if there is one. */
   Optional<SessionId> laterSession(long session) {
-    SessionId id = SessionId.of(session);
-    GatewaySession newest = sessions.get(id.replica());
-    return newest != null && newest.id().incarnation() > id.incarnation()
-        ? Optional.of(newest.id())
+    GatewaySession newest = ofSameReplica(session);
+    return newest != null && newest.id() > session
+        ? Optional.of(SessionId.of(newest.id()))
         : Optional.empty();
   }
 
+  private @Nullable GatewaySession ofSameReplica(long id) {
+    for (GatewaySession session : sessions) {
+      if (SessionId.areOfOneReplica(session.id(), id)) {
+        return session;
+      }
+    }
+    return null;
+  }
+
   /**
-   * Returns the session if the command may take effect or get its first answer again. Returns empty
+   * Returns the session if the command may take effect or get its first answer again. Returns null
    * if the command is out of order or no longer needed.
    */
-  Optional<GatewaySession> admit(CommandId command) {
-    GatewaySession session = newest(SessionId.of(command.session()));
+  @Nullable GatewaySession admit(CommandId command) {
+    GatewaySession session = newest(command.session());
     if (session.hasForgotten(command.number())) {
-      return Optional.empty();
+      return null;
     }
     session.forgetBelow(command.answeredBelow());
-    return session.isInOrder(command.number()) ? Optional.of(session) : Optional.empty();
+    return session.isInOrder(command.number()) ? session : null;
   }
 
   /** Returns the newest session of the replica. Opens this one if it is newer than all others. */
-  private GatewaySession newest(SessionId id) {
-    GatewaySession known = sessions.get(id.replica());
+  private GatewaySession newest(long id) {
+    GatewaySession known = ofSameReplica(id);
     if (known != null) {
-      if (known.id().incarnation() >= id.incarnation()) {
+      if (known.id() >= id) {
         return known;
       }
       ended.add(known);
     }
-    GatewaySession opened = new GatewaySession(id);
-    sessions.put(id.replica(), opened);
+    GatewaySession opened = new GatewaySession(SessionId.of(id));
+    sessions =
+        Stream.concat(Arrays.stream(sessions).filter(other -> other != known), Stream.of(opened))
+            .sorted(Comparator.comparingLong(GatewaySession::id))
+            .toArray(GatewaySession[]::new);
     return opened;
   }
 
@@ -88,12 +103,12 @@ final class GatewaySessions {
    * ask for it. A command that has not arrived is ruled out. The question does not open a session:
    * its id may be invented, and would end the real one.
    */
-  Bytes outcome(SessionId id, long number) {
-    GatewaySession session = sessions.get(id.replica());
-    if (session == null || session.id().incarnation() < id.incarnation()) {
+  Bytes outcome(long id, long number) {
+    GatewaySession session = ofSameReplica(id);
+    if (session == null || session.id() < id) {
       return SavedAnswer.refusal(Reason.TOO_EARLY);
     }
-    if (!session.id().equals(id) || session.hasForgotten(number)) {
+    if (session.id() != id || session.hasForgotten(number)) {
       return SavedAnswer.refusal(Reason.EXPIRED);
     }
     Optional<Bytes> answer = session.answer(number);
@@ -107,9 +122,11 @@ final class GatewaySessions {
 
   /** Adds the changed records of all sessions to the changes of the slot. */
   void stage(long slot, Changes changes) {
-    ended.forEach(session -> session.stageEnd(changes));
-    ended.clear();
-    for (GatewaySession session : sessions.values()) {
+    if (!ended.isEmpty()) {
+      ended.forEach(session -> session.stageEnd(changes));
+      ended.clear();
+    }
+    for (GatewaySession session : sessions) {
       session.stage(slot, changes);
     }
   }

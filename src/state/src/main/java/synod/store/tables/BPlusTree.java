@@ -47,6 +47,7 @@ final class BPlusTree {
    */
   private int ownSince;
 
+  /** The memory of all leaves and pages that were left to frozen trees. */
   private long unshared;
 
   /** Creates an empty tree. */
@@ -158,11 +159,6 @@ final class BPlusTree {
     }
   }
 
-  /** The memory of all leaves and pages that were left to frozen trees. */
-  long unshared() {
-    return unshared;
-  }
-
   /** Returns the node, or a copy that only this tree has. */
   private Node own(Node node) {
     if (node instanceof InnerNode inner) {
@@ -207,9 +203,13 @@ final class BPlusTree {
     return memory;
   }
 
-  /** See {@link Tables#regionWaste}. */
-  long regionWaste() {
-    return regionWaste;
+  /** Adds the sizes of this tree to some sums (sign 1), or subtracts them (-1). */
+  void addTo(Sizes sums, int sign, Table table) {
+    int copies = table == Table.SESSIONS || table == Table.ANSWERS ? 2 : 1;
+    sums.memory += sign * memory;
+    sums.regionWaste += sign * regionWaste;
+    sums.footprint += sign * footprint * copies;
+    sums.unshared += sign * unshared;
   }
 
   private void count(LeafNode leaf) {
@@ -218,15 +218,18 @@ final class BPlusTree {
       unshared += left;
       listener.leftPages(left);
     }
-    bytes += leaf.recordBytes() - (long) LeafNode.HEADER * leaf.count();
-    memory += leaf.memory();
-    regionWaste += leaf.regionWaste();
+    addToSums(1, leaf);
   }
 
   private void discount(LeafNode leaf) {
-    bytes -= leaf.recordBytes() - (long) LeafNode.HEADER * leaf.count();
-    memory -= leaf.memory();
-    regionWaste -= leaf.regionWaste();
+    addToSums(-1, leaf);
+  }
+
+  private void addToSums(long sign, LeafNode leaf) {
+    int recordBytes = leaf.recordBytes();
+    bytes += sign * (recordBytes - (long) LeafNode.HEADER * leaf.count());
+    memory += sign * leaf.memory();
+    regionWaste += sign * LeafNode.regionWaste(recordBytes);
   }
 
   /** The sum of the {@link Footprint}s of all records. Each change must keep it exact. */
@@ -384,11 +387,10 @@ final class BPlusTree {
   boolean overwrite(Place place, Bytes key, Bytes value) {
     LeafNode leaf = place.leaf();
     boolean isOwn = place.tree() == this && leaf.isOf(generation);
-    if (!isOwn || !leaf.holds(place.record(), key.array(), value.size())) {
+    if (!isOwn || !leaf.overwrite(place.record(), key.array(), value.array())) {
       return false;
     }
     steps++;
-    leaf.overwrite(place.record(), value.array());
     return true;
   }
 

@@ -3,6 +3,7 @@ package synod.store.tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /**
@@ -15,30 +16,45 @@ import synod.base.Bytes;
 public final class Changes {
   private final List<Change> changes = new ArrayList<>(4);
   private long sessionDigestChange;
+  private @Nullable StateSummary summary;
 
   /** Sets a record, or deletes it if there is no value. */
-  record Change(Table table, Bytes key, Optional<Bytes> value) {}
+  record Change(Table table, Bytes key, @Nullable Bytes value) {}
 
   List<Change> all() {
     return changes;
   }
 
-  /** The number of changed records. */
+  /** The number of changed records, without the summary. */
   public int size() {
     return changes.size();
   }
 
+  public void clear() {
+    changes.clear();
+    sessionDigestChange = 0;
+    summary = null;
+  }
+
   public void put(Table table, Bytes key, Bytes value) {
-    set(table, key, Optional.of(value));
+    changes.add(new Change(table, key, value));
   }
 
   public void delete(Table table, Bytes key) {
-    set(table, key, Optional.empty());
+    changes.add(new Change(table, key, null));
   }
 
   /** Deletes the record if there is no value. */
   public void set(Table table, Bytes key, Optional<Bytes> value) {
-    changes.add(new Change(table, key, value));
+    changes.add(new Change(table, key, value.orElse(null)));
+  }
+
+  void setSummary(StateSummary next) {
+    summary = next;
+  }
+
+  @Nullable StateSummary summary() {
+    return summary;
   }
 
   /** The share of a record in the digests of the state. */

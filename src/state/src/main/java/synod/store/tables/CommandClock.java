@@ -2,6 +2,7 @@ package synod.store.tables;
 
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.paxos.Batch;
@@ -17,24 +18,42 @@ import synod.paxos.time.TimeOfDay;
 public final class CommandClock {
   private final long now;
   private final long timeOfDay;
-  private final LongSupplier age;
+
+  /** For a read: how many ms ago its slot was applied. Null for a slot. */
+  private final @Nullable LongSupplier age;
+
   private LastTime last;
 
   /** By how many ms a read is ahead of its slot. */
   private long ahead;
 
-  /** {@code age}: for reads, how many ms ago the last slot was applied. */
-  public CommandClock(StateSummary before, Batch batch, LongSupplier age) {
-    LogTime time = before.timeWith(batch);
-    this.now = time.time();
-    this.timeOfDay = time.timeOfDay();
+  private CommandClock(long now, long timeOfDay, LastTime last, @Nullable LongSupplier age) {
+    this.now = now;
+    this.timeOfDay = timeOfDay;
+    this.last = last;
     this.age = age;
-    this.last = before.lastTime();
   }
 
-  /** A read runs at this time of the log, unless its slot has a later one. */
-  public void advanceTo(long time) {
-    ahead = Math.max(0, time - now);
+  /** The clock of the slot that applies this batch. */
+  public static CommandClock forSlot(StateSummary before, Batch batch) {
+    LogTime time = before.timeWith(batch);
+    return new CommandClock(time.time(), time.timeOfDay(), before.lastTime(), null);
+  }
+
+  /** A read runs at this time of the log, unless the last slot has a later one. */
+  public static CommandClock forRead(StateSummary last, long time, LongSupplier age) {
+    CommandClock clock = new CommandClock(last.time(), last.timeOfDay(), last.lastTime(), age);
+    clock.ahead = Math.max(0, time - clock.now);
+    return clock;
+  }
+
+  /** For a read between two commands of this slot. */
+  public CommandClock forInterimRead() {
+    return new CommandClock(now(), ofDay(), last, () -> 0);
+  }
+
+  public boolean isOfRead() {
+    return age != null;
   }
 
   /** The time in the log, in ms. */
@@ -82,7 +101,7 @@ public final class CommandClock {
     if (!rules.advancesTimeInSlot()) {
       return OptionalLong.of(1000 * timeOfDay);
     }
-    long elapsed = Math.max(ahead, age.getAsLong());
+    long elapsed = age == null ? 0 : Math.max(ahead, age.getAsLong());
     last = last.next(now + elapsed, timeOfDay + elapsed);
     return OptionalLong.of(last.micros());
   }

@@ -33,7 +33,7 @@ final class Heads {
       head = (long) ByteReader.LONG.get(array, from);
     } else {
       for (int at = from, shift = Long.SIZE - Byte.SIZE; at < to; at++, shift -= Byte.SIZE) {
-        head |= Byte.toUnsignedLong(array[at]) << shift;
+        head |= (array[at] & 0xffL) << shift;
       }
     }
     return head ^ Long.MIN_VALUE; // bytes have no sign

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Expiry;
+import synod.commands.Lifetime;
 import synod.store.tables.Tables.Part;
 
 /**
@@ -19,9 +20,17 @@ public final class KeyRecord {
   private final Bytes head;
   private final @Nullable LongValue tail;
 
+  // Each access to a key needs these, so they are decoded once.
+  private final boolean isPresent;
+  private final boolean mayHaveFieldTimes;
+  private final long expiresAt;
+
   private KeyRecord(Bytes head, @Nullable LongValue tail) {
     this.head = head;
     this.tail = tail;
+    this.isPresent = head.size() > 0;
+    this.mayHaveFieldTimes = StoredValue.mayHaveFieldTimes(head);
+    this.expiresAt = isPresent ? StoredValue.expiresAt(head) : Lifetime.NEVER;
   }
 
   /** Keeps a short record, and copies a long one into pages. */
@@ -57,7 +66,22 @@ public final class KeyRecord {
   }
 
   public boolean isPresent() {
-    return head.size() > 0;
+    return isPresent;
+  }
+
+  /** The time in the log at which the key expires, or {@link Lifetime#NEVER}. */
+  public long expiresAt() {
+    return expiresAt;
+  }
+
+  /** The same for the first field of a hash. */
+  public long firstFieldExpiry() {
+    return mayHaveFieldTimes ? StoredValue.firstFieldExpiry(head) : Lifetime.NEVER;
+  }
+
+  /** Whether the key or one of its fields may ever expire. */
+  public boolean mayExpire() {
+    return expiresAt != Lifetime.NEVER || mayHaveFieldTimes;
   }
 
   /**

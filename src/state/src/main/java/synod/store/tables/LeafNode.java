@@ -248,7 +248,7 @@ final class LeafNode implements BPlusTree.Node {
 
   /** The size of the page's content. */
   private int bytes() {
-    return start(count);
+    return (int) entries[count];
   }
 
   /** The size of all records, in the layout of {@link Records}. */
@@ -258,14 +258,14 @@ final class LeafNode implements BPlusTree.Node {
 
   /** The heap memory that the leaf takes, with room for its first key in the parent. */
   long memory() {
-    int separator = count == 0 ? 0 : keyLength(0);
+    int separator = count == 0 ? 0 : (int) INT.get(page, 0);
     long arrays = page.length + (long) entries.length * Long.BYTES;
     return LEAF_OVERHEAD + separator + arrays + (longValue == null ? 0 : longValue.memory());
   }
 
   /** See {@link Tables#regionWaste}. */
-  long regionWaste() {
-    return recordBytes() > LARGE_RECORD ? HeapPlan.wasteInRegions(recordBytes()) : 0;
+  static long regionWaste(int recordBytes) {
+    return recordBytes > LARGE_RECORD ? HeapPlan.wasteInRegions(recordBytes) : 0;
   }
 
   @Override
@@ -328,15 +328,8 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   int compare(int record, byte[] key) {
-    return Arrays.compareUnsigned(page, keyAt(record), valueAt(record), key, 0, key.length);
-  }
-
-  /** Whether there is such a record, with this key and a short value of this length. */
-  boolean holds(int record, byte[] key, int valueBytes) {
-    return record < count
-        && longValue == null
-        && valueBytes(record) == valueBytes
-        && compare(record, key) == 0;
+    int at = keyAt(record);
+    return Arrays.compareUnsigned(page, at, endOfKey(at), key, 0, key.length);
   }
 
   byte[] key(int record) {
@@ -380,11 +373,15 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   private int keyAt(int record) {
-    return start(record) + HEADER;
+    return (int) entries[record] + HEADER;
   }
 
   private int valueAt(int record) {
-    return keyAt(record) + keyLength(record);
+    return endOfKey(keyAt(record));
+  }
+
+  private int endOfKey(int keyAt) {
+    return keyAt + (int) INT.get(page, keyAt - HEADER);
   }
 
   // ---------------------------------------------------------------- changes
@@ -437,9 +434,20 @@ final class LeafNode implements BPlusTree.Node {
     System.arraycopy(head, 0, page, at, head.length);
   }
 
-  /** The same for a short value of the same length. The page stays. */
-  void overwrite(int record, byte[] value) {
-    System.arraycopy(value, 0, page, valueAt(record), value.length);
+  /** Replaces a short value in place, if this record has the key and a value of the same length. */
+  boolean overwrite(int record, byte[] key, byte[] value) {
+    if (record >= count || longValue != null) {
+      return false;
+    }
+    int keyAt = keyAt(record);
+    int valueAt = endOfKey(keyAt);
+    boolean fits =
+        start(record + 1) - valueAt == value.length
+            && Arrays.equals(page, keyAt, valueAt, key, 0, key.length);
+    if (fits) {
+      System.arraycopy(value, 0, page, valueAt, value.length);
+    }
+    return fits;
   }
 
   private void setTail(@Nullable LongValue next) {

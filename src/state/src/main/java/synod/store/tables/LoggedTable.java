@@ -21,6 +21,7 @@ public final class LoggedTable {
   private final Tables tables;
   private final Table table;
   private final Undo undo;
+  private final Prices.Steps prices;
 
   /** Null until the first change. */
   private Undo.@Nullable Charges charges;
@@ -28,24 +29,28 @@ public final class LoggedTable {
   /** The key of the last search. A command mostly reads a record and then changes it. */
   private @Nullable Bytes sought;
 
-  private Optional<Found> found = Optional.empty();
+  private Optional<Bytes> found = Optional.empty();
+  private @Nullable Place place;
 
   private long digestChange;
   private long visited;
-  private long searches;
+
+  /** The work so far, without that for the copied {@link #bytes}. */
+  private long steps;
+
   private long bytes;
-  private long cut;
   private long written;
 
   public LoggedTable(Tables tables, Table table, Undo undo) {
     this.tables = tables;
     this.table = table;
     this.undo = undo;
+    this.prices = undo.prices().steps();
   }
 
   /** The size of a record in bytes; 0 if there is none. */
   public static int sizeOf(Optional<Bytes> record) {
-    return record.isPresent() ? record.get().size() : 0;
+    return record.orElse(Bytes.EMPTY).size();
   }
 
   // ---------------------------------------------------------------- counts
@@ -62,11 +67,7 @@ public final class LoggedTable {
 
   /** What all searches, scans and changes have cost, in steps of a script. */
   public long work() {
-    Prices.Steps steps = undo.prices().steps();
-    return steps.visit() * visited
-        + steps.search() * searches
-        + bytes / steps.copiedBytesPerStep()
-        + cut;
+    return steps + bytes / prices.copiedBytesPerStep();
   }
 
   /** The memory of all records that were put, in bytes. */
@@ -76,19 +77,19 @@ public final class LoggedTable {
 
   /** Adds a search that copies so many bytes to the {@link #work}. */
   public void countSearch(int copied) {
-    searches++;
-    worked(undo.prices().steps().search(), copied);
+    worked(prices.search(), copied);
   }
 
   /** The same for a record that a scan visits. */
   public void countVisit(Bytes key, int valueBytes) {
     visited++;
-    worked(undo.prices().steps().visit(), key.size() + valueBytes);
+    worked(prices.visit(), key.size() + valueBytes);
   }
 
-  private void worked(int steps, int copied) {
+  private void worked(int price, int copied) {
+    steps += price;
     bytes += copied;
-    undo.budget().worked(steps + (long) copied / undo.prices().steps().copiedBytesPerStep());
+    undo.budget().worked(price + (long) copied / prices.copiedBytesPerStep());
   }
 
   // ---------------------------------------------------------------- searches
@@ -100,12 +101,13 @@ public final class LoggedTable {
 
   public Optional<Bytes> get(Bytes key) {
     if (!wasSought(key)) {
-      found = tables.find(table, key);
+      Found record = tables.find(table, key).orElse(null);
+      found = record == null ? Optional.empty() : Optional.of(record.value());
+      place = record == null ? null : record.place();
       sought = key;
     }
-    Optional<Bytes> value = found.map(Found::value);
-    countSearch(sizeOf(value));
-    return value;
+    countSearch(sizeOf(found));
+    return found;
   }
 
   /** The number of records before a key. */
@@ -181,7 +183,7 @@ public final class LoggedTable {
       cutRange(first, last);
     }
     countSearch(0);
-    cut += before - size();
+    steps += before - size();
   }
 
   /** Deletes {@code count} records from a rank on. They must exist, and be at least one. */
@@ -238,8 +240,8 @@ public final class LoggedTable {
   private Optional<Bytes> write(Bytes key, Optional<Bytes> next) {
     Optional<Bytes> last;
     if (wasSought(key)) {
-      last = found.map(Found::value);
-      tables.set(table, key, next, found.isPresent() ? found.get().place() : null);
+      last = found;
+      tables.set(table, key, next, place);
     } else {
       last = tables.exchange(table, key, next);
     }
@@ -254,6 +256,7 @@ public final class LoggedTable {
 
   private void forgetSearch() {
     sought = null;
+    place = null;
     found = Optional.empty();
   }
 

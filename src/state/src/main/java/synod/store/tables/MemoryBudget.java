@@ -79,6 +79,11 @@ public final class MemoryBudget {
     watcher = other;
   }
 
+  /** A read has dropped all its records. */
+  public void releaseAll() {
+    release(0, 0);
+  }
+
   /** By how many bytes the {@link Footprint} of the state has grown; negative if it has shrunk. */
   public long growth() {
     return growth;
@@ -86,7 +91,7 @@ public final class MemoryBudget {
 
   /** The bytes that the slot needs in addition to the state before it. */
   public long needed() {
-    return loaded + held + Math.max(0, growth);
+    return loaded + held + (growth > 0 ? growth : 0);
   }
 
   /** The bytes that the slot holds until it ends. */
@@ -126,7 +131,7 @@ public final class MemoryBudget {
     }
   }
 
-  /** The slot writes a key, or takes back a change. Nobody pays for that, but it takes time. */
+  /** The slot writes a key, or takes back a change. No command is charged, but it takes time. */
   public void wrote() {
     progress(steps, prices.steps().search());
   }
@@ -185,6 +190,16 @@ public final class MemoryBudget {
     growth += Footprint.of(keyBytes, nextBytes) - Footprint.of(keyBytes, lastBytes);
   }
 
+  /** The same for the record of a key, which may be missing before or after. */
+  public void resize(int keyBytes, KeyRecord last, KeyRecord next) {
+    int lastBytes = last.size();
+    int nextBytes = next.size();
+    if (lastBytes != nextBytes) {
+      count(last.isPresent() ? -1 : 0, keyBytes, lastBytes);
+      count(next.isPresent() ? 1 : 0, keyBytes, nextBytes);
+    }
+  }
+
   /** Stored records with this {@link Footprint} are deleted. */
   void shrink(long footprint) {
     growth -= footprint;
@@ -222,16 +237,25 @@ public final class MemoryBudget {
   /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
   void check(long undoBytes) {
     long all = needed() + lent + undoBytes;
-    mostNeeded = Math.max(mostNeeded, all);
+    if (all > mostNeeded) {
+      mostNeeded = all;
+    }
+    if (all > room) {
+      checkExcess(all);
+    }
+    if (all >= nextReport) {
+      nextReport = all + STEP;
+      watcher.grown(this);
+    }
+  }
+
+  /** Removals and small commands may exceed the limit a little. */
+  private void checkExcess(long all) {
     long own = all - beforeCommand;
     long beyond =
         all - room - Math.min(reserve, prices.heap().creditPerRemoved() * Math.max(0, -growth));
     if (beyond > 0 && (own > prices.heap().smallCommand() || beyond > room / 8)) {
       throw own > room - room / 8 ? LimitExceeded.ofHeap(room) : LimitExceeded.ofSlot();
-    }
-    if (all >= nextReport) {
-      nextReport = all + STEP;
-      watcher.grown(this);
     }
   }
 }

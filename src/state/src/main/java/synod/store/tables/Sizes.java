@@ -7,14 +7,6 @@ final class Sizes {
   long footprint;
   long unshared;
 
-  void add(int sign, Table table, BPlusTree tree) {
-    int copies = table == Table.SESSIONS || table == Table.ANSWERS ? 2 : 1;
-    memory += sign * tree.memory();
-    regionWaste += sign * tree.regionWaste();
-    footprint += sign * tree.footprint() * copies;
-    unshared += sign * tree.unshared();
-  }
-
   Sizes copy() {
     Sizes copy = new Sizes();
     copy.memory = memory;

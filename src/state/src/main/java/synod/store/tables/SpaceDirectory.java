@@ -45,6 +45,12 @@ public final class SpaceDirectory {
   public record Owner(int database, long leastVersion) {
     /** The database was flushed, and later slots delete the keys. */
     public static final Owner NONE = new Owner(-1, 0);
+
+    private static final Owner FIRST = new Owner(0, 0);
+
+    public boolean isNone() {
+      return database == NONE.database;
+    }
   }
 
   /** How many keys a database has, and how many of them expire. */
@@ -102,7 +108,8 @@ public final class SpaceDirectory {
 
   /** Whether later slots have keys of a flushed database to delete. */
   public static boolean hasDropped(Tables tables) {
-    return new SpaceDirectory(tables, new Undo()).droppedAfter(-1).isPresent();
+    return tables.size(Table.SPACES) > 0
+        && new SpaceDirectory(tables, new Undo()).droppedAfter(-1).isPresent();
   }
 
   /** How many stored keys belong to no database, according to this record of the table. */
@@ -113,14 +120,16 @@ public final class SpaceDirectory {
   // ---------------------------------------------------------------- reads
 
   public Space spaceOf(int database) {
-    return new Space((int) number(SPACE, database, database));
+    int id = isEmpty() ? database : (int) number(SPACE, database, database);
+    return id == 0 ? Space.FIRST : new Space(id);
   }
 
   public Owner ownerOf(Space space) {
-    Optional<ByteReader> record = get(OWNER, space.id());
-    return record.isPresent()
-        ? new Owner((int) record.get().readLong(), record.get().readLong())
-        : new Owner(space.id(), 0);
+    ByteReader record = get(OWNER, space.id()).orElse(null);
+    if (record != null) {
+      return new Owner((int) record.readLong(), record.readLong());
+    }
+    return space.isFirst() ? Owner.FIRST : new Owner(space.id(), 0);
   }
 
   private long expiring(Space space) {

@@ -147,6 +147,10 @@ public record StateSummary(
   // ---------------------------------------------------------------- the record in the state
 
   public void stage(Changes changes) {
+    changes.setSummary(this);
+  }
+
+  Bytes encode() {
     int format = format();
     ByteWriter record = new ByteWriter(size(format)).putByte(format);
     record.putLong(applied).putLong(chain).putLong(keys).putLong(digest).putLong(time());
@@ -160,18 +164,23 @@ public record StateSummary(
     if (format >= FORMAT) {
       record.putLong(logTime.keeper().round()).putInt(logTime.keeper().replica().number());
     }
-    changes.put(Table.STATE, KEY, record.done());
+    return record.done();
   }
 
   /** The oldest format that holds this summary, so that the version of its level can read it. */
   private int format() {
-    if (level >= Level.RUNS) {
+    if (hasNewestFormat()) {
       return FORMAT;
     }
     if (level == Level.FIRST) {
       return FORMAT_WITHOUT_LEVEL;
     }
     return lastTime.equals(LastTime.NONE) ? FORMAT_WITH_LEVEL : FORMAT_WITH_LAST_TIME;
+  }
+
+  /** The records of all such summaries have the same length. */
+  boolean hasNewestFormat() {
+    return level >= Level.RUNS;
   }
 
   private static int size(int format) {

@@ -10,6 +10,7 @@ import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
 
 /**
  * The record of a key in {@link Table#DATA}.
@@ -103,43 +104,64 @@ public final class StoredValue {
     private static final int BYTES = 2 * Long.BYTES + 1;
   }
 
-  /** All that precedes the value. The highest bit of {@code version} is as in the record. */
-  private record Header(long version, Expiry expiry, long token, boolean isLock) {
-    static Header read(ByteReader from) {
-      long version = from.readLong();
-      long expiry = from.readLong();
-      boolean hasToken = expiry < 0;
-      long timeOfDay = 0;
-      int mark = 0;
-      if (hasToken && from.peekByte() >= MARK) {
-        mark = from.readByte();
-        hasToken = (mark & MARK_OF_TOKEN) != 0;
-        timeOfDay = from.readVarint();
-      }
-      long token = hasToken ? from.readLong() : version & Long.MAX_VALUE;
-      return new Header(
-          version, new Expiry(timeIn(expiry), timeOfDay), token, (mark & MARK_OF_LOCK) != 0);
+  /**
+   * Begins a record with its header.
+   *
+   * @param version with the highest bit as in the record
+   */
+  private static ByteWriter begin(
+      long version, Expiry expiry, long token, int marks, int valueBytes) {
+    boolean hasToken = token != (version & Long.MAX_VALUE);
+    int more = hasToken ? Long.BYTES : 0;
+    boolean hasMark = marks != 0 || expiry.hasTimeOfDay();
+    more += hasMark ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
+    long at = expiry.isNever() ? NO_EXPIRY : expiry.at();
+    ByteWriter record = new ByteWriter(HEADER + more + valueBytes);
+    record.putLong(version).putLong(more > 0 ? at | Long.MIN_VALUE : at);
+    if (hasMark) {
+      record.putByte(MARK + (hasToken ? MARK_OF_TOKEN : 0) + marks);
+      record.varint(expiry.timeOfDay());
     }
+    return hasToken ? record.putLong(token) : record;
+  }
 
-    /** Begins a record whose value has this many bytes. */
-    ByteWriter write(int valueBytes) {
-      return write(valueBytes, isLock ? MARK_OF_LOCK : 0);
+  /** The mark of a record. Without one: {@link #MARK_OF_TOKEN} if a token follows, or else 0. */
+  private static int marks(byte[] record) {
+    boolean hasMore = record.length > Long.BYTES && record[Long.BYTES] < 0;
+    if (record.length < HEADER + (hasMore ? 1 : 0)) {
+      throw truncated(record);
     }
+    if (!hasMore) {
+      return 0;
+    }
+    return record[HEADER] < 0 ? record[HEADER] & 0xff : MARK_OF_TOKEN;
+  }
 
-    ByteWriter write(int valueBytes, int marks) {
-      boolean hasToken = token != (version & Long.MAX_VALUE);
-      int more = hasToken ? Long.BYTES : 0;
-      boolean hasMark = marks != 0 || expiry.hasTimeOfDay();
-      more += hasMark ? 1 + ByteWriter.varintSize(expiry.timeOfDay()) : 0;
-      long at = expiry.isNever() ? NO_EXPIRY : expiry.at();
-      ByteWriter record = new ByteWriter(HEADER + more + valueBytes);
-      record.putLong(version).putLong(more > 0 ? at | Long.MIN_VALUE : at);
-      if (hasMark) {
-        record.putByte(MARK + (hasToken ? MARK_OF_TOKEN : 0) + marks);
-        record.varint(expiry.timeOfDay());
+  /** Skips the header without decoding it. A command reads single fields of it many times. */
+  private static int startOfValue(byte[] record) {
+    int marks = marks(record);
+    int at = HEADER;
+    if (marks >= MARK) {
+      // The mark has its highest bit set, like each byte of the varint but the last.
+      while (at < record.length && record[at] < 0) {
+        at++;
       }
-      return hasToken ? record.putLong(token) : record;
+      at++;
     }
+    at += (marks & MARK_OF_TOKEN) != 0 ? Long.BYTES : 0;
+    if (at > record.length) {
+      throw truncated(record);
+    }
+    return at;
+  }
+
+  private static ByteReader atValue(Bytes record) {
+    byte[] array = record.array();
+    return ByteReader.of(array, startOfValue(array), array.length);
+  }
+
+  private static MalformedException truncated(byte[] record) {
+    return new MalformedException("the record of a key is truncated at byte " + record.length);
   }
 
   /** The version that a command writes. Positions begin at 0. */
@@ -166,8 +188,7 @@ public final class StoredValue {
     boolean isList = elements.type() == DataType.LIST;
     FieldTimes times = elements.times();
     int more = isList ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
-    ByteWriter value =
-        new Header(version | Long.MIN_VALUE, expiry, token, false).write(1 + 2 * Long.BYTES + more);
+    ByteWriter value = begin(version | Long.MIN_VALUE, expiry, token, 0, 1 + 2 * Long.BYTES + more);
     value.putByte(TYPES.indexOf(elements.type())).putLong(elements.id()).putLong(elements.size());
     if (isList) {
       ListPlaces list = elements.list();
@@ -181,29 +202,25 @@ public final class StoredValue {
 
   /** Encodes other elements with the expiry and the token of a record. */
   public static Bytes withElements(Bytes record, long version, ElementsInfo elements) {
-    Header old = Header.read(ByteReader.of(record));
-    return encode(version, old.expiry(), old.token(), elements);
+    return encode(version, expiry(record), token(record), elements);
   }
 
   private static Bytes encode(long version, Expiry expiry, long token, Bytes value) {
-    return new Header(version, expiry, token, false).write(value.size()).raw(value).done();
+    return begin(version, expiry, token, 0, value.size()).raw(value).done();
   }
 
   /** Encodes the same value with another version and expiry. */
   public static Bytes withExpiry(Bytes record, long version, Expiry expiry) {
-    Header old = Header.read(ByteReader.of(record));
-    return old.isLock()
-        ? lock(version, expiry, old.token(), value(record))
-        : encode(record, version, expiry, old.token());
+    return withHeader(record, version, expiry, token(record), marks(record.array()) & MARK_OF_LOCK);
   }
 
   /** Encodes a lock: a string that is never evicted, until it gets another value or name. */
   public static Bytes lock(long version, Expiry expiry, long token, Bytes owner) {
-    return new Header(version, expiry, token, true).write(owner.size()).raw(owner).done();
+    return begin(version, expiry, token, MARK_OF_LOCK, owner.size()).raw(owner).done();
   }
 
   public static boolean isLock(Bytes record) {
-    return Header.read(ByteReader.of(record)).isLock();
+    return (marks(record.array()) & MARK_OF_LOCK) != 0;
   }
 
   /** Encodes the string of a record with a part replaced. */
@@ -228,8 +245,8 @@ public final class StoredValue {
    * hashed, so an upgrade need not stop all replicas to hash their long strings again.
    */
   public static Bytes summed(Bytes header) {
-    Header old = Header.read(ByteReader.of(header));
-    return old.write(0, MARK_OF_SUM + (old.isLock() ? MARK_OF_LOCK : 0)).done();
+    int marks = MARK_OF_SUM + (isLock(header) ? MARK_OF_LOCK : 0);
+    return begin(version(header), expiry(header), token(header), marks, 0).done();
   }
 
   /** Whether the record of a long string that begins at this index has that mark. */
@@ -244,28 +261,21 @@ public final class StoredValue {
     if (to - from <= LongValue.PAGE || !isSummed(array, from)) {
       return Optional.empty();
     }
-    ByteReader record = ByteReader.of(array, from, to);
-    Header.read(record);
-    return Optional.of(Bytes.of(Arrays.copyOfRange(array, from, to - record.remaining())));
+    byte[] first = Arrays.copyOfRange(array, from, from + MAX_HEADER);
+    return Optional.of(Bytes.of(Arrays.copyOf(first, startOfValue(first))));
   }
 
   /** Where the value of a string begins. The first {@link #MAX_HEADER} bytes of the record tell. */
   public static int startOfString(Bytes record) {
-    return record.size() - atString(record).remaining();
-  }
-
-  private static ByteReader atString(Bytes record) {
     if (!isString(record)) {
       throw CommandError.wrongType();
     }
-    ByteReader from = ByteReader.of(record);
-    Header.read(from);
-    return from;
+    return startOfValue(record.array());
   }
 
   /** Encodes the same value for another key. Its token is greater than all that the key had. */
   public static Bytes renamed(Bytes record, long version) {
-    return encode(record, version, expiry(record), version);
+    return withHeader(record, version, expiry(record), version, 0);
   }
 
   /** Encodes a copy of a value that is not a string. Its elements have another id. */
@@ -275,15 +285,19 @@ public final class StoredValue {
     return encode(version, expiry(record), version, copy);
   }
 
-  private static Bytes encode(Bytes record, long version, Expiry expiry, long token) {
-    return elements(record)
-        .map(elements -> encode(version, expiry, token, elements))
-        .orElseGet(() -> encode(version, expiry, token, value(record)));
+  private static Bytes withHeader(
+      Bytes record, long version, Expiry expiry, long token, int marks) {
+    Bytes value = atValue(record).readRest();
+    long withType = isString(record) ? version : version | Long.MIN_VALUE;
+    return begin(withType, expiry, token, marks, value.size()).raw(value).done();
   }
 
   /** Grows with every new value of a key. */
   public static long token(Bytes record) {
-    return Header.read(ByteReader.of(record)).token();
+    byte[] array = record.array();
+    return (marks(array) & MARK_OF_TOKEN) == 0
+        ? version(record)
+        : ByteReader.longAt(record, startOfValue(array) - Long.BYTES);
   }
 
   public static long version(Bytes record) {
@@ -291,11 +305,15 @@ public final class StoredValue {
   }
 
   public static boolean isString(Bytes record) {
-    return ByteReader.longAt(record, 0) >= 0;
+    byte[] array = record.array();
+    if (array.length < Long.BYTES) {
+      throw truncated(array);
+    }
+    return array[0] >= 0;
   }
 
   public static DataType type(Bytes record) {
-    return elements(record).map(ElementsInfo::type).orElse(DataType.STRING);
+    return isString(record) ? DataType.STRING : atValue(record).readOneOf(TYPES);
   }
 
   /** Empty if the value is a string. */
@@ -303,8 +321,7 @@ public final class StoredValue {
     if (isString(record)) {
       return Optional.empty();
     }
-    ByteReader from = ByteReader.of(record);
-    Header.read(from);
+    ByteReader from = atValue(record);
     DataType type = from.readOneOf(TYPES);
     long id = from.readLong();
     long size = from.readLong();
@@ -321,18 +338,19 @@ public final class StoredValue {
 
   /** When the first field of a hash expires; {@link Lifetime#NEVER} for all other values. */
   public static long firstFieldExpiry(Bytes record) {
-    return hasFieldTimes(record)
+    return mayHaveFieldTimes(record)
         ? elements(record).orElseThrow().times().earliest()
         : Lifetime.NEVER;
   }
 
-  private static boolean hasFieldTimes(Bytes record) {
+  /** False if the value certainly has no fields that expire. */
+  static boolean mayHaveFieldTimes(Bytes record) {
     return record.size() >= FieldTimes.LEAST_RECORD && !isString(record);
   }
 
   /** Whether the value is a hash whose fields have all expired. */
   private static boolean hasLostAllFields(Bytes record, long now) {
-    if (!hasFieldTimes(record)) {
+    if (!mayHaveFieldTimes(record)) {
       return false;
     }
     ElementsInfo hash = elements(record).orElseThrow();
@@ -340,22 +358,23 @@ public final class StoredValue {
   }
 
   public static Expiry expiry(Bytes record) {
-    return Header.read(ByteReader.of(record)).expiry();
+    byte[] array = record.array();
+    long at = expiresAt(record);
+    if (marks(array) >= MARK) {
+      return new Expiry(at, ByteReader.of(array, HEADER + 1, array.length).readVarint());
+    }
+    return at == Lifetime.NEVER ? Expiry.NONE : Expiry.inLog(at);
   }
 
   /** The time in the log of {@link #expiry}. */
   public static long expiresAt(Bytes record) {
-    return timeIn(ByteReader.longAt(record, Long.BYTES));
-  }
-
-  private static long timeIn(long expiry) {
-    long at = expiry & Long.MAX_VALUE;
+    long at = ByteReader.longAt(record, Long.BYTES) & Long.MAX_VALUE;
     return at == NO_EXPIRY ? Lifetime.NEVER : at;
   }
 
   /** The value of a string. */
   public static Bytes value(Bytes record) {
-    return atString(record).readRest();
+    return Bytes.of(Arrays.copyOfRange(record.array(), startOfString(record), record.size()));
   }
 
   /**

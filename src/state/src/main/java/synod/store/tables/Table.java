@@ -63,6 +63,9 @@ public enum Table {
   private final int code;
   private final long seed;
 
+  @SuppressWarnings("EnumOrdinal") // the order is not stored
+  private final int bit = 1 << ordinal();
+
   Table(int code) {
     this.code = code;
     this.seed = Hash64.mix(0, Bytes.utf8(name()));
@@ -85,6 +88,11 @@ public enum Table {
   /** Makes the hashes of equal records in different tables differ. */
   long seed() {
     return seed;
+  }
+
+  /** Identifies the table in a bit set. */
+  int bit() {
+    return bit;
   }
 
   /** Whether its records are {@link StoredValue}s. */

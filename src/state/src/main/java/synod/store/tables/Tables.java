@@ -31,8 +31,15 @@ public final class Tables {
 
   private final List<FrozenLeaves> readers = new ArrayList<>();
 
-  /** The record of {@link Table#STATE}, once it was decoded. Each read needs it. */
+  /**
+   * A write-back cache for the record of {@link Table#STATE}. Each slot replaces the summary and
+   * each read needs it, but few readers need its bytes. {@link #tree} writes it back, and {@link
+   * #edit} drops it.
+   */
   private @Nullable StateSummary summary;
+
+  /** The tree has an older summary of the same length, so the sizes of the state are exact. */
+  private boolean isSummaryDirty;
 
   /** Each write asks for them, so they are counted at each commit and read without the lock. */
   private volatile Sizes sizes = new Sizes();
@@ -85,6 +92,9 @@ public final class Tables {
   /** The caller holds the lock. */
   @SuppressWarnings("EnumOrdinal") // the order is not stored
   BPlusTree tree(Table table) {
+    if (table == Table.STATE && isSummaryDirty) {
+      writeSummary(summary());
+    }
     return trees[table.ordinal()];
   }
 
@@ -94,23 +104,22 @@ public final class Tables {
     trees[table.ordinal()] = tree;
   }
 
-  @SuppressWarnings("EnumOrdinal")
-  private static int bitOf(Table table) {
-    return 1 << table.ordinal();
-  }
-
   /** Each change of a tree gets it here. The caller holds the lock. */
   @SuppressWarnings("NonAtomicVolatileUpdate")
   private BPlusTree edit(Table table) {
-    int bit = bitOf(table);
+    BPlusTree tree = tree(table);
+    int bit = table.bit();
     if ((edited & bit) == 0) {
       edited |= bit;
-      ofUnedited.add(-1, table, tree(table));
+      tree.addTo(ofUnedited, -1, table);
       if ((filled & bit) == 0) {
         filled |= bit;
       }
     }
-    return tree(table);
+    if (table == Table.STATE) {
+      summary = null;
+    }
+    return tree;
   }
 
   // ---------------------------------------------------------------- reads
@@ -199,11 +208,11 @@ public final class Tables {
    *
    * @throws TooLongForLock if they go on after that
    */
-  public synchronized <T> T readWithin(long steps, Function<Tables, T> reads) {
+  public synchronized <T> T readWithin(long steps, Supplier<T> reads) {
     requireWhole();
     allowance.limitTo(steps);
     try {
-      return reads.apply(this);
+      return reads.get();
     } finally {
       allowance.lift();
     }
@@ -258,7 +267,7 @@ public final class Tables {
 
   /** The number of records in a table. */
   public long size(Table table) {
-    if ((filled & bitOf(table)) == 0) {
+    if ((filled & table.bit()) == 0) {
       return 0;
     }
     synchronized (this) {
@@ -323,7 +332,7 @@ public final class Tables {
   /** The same with the changes since the last commit. */
   public synchronized long footprintWithinSlot() {
     Sizes all = new Sizes();
-    ALL.forEach(table -> all.add(1, table, tree(table)));
+    ALL.forEach(table -> tree(table).addTo(all, 1, table));
     return all.footprint + sessionObjects();
   }
 
@@ -341,12 +350,13 @@ public final class Tables {
 
   /** Renews all that is derived from the trees. */
   private void changed() {
-    summary = null;
     int withRecords = filled & ~edited;
     for (; edited != 0; edited &= edited - 1) {
-      Table table = ALL.get(Integer.numberOfTrailingZeros(edited));
-      ofUnedited.add(1, table, tree(table));
-      withRecords |= tree(table).size() > 0 ? bitOf(table) : 0;
+      int index = Integer.numberOfTrailingZeros(edited);
+      Table table = ALL.get(index);
+      BPlusTree tree = trees[index];
+      tree.addTo(ofUnedited, 1, table);
+      withRecords |= tree.size() > 0 ? table.bit() : 0;
     }
     if (withRecords != filled) {
       filled = withRecords;
@@ -382,13 +392,35 @@ public final class Tables {
 
   /** Writes these records too, and renews the summary and the sizes of the state. */
   public synchronized void commit(Changes changes) {
-    for (Changes.Change change : changes.all()) {
-      write(change.table(), change.key(), change.value().orElse(null), null);
+    List<Changes.Change> records = changes.all();
+    for (int i = 0, count = records.size(); i < count; i++) {
+      Changes.Change change = records.get(i);
+      write(change.table(), change.key(), change.value(), null);
+    }
+    StateSummary next = changes.summary();
+    if (next != null) {
+      setSummary(next);
     }
     changed();
     for (int i = 0; i < readers.size(); i++) {
       readers.get(i).committed(footprint());
     }
+  }
+
+  private void setSummary(StateSummary next) {
+    edits++;
+    if (summary != null && summary.hasNewestFormat() && next.hasNewestFormat()) {
+      summary = next;
+      isSummaryDirty = true;
+    } else {
+      writeSummary(next);
+    }
+  }
+
+  private void writeSummary(StateSummary next) {
+    isSummaryDirty = false;
+    edit(Table.STATE).put(StateSummary.KEY, next.encode(), Removal.UNSEEN);
+    summary = next;
   }
 
   /**

@@ -1,9 +1,10 @@
 package synod.store.tables;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
@@ -15,13 +16,20 @@ import synod.commands.CommandLimits;
  * The log is empty between two commands.
  */
 public final class Undo {
+  private static final Runnable[] EMPTY = {};
+
   private final Rules rules;
   private final Tariff tariff;
   private final MemoryBudget budget;
-  private final List<Runnable> actions;
+  private final int bytesPerAction;
 
-  /** Those of the actions that go when their effect has succeeded, the innermost last. */
-  private final List<Passing> passing = new ArrayList<>(0);
+  /** A stack of {@link #count} actions. A read leaves it empty. */
+  private Runnable[] actions = EMPTY;
+
+  private int count;
+
+  /** The last of the actions that are dropped when their effect has succeeded. */
+  private @Nullable Passing passing;
 
   private int depth;
 
@@ -103,6 +111,7 @@ public final class Undo {
 
   private final class Passing implements Runnable {
     private final int ofDepth = depth;
+    private final @Nullable Passing previous = passing;
     private final int price;
     private final long size;
     private Runnable action;
@@ -130,7 +139,7 @@ public final class Undo {
   public Undo(Rules rules, Tariff tariff) {
     this.rules = rules;
     this.tariff = tariff;
-    this.actions = new ArrayList<>(tariff == Tariff.READ_ONLY ? 0 : 16);
+    this.bytesPerAction = rules.prices().heap().undoAction();
     this.budget = new MemoryBudget(rules.prices());
   }
 
@@ -182,7 +191,12 @@ public final class Undo {
    * @param size of the old value that the action keeps
    */
   public void add(long size, Runnable action) {
-    actions.add(action);
+    if (count == actions.length) {
+      Runnable[] larger = new Runnable[count + count / 2 + 6];
+      System.arraycopy(actions, 0, larger, 0, count);
+      actions = larger;
+    }
+    actions[count++] = action;
     added++;
     bytes += size;
     if (bytes > maxBytes) {
@@ -193,7 +207,7 @@ public final class Undo {
 
   /** Throws {@link LimitExceeded} if the slot has no room for itself and this log. */
   public void checkBudget() {
-    budget.check(bytes + charged + (long) prices().heap().undoAction() * actions.size());
+    budget.check(bytes + charged + (long) bytesPerAction * count);
   }
 
   /** The same for the one action that pays for a change, however many take it back. */
@@ -224,13 +238,14 @@ public final class Undo {
    */
   public void addPassing(int price, long size, Runnable action) {
     Passing entry = new Passing(price, size, action);
-    passing.add(entry);
+    passing = entry;
     addCharged(price, size, entry);
   }
 
   private void dropPassing() {
-    while (!passing.isEmpty() && passing.get(passing.size() - 1).ofDepth == depth) {
-      passing.remove(passing.size() - 1).drop();
+    while (passing != null && passing.ofDepth == depth) {
+      passing.drop();
+      passing = passing.previous;
     }
   }
 
@@ -239,20 +254,20 @@ public final class Undo {
    */
   private void compactFrom(int first) {
     int kept = first;
-    for (int place = first; place < actions.size(); place++) {
-      Runnable action = actions.get(place);
+    for (int place = first; place < count; place++) {
+      Runnable action = actions[place];
       if (action instanceof Release release && release.isDue()) {
         release.run();
       } else if (!(action instanceof Passing entry && entry.isDropped)) {
-        if (kept < place) {
-          actions.set(kept, action);
-        }
-        kept++;
+        actions[kept++] = action;
       }
     }
-    while (actions.size() > kept) {
-      actions.remove(actions.size() - 1);
-    }
+    truncate(kept);
+  }
+
+  private void truncate(int kept) {
+    Arrays.fill(actions, kept, count, null);
+    count = kept;
   }
 
   /**
@@ -260,14 +275,14 @@ public final class Undo {
    * before them must take back all of these changes.
    */
   public Runnable forgetLater() {
-    int count = actions.size();
+    int lastCount = count;
     long lastBytes = bytes;
     long lastCharged = charged;
     long lastBalance = balance;
     long loaded = budget.loaded();
     long held = budget.held();
     return () -> {
-      while (actions.size() > count) {
+      while (count > lastCount) {
         takeLast();
       }
       bytes = lastBytes;
@@ -278,15 +293,16 @@ public final class Undo {
   }
 
   private Runnable takeLast() {
-    Runnable last = actions.remove(actions.size() - 1);
+    Runnable last = actions[count - 1];
+    truncate(count - 1);
     if (last instanceof Passing entry && !entry.isDropped) {
-      passing.remove(passing.size() - 1);
+      passing = entry.previous;
     }
     return last;
   }
 
   public <T> T atomically(Supplier<T> effect) {
-    int before = actions.size();
+    int before = count;
     long lastCharged = charged;
     long held = budget.held();
     long growth = budget.growth();
@@ -304,7 +320,7 @@ public final class Undo {
       }
       return result;
     } catch (RuntimeException failure) {
-      while (actions.size() > before) {
+      while (count > before) {
         takeLast().run();
         budget.wrote();
       }
@@ -316,7 +332,7 @@ public final class Undo {
       startOfOuter = lastOuter;
       depth--;
       if (depth == 0) {
-        actions.clear();
+        truncate(0);
         bytes = 0;
         charged = 0;
         balance = 0;
