@@ -13,7 +13,7 @@
   <!-- Programs that depend on synod-core get the protocol, Lua and the state through it. -->
   <artifactId>synod-core</artifactId>
   <name>Synod gateway</name>
-  <description>Keeps a client's command until it is answered, and builds the roles of a replica.</description>
+  <description>Keeps a client's command until it is answered.</description>
 
   <properties>
     <module.name>synod.core</module.name>

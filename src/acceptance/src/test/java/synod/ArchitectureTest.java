@@ -72,7 +72,6 @@ class ArchitectureTest {
     "synod.gateway..",
     "synod.waiting..",
     "synod.subscribers..",
-    "synod.roles..",
     "synod.client.core",
     "synod.tools.diagram..",
     "synod.tools.svg.."
@@ -100,7 +99,6 @@ class ArchitectureTest {
           entry("gateway", "paxos", "commands", "store", "heap"),
           entry("waiting", "paxos", "commands", "store", "gateway"),
           entry("subscribers", "paxos", "commands", "store"),
-          entry("roles", "paxos", "ring", "store", "gateway"),
           entry("config", "heap", "paxos", "store", "gateway"),
           entry("logging", "config"),
           entry("storage", "heap", "paxos", "store"),
@@ -111,7 +109,6 @@ class ArchitectureTest {
               "heap",
               "paxos",
               "ring",
-              "roles",
               "commands",
               "store",
               "gateway",
@@ -448,7 +445,7 @@ class ArchitectureTest {
   void oneFactoryBuildsTheRoles() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("synod.roles")
+        .doNotHaveFullyQualifiedName("synod.replica.RoleFactory")
         .and()
         .doNotBelongToAnyOf(ROLES)
         .should()

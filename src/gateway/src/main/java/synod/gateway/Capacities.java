@@ -2,6 +2,7 @@ package synod.gateway;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import synod.base.Level;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command;
@@ -10,21 +11,28 @@ import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 import synod.store.members.StoredCapacities;
 
-/**
- * What this replica can hold, and what the log says that the members can.
- *
- * @param present of this replica; an operator may change it
- * @param stored those in the state of this replica
- * @param oldMaxCommand the size of a command that replicas of version 0.1 receive
- */
-public record Capacities(
-    Supplier<Capacity> present, Supplier<StoredCapacities> stored, long oldMaxCommand) {
-  /** For a replica that takes whatever it is given, and announces nothing. */
-  public static final Capacities UNLIMITED =
-      new Capacities(Capacity.UNLIMITED, () -> StoredCapacities.NONE);
+/** What this replica can hold, and what the log says that the members can. */
+public final class Capacities {
+  private final Supplier<Capacity> present;
+  private final Supplier<StoredCapacities> stored;
+  private final long oldMaxCommand;
 
-  public Capacities(Capacity own, Supplier<StoredCapacities> stored) {
-    this(() -> own, stored, own.maxCommand());
+  /** The gateway last found this capacity in this state. Both are immutable. */
+  private @Nullable Capacity found;
+
+  private @Nullable StoredCapacities foundIn;
+
+  /** {@code oldMaxCommand}: the size of a command that replicas of version 0.1 receive. */
+  public Capacities(
+      Supplier<Capacity> present, Supplier<StoredCapacities> stored, long oldMaxCommand) {
+    this.present = present;
+    this.stored = stored;
+    this.oldMaxCommand = oldMaxCommand;
+  }
+
+  /** Those in the state of this replica. */
+  public Supplier<StoredCapacities> stored() {
+    return stored;
   }
 
   public Capacity own() {
@@ -49,8 +57,14 @@ public record Capacities(
   /** Empty if the state knows the capacity of this replica, or cannot take it. */
   Optional<Command> announcement(ReplicaId self, MemberView view) {
     Capacity own = own();
-    boolean isKnown = stored.get().of(self).orElse(Capacity.UNLIMITED).equals(own);
-    return isKnown || view.level() < Level.APPLIED_LIMITS || view.epoch().member(self).isEmpty()
+    StoredCapacities state = stored.get();
+    if ((state == foundIn && own.equals(found))
+        || state.of(self).orElse(Capacity.UNLIMITED).equals(own)) {
+      found = own;
+      foundIn = state;
+      return Optional.empty();
+    }
+    return view.level() < Level.APPLIED_LIMITS || view.epoch().member(self).isEmpty()
         ? Optional.empty()
         : Optional.of(new Command.Announce(self, own));
   }

@@ -1,10 +1,9 @@
 package synod.gateway;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import synod.commands.Reply;
 import synod.heap.HeapPlan;
 import synod.paxos.Ballot;
@@ -50,7 +49,7 @@ import synod.store.log.Outcome.NotDone;
  *
  * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
  * continues until the log has settled and saved the outcome. While a replica applies a long slot,
- * timeouts run {@link #SLOWER_WHILE_BUSY} times slower: the outcomes are late, and not in doubt.
+ * timeouts are {@link #BUSY_FACTOR} times as long: the outcomes are late, and not in doubt.
  *
  * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
  * and answers the read once that command is applied. It does the same for a read that has met a key
@@ -82,7 +81,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
-  private static final int SLOWER_WHILE_BUSY = 10;
+  private static final int BUSY_FACTOR = 10;
 
   /** At a replica that is no member, a command ends after this many times the retry time. */
   private static final int LAST_RETRIES = 2;
@@ -94,19 +93,15 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final MemberChange members;
   private final Capacities capacities;
   private final CongestionWindow window = new CongestionWindow();
-  private BusyReplicas busy = BusyReplicas.NONE;
-  private BooleanSupplier leaseAllowsRead = () -> false;
-  private BooleanSupplier isShortOfMemoryForAnswers = () -> false;
-  private BooleanSupplier isWakingUp = () -> false;
+  private final Host host;
   private boolean wasWakingUp;
   private boolean isPaused;
-  private LongSupplier timeUnderLease = () -> 0;
   private Ballot leader = Ballot.NONE;
   private long applied;
   private long now;
 
-  /** So much of the time has not counted for timeouts. */
-  private long excusedMs;
+  /** The time that does not count towards timeouts, because a replica applied a long slot. */
+  private long graceMs;
 
   /** The time of the last answer to a command, or the present time while no command is pending. */
   private long lastAnswer;
@@ -120,7 +115,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** How often in a row the gateway has sent everything again. */
   private int retries;
 
-  /** No announcement begins before this time; the greatest one while one is pending. */
+  /** Earliest time of the next announcement; {@code Long.MAX_VALUE} while one is in flight. */
   private long nextAnnouncement = Long.MIN_VALUE;
 
   /**
@@ -150,8 +145,22 @@ public final class Gateway implements Role<Message.ToGateway> {
     public record Timing(long retryMs, long timeoutMs) {}
   }
 
-  /** {@code view}: whose members an operator can change here. */
-  public Gateway(Settings settings, MemberView view, Capacities capacities) {
+  /** The conditions of the replica that delay requests, or let a read skip the quorum. */
+  public interface Host {
+    /** The gateway does not retry while the leader is busy. */
+    BusyReplicas busyReplicas();
+
+    /** The time of the log, if a lease of this replica allows a read now. */
+    OptionalLong timeUnderLease();
+
+    boolean isShortOfMemoryForAnswers();
+
+    /** Whether the process was paused, and does not know yet which clients have left. */
+    boolean isWakingUp();
+  }
+
+  public Gateway(Settings settings, MemberView view, Capacities capacities, Host host) {
+    this.host = host;
     this.capacities = capacities;
     this.settings = settings;
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
@@ -160,38 +169,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.members = new MemberChange(view);
   }
 
-  /** From now on it sends nothing again while the leader is busy. */
-  public Gateway excusing(BusyReplicas replicas) {
-    busy = replicas;
-    return this;
-  }
-
-  /** From now on commands wait while their answers might find no memory. */
-  public Gateway waitingWhile(BooleanSupplier isShort) {
-    isShortOfMemoryForAnswers = isShort;
-    return this;
-  }
-
-  /** From now on it is told when its process wakes from a pause. */
-  public Gateway wakingUpWhile(BooleanSupplier condition) {
-    isWakingUp = condition;
-    return this;
-  }
-
   /** The state machine of this replica has to call it, or no read can ride on a write. */
   public InterimState.Observer observer() {
     return commands;
-  }
-
-  /**
-   * From now on it answers a read at once if a lease of this replica allows it.
-   *
-   * @param time that of the log, while this replica leads
-   */
-  public Gateway readingUnder(BooleanSupplier lease, LongSupplier time) {
-    timeUnderLease = time;
-    leaseAllowsRead = lease;
-    return this;
   }
 
   @Override
@@ -239,15 +219,14 @@ public final class Gateway implements Role<Message.ToGateway> {
    * outcome is a {@link Confirmation}, the state of this replica is recent enough.
    */
   public void read(Consumer<Outcome> then) {
-    if (leaseAllowsRead.getAsBoolean()) {
-      then.accept(Confirmation.at(timeUnderLease.getAsLong()));
-      return;
-    }
-    if (isFull()) {
+    OptionalLong time = host.timeUnderLease();
+    if (time.isPresent()) {
+      then.accept(Confirmation.at(time.getAsLong()));
+    } else if (isFull()) {
       then.accept(overload());
-      return;
+    } else {
+      reads.add(deadline(), then);
     }
-    reads.add(deadline(), then);
   }
 
   /**
@@ -295,7 +274,9 @@ public final class Gateway implements Role<Message.ToGateway> {
       return;
     }
     announce(out);
-    reads.ask().ifPresent(id -> out.send(leader.replica(), new Message.Read(id)));
+    if (reads.hasUnasked()) {
+      out.send(leader.replica(), new Message.Read(reads.ask()));
+    }
     if (reads.needSlot()) {
       addEmptyCommand(reads.takeForSlot());
     }
@@ -309,13 +290,13 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private boolean mustWait() {
     return (wasWakingUp && commands.hasAnyOfAConnection())
-        || (commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2)
-            && isShortOfMemoryForAnswers.getAsBoolean());
+        || (host.isShortOfMemoryForAnswers()
+            && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2));
   }
 
   private void followWakeup() {
     boolean before = wasWakingUp;
-    wasWakingUp = isWakingUp.getAsBoolean();
+    wasWakingUp = host.isWakingUp();
     if (before && !wasWakingUp) {
       commands.giveUpAbandoned();
     }
@@ -426,8 +407,8 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   @Override
   public void tick(long time, Outbox out) {
-    if (busy.holdUpSlots()) {
-      excusedMs += (time - now) - (time - now) / SLOWER_WHILE_BUSY;
+    if (host.busyReplicas().holdUpSlots()) {
+      graceMs += (time - now) - (time - now) / BUSY_FACTOR;
     }
     now = time;
     members.tick(now, leader, out);
@@ -437,7 +418,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);
     }
-    if (busy.excuse(leader.replica())) {
+    if (host.busyReplicas().excuse(leader.replica())) {
       restartTimers(now);
     }
     lastAnswer = commands.isEmpty() ? now : lastAnswer;
@@ -486,13 +467,13 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void giveUp(boolean isMember) {
     Settings.Timing timing = settings.timing();
     long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());
-    commands.giveUp(now - excusedMs + sooner, !leader.equals(Ballot.NONE));
-    reads.giveUp(now - excusedMs + sooner);
+    commands.giveUp(now - graceMs + sooner, !leader.equals(Ballot.NONE));
+    reads.giveUp(now - graceMs + sooner);
   }
 
-  /** Of a request that begins now. */
+  /** The deadline of a request that begins now. */
   private long deadline() {
-    return now - excusedMs + settings.timing().timeoutMs();
+    return now - graceMs + settings.timing().timeoutMs();
   }
 
   private boolean isOverdue(long since) {

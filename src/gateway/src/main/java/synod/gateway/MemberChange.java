@@ -149,7 +149,9 @@ final class MemberChange {
   /** This slot is applied here. */
   void applied(long slot) {
     applied = Math.max(applied, slot);
-    request.ifPresent(this::followLog);
+    if (request.isPresent()) {
+      followLog(request.get());
+    }
   }
 
   private void followLog(Request pending) {

@@ -63,7 +63,7 @@ final class PendingCommands implements InterimState.Observer {
   private final SequenceMap<Pending> sent = new SequenceMap<>();
   private final Command giveUp;
   private final Pending opening;
-  private SessionId session;
+  private long session;
   private long nextNumber = OPENING;
   private long sendAgainFrom = OPENING;
   private long givenUpBelow = OPENING;
@@ -78,7 +78,7 @@ final class PendingCommands implements InterimState.Observer {
   private long unacknowledged;
 
   PendingCommands(long session, SessionRequest.Limits limits) {
-    this.session = SessionId.of(session);
+    this.session = session;
     this.giveUp = new SessionRequest.GiveUp(limits);
     this.opening = new Pending(EMPTY, CommandCodec.size(EMPTY), NEVER - 1, outcome -> {});
   }
@@ -96,7 +96,7 @@ final class PendingCommands implements InterimState.Observer {
 
   /** The session whose numbers the commands get. */
   long session() {
-    return session.value();
+    return session;
   }
 
   /** Returns whether the session has been opened. */
@@ -132,7 +132,7 @@ final class PendingCommands implements InterimState.Observer {
   /** Adds a command ahead of all that were not sent. Deadlines stay in their order. */
   void addFirst(Command command, long deadline, Consumer<Outcome> then) {
     int size = CommandCodec.size(command);
-    long first = unsent.isEmpty() ? deadline : unsent.element().deadline();
+    long first = unsent.isEmpty() ? deadline : unsent.getFirst().deadline();
     unsent.addFirst(new Pending(command, size, first, then));
     bytes += size;
     unsentBytes += size;
@@ -165,7 +165,7 @@ final class PendingCommands implements InterimState.Observer {
   }
 
   private boolean hasRepeats() {
-    return sent.next(sendAgainFrom) < sent.end();
+    return sendAgainFrom < nextNumber && sent.next(sendAgainFrom) < sent.end();
   }
 
   /** Returns false if no command has been sent before. */
@@ -187,15 +187,19 @@ final class PendingCommands implements InterimState.Observer {
     return sent.isEmpty() ? nextNumber : sent.first();
   }
 
-  /** Returns the next commands to send: at least one, and as many as fit in the limit. */
+  /** After {@link #hasUnsent}: takes at least one command, and as many as fit in the limit. */
   Bytes takeUnsent(int maxBytes) {
     List<CommandCodec.Measured> taken = new ArrayList<>();
     int total = 0;
-    while (hasUnsent() && (taken.isEmpty() || total + next().size() <= maxBytes)) {
-      CommandCodec.Measured command = takeNext();
+    do {
+      Pending next = next();
+      if (total > 0 && total + next.size() > maxBytes) {
+        break;
+      }
+      CommandCodec.Measured command = take(next);
       taken.add(command);
       total += command.size();
-    }
+    } while (hasUnsent());
     return CommandCodec.encode(taken, total);
   }
 
@@ -208,16 +212,16 @@ final class PendingCommands implements InterimState.Observer {
     if (hasRepeats()) {
       return sent.get(sent.next(sendAgainFrom));
     }
-    return nextNumber == OPENING ? opening : unsent.element();
+    return nextNumber == OPENING ? opening : unsent.getFirst();
   }
 
   private Pending removeUnsent() {
-    unsentBytes -= unsent.element().size();
-    return unsent.remove();
+    Pending first = unsent.removeFirst();
+    unsentBytes -= first.size();
+    return first;
   }
 
-  private CommandCodec.Measured takeNext() {
-    Pending command = next();
+  private CommandCodec.Measured take(Pending command) {
     boolean isRepeat = hasRepeats();
     long number = isRepeat ? sent.next(sendAgainFrom) : nextNumber++;
     if (!isRepeat) {
@@ -231,7 +235,7 @@ final class PendingCommands implements InterimState.Observer {
     }
     sendAgainFrom = number + 1;
     lastLarge = Batch.isLarge(command.size()) ? number : lastLarge;
-    CommandId id = new CommandId(session(), number, sent.first());
+    CommandId id = new CommandId(session, number, sent.first());
     int fields = command.isGiveUp() ? CommandCodec.size(command.command()) : command.size();
     return new CommandCodec.Measured(id, command.command(), fields);
   }
@@ -240,7 +244,7 @@ final class PendingCommands implements InterimState.Observer {
 
   @Override
   public void before(CommandId command, InterimState state) {
-    if (command.session() == session() && sent.contains(command.number())) {
+    if (command.session() == session && sent.contains(command.number())) {
       sent.get(command.number()).riders().answer(state);
     }
   }
@@ -277,9 +281,9 @@ final class PendingCommands implements InterimState.Observer {
   private void changeSession(long incarnation) {
     while (!sent.isEmpty()) {
       long number = sent.first();
-      conclude(sent.remove(number), new Outcome.Unknown(session(), number, SUPERSEDED));
+      conclude(sent.remove(number), new Outcome.Unknown(session, number, SUPERSEDED));
     }
-    session = session.above(incarnation);
+    session = SessionId.of(session).above(incarnation).value();
     nextNumber = OPENING;
     sendAgainFrom = OPENING;
     givenUpBelow = OPENING;
@@ -307,7 +311,7 @@ final class PendingCommands implements InterimState.Observer {
   /** Ends all commands past their deadline. The outcome of a command that was sent is unknown. */
   void giveUp(long now, boolean isLeaderKnown) {
     giveUpSent(now, NO_ANSWER);
-    while (!unsent.isEmpty() && unsent.element().deadline() <= now) {
+    while (!unsent.isEmpty() && unsent.getFirst().deadline() <= now) {
       conclude(removeUnsent(), NotDone.of(isLeaderKnown ? Cause.BEHIND : Cause.NO_LEADER));
     }
   }
@@ -361,6 +365,6 @@ final class PendingCommands implements InterimState.Observer {
     }
     sent.put(number, new Pending(giveUp, GIVE_UP_BYTES, NEVER, outcome -> {}, command.riders()));
     bytes += GIVE_UP_BYTES;
-    conclude(command, new Outcome.Unknown(session(), number, reason));
+    conclude(command, new Outcome.Unknown(session, number, reason));
   }
 }

@@ -2,7 +2,6 @@ package synod.gateway;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import synod.paxos.Message;
@@ -71,14 +70,15 @@ final class PendingReads {
             read -> end(read, outcome instanceof Outcome.Done ? Confirmation.BY_SLOT : NO_QUORUM));
   }
 
-  /** Returns the id of a question for all new reads, or empty if there are none. */
-  Optional<Long> ask() {
-    if (unasked.isEmpty()) {
-      return Optional.empty();
-    }
+  boolean hasUnasked() {
+    return !unasked.isEmpty();
+  }
+
+  /** Returns the id of one question for all new reads. */
+  long ask() {
     asked.put(++lastId, unasked);
     unasked = new ArrayList<>();
-    return Optional.of(lastId);
+    return lastId;
   }
 
   boolean isAsking() {
@@ -105,10 +105,10 @@ final class PendingReads {
       return false;
     }
     Outcome confirmation = Confirmation.at(index.time());
-    reads.replaceAll(read -> new Pending(read.deadline(), read.then(), confirmation));
     if (index.slot() <= applied) {
-      reads.forEach(this::answer);
+      reads.forEach(read -> end(read, confirmation));
     } else {
+      reads.replaceAll(read -> new Pending(read.deadline(), read.then(), confirmation));
       waitingForSlot.computeIfAbsent(index.slot(), s -> new ArrayList<>()).addAll(reads);
     }
     return isOldest;
@@ -117,12 +117,8 @@ final class PendingReads {
   /** Answers all reads whose slot has been applied. */
   void applied(long slot) {
     while (!waitingForSlot.isEmpty() && waitingForSlot.firstKey() <= slot) {
-      waitingForSlot.pollFirstEntry().getValue().forEach(this::answer);
+      waitingForSlot.pollFirstEntry().getValue().forEach(read -> end(read, read.confirmation()));
     }
-  }
-
-  private void answer(Pending read) {
-    end(read, read.confirmation());
   }
 
   private void end(Pending read, Outcome outcome) {

@@ -81,12 +81,14 @@ abstract class GatewayFixture {
   final Outbox out =
       Outbox.speaking(new Outbox.Owner(SELF, new MemoryJournal(), sent::add, event -> {}));
   final Members members = new Members();
+  final TestHost host = new TestHost();
   final Gateway gateway =
       new Gateway(
           new Gateway.Settings(
               SESSION, 200, 1_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
           members,
-          Capacities.UNLIMITED);
+          TestHost.unlimited(),
+          host);
 
   @BeforeEach
   void start() {

@@ -36,7 +36,8 @@ class GatewayLimitsTest extends GatewayFixture {
           new Gateway.Settings(
               SESSION, 200, 10_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
           members,
-          new Capacities(OWN, machine::capacities));
+          new Capacities(() -> OWN, machine::capacities, OWN.maxCommand()),
+          host);
 
   private void begin(int level) {
     Epoch first = members.epoch;
@@ -122,7 +123,8 @@ class GatewayLimitsTest extends GatewayFixture {
             new Gateway.Settings(
                 SESSION, 200, bytes, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
             members,
-            Capacities.UNLIMITED);
+            TestHost.unlimited(),
+            host);
     roomy.start(0, out);
     roomy.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
     return roomy;
@@ -162,7 +164,7 @@ class GatewayLimitsTest extends GatewayFixture {
     out.release();
     applyOldestSubmit(roomy);
     // While the leader applies a long slot, the gateway does not send everything again.
-    roomy.excusing(
+    host.busy =
         new BusyReplicas() {
           @Override
           public boolean excuse(ReplicaId peer) {
@@ -173,7 +175,7 @@ class GatewayLimitsTest extends GatewayFixture {
           public boolean excuseAny() {
             return true;
           }
-        });
+        };
     roomy.tick(GIVE_UP - 1, out);
     roomy.write(command("held"), outcomes::add);
     roomy.flush(out);

@@ -59,14 +59,14 @@ class GatewayTest extends GatewayFixture {
 
   @Test
   void commandsWaitUntilTheirAnswersHaveRoom() {
-    boolean[] isShort = {true};
+
     leader(LEADER);
-    gateway.waitingWhile(() -> isShort[0]);
+    host.isShortOfMemory = true;
     put("a");
     tick(1);
     assertEquals(List.of(), sent());
 
-    isShort[0] = false;
+    host.isShortOfMemory = false;
     tick(2);
 
     assertEquals(List.of("1 submit [1]"), sent());
@@ -75,7 +75,7 @@ class GatewayTest extends GatewayFixture {
   @Test
   void aClientThatDoesNotReadKeepsNoCommandFromItsOutcome() {
     leader(LEADER);
-    gateway.waitingWhile(() -> true);
+    host.isShortOfMemory = true;
     put("a");
     tick(GIVE_UP / 2 - 1);
     assertEquals(List.of(), sent());
@@ -339,7 +339,8 @@ class GatewayTest extends GatewayFixture {
                 new Gateway.Settings.Timing(RETRY, GIVE_UP),
                 LIMITS),
             new Members(),
-            Capacities.UNLIMITED);
+            TestHost.unlimited(),
+            host);
     next.start(0, out);
     next.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
     next.read(outcomes::add);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class PipelineTest {
       Outbox.speaking(
           new Outbox.Owner(
               GatewayFixture.SELF, new MemoryJournal(), to -> sent.add(to.message()), event -> {}));
+  private final TestHost host = new TestHost();
   private final Gateway gateway =
       new Gateway(
           new Gateway.Settings(
@@ -50,7 +52,8 @@ class PipelineTest {
               new Gateway.Settings.Timing(500, TIMEOUT),
               GatewayFixture.LIMITS),
           new GatewayFixture.Members(),
-          Capacities.UNLIMITED);
+          TestHost.unlimited(),
+          host);
   private final KvStateMachine machine = KvStateMachine.open(new MemoryState());
   private final Accounts accounts = new Accounts(() -> 4 * MIB * 8 / 7);
   private final Pipeline pipeline = new Pipeline(accounts.newClient());
@@ -380,7 +383,7 @@ class PipelineTest {
   void aReadUnderALeaseHasTheTimeOfThisReplica() {
     write("set k old px 10");
     choose(submitted());
-    gateway.readingUnder(() -> true, () -> time + 4);
+    host.timeUnderLease = OptionalLong.of(time + 4);
 
     assertEquals(new Reply.Int(6), read("pttl k").read().reply(machine));
   }

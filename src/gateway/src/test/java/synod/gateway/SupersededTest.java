@@ -52,7 +52,8 @@ class SupersededTest {
                   new Gateway.Settings.Timing(500, 10_000),
                   new SessionRequest.Limits(60_000, 4)),
               new GatewayFixture.Members(),
-              Capacities.UNLIMITED);
+              TestHost.unlimited(),
+              new TestHost());
       gateway.start(0, out);
       receive(new Message.Leader(new Ballot(1, LEADER)));
     }

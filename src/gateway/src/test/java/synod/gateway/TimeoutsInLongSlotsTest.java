@@ -31,7 +31,7 @@ final class TimeoutsInLongSlotsTest extends GatewayFixture implements BusyReplic
 
   @BeforeEach
   void send() {
-    gateway.excusing(this);
+    host.busy = this;
     leader(LEADER);
     put("v");
     read();

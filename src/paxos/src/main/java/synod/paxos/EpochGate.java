@@ -1,6 +1,6 @@
 package synod.paxos;
 
-import java.util.List;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -14,9 +14,24 @@ public final class EpochGate {
   private volatile Inside inside;
   private Optional<Envelope<?>> early = Optional.empty();
 
-  private record Inside(Epoch epoch, long mark, List<ReplicaId> members, Members voters) {
-    static Inside of(Epoch epoch) {
-      return new Inside(epoch, epoch.mark(), epoch.ids(), epoch.voters());
+  /** An epoch, with the values that each message is checked against. */
+  private static final class Inside {
+    private final Epoch epoch;
+    private final int number;
+    private final long mark;
+    private final int[] sortedIds;
+    private final Members voters;
+
+    Inside(Epoch epoch) {
+      this.epoch = epoch;
+      this.number = epoch.number();
+      this.mark = epoch.mark();
+      this.sortedIds = epoch.ids().stream().mapToInt(ReplicaId::number).sorted().toArray();
+      this.voters = epoch.voters();
+    }
+
+    boolean hasMember(ReplicaId replica) {
+      return Arrays.binarySearch(sortedIds, replica.number()) >= 0;
     }
   }
 
@@ -33,21 +48,29 @@ public final class EpochGate {
   }
 
   public EpochGate(Epoch epoch) {
-    this.inside = Inside.of(epoch);
+    this.inside = new Inside(epoch);
   }
 
   public Epoch epoch() {
-    return inside.epoch();
+    return inside.epoch;
+  }
+
+  public int epochNumber() {
+    return inside.number;
+  }
+
+  public boolean hasMember(ReplicaId replica) {
+    return inside.hasMember(replica);
   }
 
   /** See {@link Epoch#voters}, which sorts them with each call. */
   public Members voters() {
-    return inside.voters();
+    return inside.voters;
   }
 
   /** See {@link Epoch#mark}. */
   public long mark() {
-    return inside.mark();
+    return inside.mark;
   }
 
   /**
@@ -57,7 +80,7 @@ public final class EpochGate {
    *     while
    */
   public synchronized Optional<Envelope<?>> enter(Epoch next) {
-    inside = Inside.of(next);
+    inside = new Inside(next);
     Optional<Envelope<?>> waiting = early;
     early = Optional.empty();
     return waiting.filter(envelope -> judge(envelope) == Verdict.PASSES);
@@ -67,19 +90,19 @@ public final class EpochGate {
   public Verdict judge(Envelope<?> envelope) {
     Inside here = inside;
     long theirs = envelope.members();
-    if (theirs == here.mark() && theirs != 0) {
-      return here.members().contains(envelope.from()) || isForAll(envelope.message())
+    if (theirs == here.mark && theirs != 0) {
+      return here.hasMember(envelope.from()) || isForAll(envelope.message())
           ? Verdict.PASSES
           : Verdict.IS_FOREIGN;
     }
     int number = Epoch.numberIn(theirs);
-    if (number == here.epoch().number() || here.epoch().isStrange(theirs)) {
+    if (number == here.number || here.epoch.isStrange(theirs)) {
       return Verdict.IS_FOREIGN;
     }
     if (isForAll(envelope.message())) {
       return Verdict.PASSES;
     }
-    return number < here.epoch().number() ? Verdict.IS_OLD : keep(envelope);
+    return number < here.number ? Verdict.IS_OLD : keep(envelope);
   }
 
   /**

@@ -21,14 +21,14 @@ import java.util.function.Supplier;
 public final class Outbox {
   private final ReplicaId self;
   private final Journal journal;
-  private final Network network;
+  private final Consumer<Envelope<?>> network;
   private final Consumer<Event> events;
   private final Consumer<Runnable> disk;
   private final List<Envelope<?>> messages = new ArrayList<>();
   private final List<Event> emitted = new ArrayList<>();
 
   /** At most so many reads wait for the disk. Further ones are lost, as on a network. */
-  private static final int MOST_READS = 64;
+  private static final int MAX_READS = 64;
 
   private long readsBegun;
 
@@ -42,7 +42,7 @@ public final class Outbox {
   private Outbox(Owner owner, int written) {
     this.self = owner.self;
     this.journal = owner.journal;
-    this.network = owner.network;
+    this.network = owner.network::send;
     this.events = owner.events;
     this.disk = owner.disk;
     this.written = written;
@@ -160,14 +160,14 @@ public final class Outbox {
    * on another thread.
    */
   public void sendRead(ReplicaId to, Supplier<Optional<Message>> reading) {
-    if (readsBegun - readsEnded >= MOST_READS) {
+    if (readsBegun - readsEnded >= MAX_READS) {
       return;
     }
     readsBegun++;
     long ended = readsBegun;
     disk.accept(
         () -> {
-          reading.get().ifPresent(found -> network.send(new Envelope<>(self, to, found)));
+          reading.get().ifPresent(found -> network.accept(new Envelope<>(self, to, found)));
           readsEnded = ended;
         });
   }
@@ -225,9 +225,13 @@ public final class Outbox {
   /** Syncs the journal, then sends all events and messages, in order. */
   public void release() {
     sync();
-    emitted.forEach(events);
-    emitted.clear();
-    messages.forEach(network::send);
-    messages.clear();
+    if (!emitted.isEmpty()) {
+      emitted.forEach(events);
+      emitted.clear();
+    }
+    if (!messages.isEmpty()) {
+      messages.forEach(network);
+      messages.clear();
+    }
   }
 }

@@ -29,6 +29,11 @@ public record Quorums(int phase1, int phase2) {
   }
 
   public boolean isPhase2(Set<ReplicaId> replicas) {
-    return replicas.size() >= phase2;
+    return isPhase2(replicas.size());
+  }
+
+  /** The same for a number of distinct replicas. */
+  public boolean isPhase2(int replicas) {
+    return replicas >= phase2;
   }
 }

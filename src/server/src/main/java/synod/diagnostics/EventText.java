@@ -342,7 +342,14 @@ public final class EventText {
 
   /** Whether it has the severity DEBUG. Costs less than {@link #happened}. */
   static boolean isFrequent(Event event) {
-    return row(event).isFrequent();
+    return event instanceof Event.Applied
+        || event instanceof Event.Accepted
+        || event instanceof Event.Proposed
+        || event instanceof Event.SlotChosen
+        || event instanceof Event.ReadRound
+        || event instanceof Event.ReadsRide
+        || event instanceof Event.Retransmitted
+        || event instanceof Event.Adopted;
   }
 
   private static Row<?> row(Event event) {
@@ -354,11 +361,10 @@ public final class EventText {
   }
 
   /** {@code role}: empty if the event itself has it. */
-  private record Row<E extends Event>(
-      String role, Class<E> kind, boolean isFrequent, Function<E, Sentence> sentence) {
+  private record Row<E extends Event>(String role, Class<E> kind, Function<E, Sentence> sentence) {
 
     Row<E> of(RoleName name) {
-      return new Row<>(name.toString(), kind, isFrequent, sentence);
+      return new Row<>(name.toString(), kind, sentence);
     }
 
     Sentence sentence(Event event) {
@@ -375,12 +381,12 @@ public final class EventText {
 
   private static <E extends Event> Row<E> row(
       Class<E> kind, Template template, Function<E, List<?>> values) {
-    boolean isFrequent = template.severity() == Fact.Severity.DEBUG;
-    return new Row<>("", kind, isFrequent, e -> template.fill(values.apply(e)));
+
+    return new Row<>("", kind, e -> template.fill(values.apply(e)));
   }
 
   /** An event whose sentence depends on its values. */
   private static <E extends Event> Row<E> row(Class<E> kind, Function<E, Sentence> sentence) {
-    return new Row<>("", kind, false, sentence);
+    return new Row<>("", kind, sentence);
   }
 }

@@ -1,17 +1,17 @@
 package synod.diagnostics;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import synod.paxos.Ballot;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
@@ -42,7 +42,7 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
   private final SlotColumn applied = new SlotColumn(SLOTS);
   private final History history = new History();
   private final Map<Class<?>, HistoryEntry> last = new ConcurrentHashMap<>();
-  private final List<ReplicaId> replicas;
+
   private final LatencySpikes slowSyncs = new LatencySpikes();
   private final Durations syncs = new Durations();
   private final LongAdder elections = new LongAdder();
@@ -54,13 +54,16 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
   private volatile long syncTook;
   private volatile long startedAt = -1;
 
+  /** The id of the replica for each bit of a quorum. Only the learner appends to it. */
+  private volatile int[] replicas;
+
   /**
    * @param replicas the members at the start; quorums are remembered for the first 64 replicas
    * @param micros a clock in microseconds since 1970 that never falls
    * @param slow a sync that takes longer is remembered
    */
   public FlightRecorder(List<ReplicaId> replicas, LongSupplier micros, Duration slow) {
-    this.replicas = new CopyOnWriteArrayList<>(replicas);
+    this.replicas = replicas.stream().mapToInt(ReplicaId::number).toArray();
     this.micros = micros;
     this.slowMicros = TimeUnit.NANOSECONDS.toMicros(slow.toNanos());
   }
@@ -79,7 +82,7 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
       resent.count(e.slot(), now(), e.ballot());
     } else if (event instanceof Event.Adopted e) {
       adopted.put(e.slot(), now(), e.from(), 0);
-    } else if (!isReadEvent(event)) {
+    } else if (!EventText.isFrequent(event)) {
       countElection(event);
       long at = now();
       last.put(event.getClass(), new HistoryEntry(at, event, 1, EventText.of(event)));
@@ -91,11 +94,6 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
     if (event instanceof Event.LeaderChanged changed && !changed.ballot().equals(Ballot.NONE)) {
       elections.increment();
     }
-  }
-
-  /** There may be thousands of them in a second, and they explain nothing afterwards. */
-  private static boolean isReadEvent(Event event) {
-    return event instanceof Event.ReadRound || event instanceof Event.ReadsRide;
   }
 
   /** After a restart the learner reports its last applied slot again, which is ignored here. */
@@ -138,30 +136,27 @@ public final class FlightRecorder implements Consumer<Event>, Events.DiskListene
   private long bits(List<ReplicaId> quorum) {
     long bits = 0;
     for (ReplicaId acceptor : quorum) {
-      int place = place(acceptor);
+      int place = place(acceptor.number());
       bits |= place >= Long.SIZE ? 0 : 1L << place;
     }
     return bits;
   }
 
   /** A replica that has joined later gets the next place. */
-  private int place(ReplicaId acceptor) {
-    int place = replicas.indexOf(acceptor);
-    if (place < 0) {
-      replicas.add(acceptor);
-      return replicas.size() - 1;
+  private int place(int acceptor) {
+    for (int place = 0; place < replicas.length; place++) {
+      if (replicas[place] == acceptor) {
+        return place;
+      }
     }
-    return place;
+    replicas = IntStream.concat(IntStream.of(replicas), IntStream.of(acceptor)).toArray();
+    return replicas.length - 1;
   }
 
   private List<ReplicaId> replicas(long bits) {
-    List<ReplicaId> quorum = new ArrayList<>();
-    for (int i = 0; i < Math.min(replicas.size(), Long.SIZE); i++) {
-      if ((bits >>> i & 1) == 1) {
-        quorum.add(replicas.get(i));
-      }
-    }
-    return quorum;
+    return BitSet.valueOf(new long[] {bits}).stream()
+        .mapToObj(place -> new ReplicaId(replicas[place]))
+        .toList();
   }
 
   /** The current time, in microseconds since 1970. */

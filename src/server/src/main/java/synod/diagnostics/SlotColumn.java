@@ -24,14 +24,15 @@ final class SlotColumn {
     private final Ballot[] ballots = new Ballot[PAGE];
   }
 
+  /** {@code capacity}: a power of two, and at least one page. */
   SlotColumn(int capacity) {
     this.capacity = capacity;
-    this.pages = new Page[(capacity + PAGE - 1) / PAGE];
+    this.pages = new Page[capacity / PAGE];
   }
 
   synchronized void put(long slot, long at, Ballot ballot, long amount) {
     Page page = pageOf(slot);
-    int index = index(slot) % PAGE;
+    int index = (int) slot & (PAGE - 1);
     page.slots[index] = slot;
     page.times[index] = at;
     page.ballots[index] = ballot;
@@ -43,14 +44,14 @@ final class SlotColumn {
   /** Stores the last time, and counts the events of the slot at this ballot. */
   synchronized void count(long slot, long at, Ballot ballot) {
     Page page = pageOf(slot);
-    int index = index(slot) % PAGE;
+    int index = (int) slot & (PAGE - 1);
     boolean isSame = page.slots[index] == slot && ballot.equals(page.ballots[index]);
     put(slot, at, ballot, isSame ? page.amounts[index] + 1 : 1);
   }
 
   synchronized Optional<FlightRecorder.SlotTimeline.Moment> at(long slot) {
     Page page = pageOf(slot);
-    int index = index(slot) % PAGE;
+    int index = (int) slot & (PAGE - 1);
     return slot > 0 && page.slots[index] == slot
         ? Optional.of(
             new FlightRecorder.SlotTimeline.Moment(
@@ -73,15 +74,12 @@ final class SlotColumn {
   }
 
   private Page pageOf(long slot) {
-    Page page = pages[index(slot) / PAGE];
+    int number = (int) (slot & (capacity - 1)) / PAGE;
+    Page page = pages[number];
     if (page == null) {
       page = new Page();
-      pages[index(slot) / PAGE] = page;
+      pages[number] = page;
     }
     return page;
-  }
-
-  private int index(long slot) {
-    return Math.floorMod(slot, capacity);
   }
 }

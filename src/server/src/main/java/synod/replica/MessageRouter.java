@@ -3,7 +3,6 @@ package synod.replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -17,6 +16,7 @@ import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.paxos.proposer.BusyReplicas;
+import synod.replica.hosting.RoleContext;
 import synod.replica.hosting.Roles;
 import synod.replica.hosting.TraceRecorder;
 import synod.replica.peers.LargeMessages;
@@ -40,7 +40,7 @@ import synod.transport.TcpNetwork;
  * <p>An operator can cut the links to a peer. Messages to and from it are then lost, as in a
  * network partition, until the link is healed or the process ends.
  */
-final class MessageRouter implements Network, TcpNetwork.Listener {
+final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.Filter {
   private static final Logger LOG = LoggerFactory.getLogger(MessageRouter.class);
 
   private final ReplicaId self;
@@ -104,43 +104,41 @@ final class MessageRouter implements Network, TcpNetwork.Listener {
 
   @Override
   public void send(Envelope<?> envelope) {
+    ReplicaId to = envelope.to();
+    Message message = envelope.message();
     if (!checks.maySend(envelope)) {
       trace.lost(envelope);
-    } else if (envelope.to().equals(self)) {
-      sendLocally(envelope);
-    } else if (isCut(envelope.to())) {
+    } else if (to.equals(self)) {
+      sendLocally(message, trace.sentLocally(envelope));
+    } else if (isCut(to) || !isWorthSending(to, message)) {
       trace.lost(envelope);
-    } else if (Message.isOfRing(envelope.message())) {
+    } else if (Message.isOfRing(message)) {
       wakeTicker.run();
       trace.sentByAkka(envelope);
       sendToElector(envelope);
-    } else if (isWorthSending(envelope)) {
+    } else {
       sendToPeer(envelope);
-    } else {
-      trace.lost(envelope);
     }
   }
 
-  private void sendLocally(Envelope<?> envelope) {
-    RoleInput<?> input = trace.sentLocally(envelope);
-    if (envelope.message() instanceof Message.Timed timed) {
-      loop.after(Duration.ofMillis(timed.afterMs()), () -> roles.deliver(input));
+  private void sendLocally(Message message, RoleInput<?> input) {
+    if (message instanceof Message.Timed timed) {
+      loop.after(Duration.ofMillis(timed.afterMs()), () -> roles.deliver(message, input));
     } else {
-      roles.deliver(input);
+      roles.deliver(message, input);
     }
   }
 
-  private boolean isWorthSending(Envelope<?> envelope) {
-    Optional<Long> patience = LargeMessages.patienceMs(envelope.message());
-    if (patience.isEmpty()) {
+  private boolean isWorthSending(ReplicaId to, Message message) {
+    long timeoutMs = LargeMessages.timeoutMs(message);
+    if (timeoutMs == 0) {
       return true;
     }
-    var verdict = largeMessages.judge(envelope.to(), envelope.message(), loop.nowMs());
-    if (verdict == LargeMessages.Verdict.FIRST
-        && envelope.message() instanceof Message.Accept accept) {
-      longSlots.transfers(patience.get());
+    var verdict = largeMessages.judge(to, message, loop.nowMs());
+    if (verdict == LargeMessages.Verdict.FIRST && message instanceof Message.Accept accept) {
+      longSlots.transfers(timeoutMs);
       if (Rules.of(accept.batch().level()).takesLargeCommands()) {
-        sendToPeer(new Envelope<>(self, envelope.to(), LongSlots.NOTICE));
+        sendToPeer(new Envelope<>(self, to, LongSlots.NOTICE));
       }
     }
     return verdict != LargeMessages.Verdict.TOO_EARLY;
@@ -174,27 +172,25 @@ final class MessageRouter implements Network, TcpNetwork.Listener {
     if (isCut(envelope.from())) {
       return;
     }
-    Optional<Envelope<?>> heard = checks.hear(envelope);
-    checks.answer(envelope).ifPresent(this::send);
-    if (heard.isPresent() && isInEpoch(heard.get())) {
-      arrived(heard.get(), connection, position);
+    Envelope<?> heard = checks.hear(envelope, this).orElse(null);
+    if (heard != null && isInEpoch(heard)) {
+      arrived(heard, connection, position);
     }
   }
 
   private void arrived(Envelope<?> envelope, long connection, long position) {
-    if (admits(envelope)) {
-      if (!isIdleTraffic(envelope.message())) {
-        wakeTicker.run();
-      }
-      RoleInput<?> arrived = trace.arrived(envelope, connection, position);
-      if (longSlots.heard(envelope.from(), envelope.message())) {
-        return;
-      }
-      if (!(envelope.message() instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
-        roles.deliver(arrived);
-      }
-    } else {
+    if (!admits(envelope)) {
       LOG.warn("dropped {}: not for this replica", envelope);
+      return;
+    }
+    Message message = envelope.message();
+    if (!isIdleTraffic(message)) {
+      wakeTicker.run();
+    }
+    RoleInput<?> input = trace.arrived(envelope, connection, position);
+    boolean isNotice = longSlots.heard(envelope.from(), message);
+    if (!isNotice && !(message instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
+      roles.deliver(message, input);
     }
   }
 
@@ -228,9 +224,9 @@ final class MessageRouter implements Network, TcpNetwork.Listener {
     return verdict == EpochGate.Verdict.PASSES;
   }
 
-  /** Gives a role a message that arrived too early. */
+  /** Gives a message to a role of this replica, without the checks of {@link #send}. */
   void deliver(Envelope<?> envelope) {
-    roles.deliver(trace.sentLocally(envelope));
+    roles.deliver(envelope.message(), trace.sentLocally(envelope));
   }
 
   @Override
@@ -248,29 +244,25 @@ final class MessageRouter implements Network, TcpNetwork.Listener {
     longSlots.forget(peer);
     if (!isCut(peer)) {
       wakeTicker.run();
-      roles.deliver(trace.sentLocally(new Envelope<>(self, self, new Message.Gone(peer))));
+      deliver(new Envelope<>(self, self, new Message.Gone(peer)));
     }
   }
 
   // ---------------------------------------------------------------- admission
 
-  /**
-   * Whether to drop the envelope without a warning: its sender is cut off, in another epoch or of
-   * another cluster. Election messages do not pass {@link #received}.
-   */
-  boolean ignores(Envelope<?> envelope) {
-    return isCut(envelope.from())
-        || (!envelope.from().equals(self)
+  /** Repeats checks of {@link #received}, which election messages do not pass. */
+  @Override
+  public boolean ignores(Envelope<?> envelope) {
+    ReplicaId from = envelope.from();
+    return isCut(from)
+        || (!from.equals(self)
             && (!checks.admits(envelope) || gate.judge(envelope) != EpochGate.Verdict.PASSES));
   }
 
-  /**
-   * Whether the envelope is for this replica, and carries a message that the sender may send.
-   * Anyone who can connect can send anything.
-   */
-  boolean admits(Envelope<?> envelope) {
-    boolean own = envelope.from().equals(self);
-    return envelope.to().equals(self) && (own || !(envelope.message() instanceof Message.Local));
+  @Override
+  public boolean admits(Envelope<?> envelope) {
+    return envelope.to().equals(self)
+        && (!(envelope.message() instanceof Message.Local) || envelope.from().equals(self));
   }
 
   /** The replicas that this one refuses, with the reason. */

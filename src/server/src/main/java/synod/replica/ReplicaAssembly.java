@@ -24,7 +24,6 @@ import synod.replica.platform.Hooks;
 import synod.replica.platform.Links;
 import synod.replica.platform.Platform;
 import synod.replica.platform.ReplicaStorage;
-import synod.roles.RoleFactory;
 import synod.transport.Clock;
 import synod.transport.TcpNetwork;
 
@@ -41,12 +40,14 @@ import synod.transport.TcpNetwork;
  */
 public final class ReplicaAssembly {
   private final ReplicaParts parts;
+  private final Hooks hooks;
   private final Events events;
   private final MessageRouter router;
   private final HostedRoles roles;
 
   public ReplicaAssembly(ReplicaId self, Settings settings, Platform platform) {
     this.parts = ReplicaParts.of(self, settings, platform);
+    this.hooks = platform.hooks();
     ReplicaStorage storage = platform.storage();
     this.events = new Events(new StatusBoard(self), flightRecorder(parts));
     this.router =
@@ -76,13 +77,13 @@ public final class ReplicaAssembly {
   // ---------------------------------------------------------------- roles
 
   private HostedRoles hostedRoles() {
-    RoleEnvironment environment = new RoleEnvironment(parts, router.busyReplicas());
-    RoleFactory factory = environment.factory();
+
+    RoleFactory factory = new RoleFactory(parts, router.busyReplicas());
     Outbox.Owner owner =
         new Outbox.Owner(
             parts.self(),
             parts.storage().journal(),
-            parts.platform().hooks().network(router),
+            hooks.network(router),
             this::happened,
             parts.storage().disk()::run);
     return new HostedRoles(
@@ -90,12 +91,12 @@ public final class ReplicaAssembly {
         hosted(RoleName.ACCEPTOR, Message.ToAcceptor.class, factory::acceptor, owner),
         hosted(RoleName.LEARNER, Message.ToLearner.class, factory::learner, owner),
         hosted(RoleName.ELECTOR, Message.ToElector.class, factory::elector, owner),
-        new HostedGateway(environment.gateway(), environment.backlog(), context(owner)));
+        new HostedGateway(factory.gateway(), factory.backlog(), context(owner)));
   }
 
   private <M extends Message> HostedRole<M> hosted(
       RoleName name, Class<M> messages, Supplier<Role<M>> maker, Outbox.Owner owner) {
-    Hooks hooks = parts.platform().hooks();
+
     return new HostedRole<>(
         name, messages, () -> hooks.role(name, maker.get()), context(hooks.outbox(name, owner)));
   }
@@ -103,8 +104,7 @@ public final class ReplicaAssembly {
   private RoleContext context(Outbox.Owner owner) {
     return new RoleContext(
         owner,
-        new RoleContext.Filters(
-            router::admits, router::ignores, envelope -> Message.isOfRing(envelope.message())),
+        router,
         parts.storage().clock().source()::elapsed,
         new RoleContext.Observers(events.disk(), router.trace(), parts.loop()));
   }
@@ -119,7 +119,7 @@ public final class ReplicaAssembly {
           .membership()
           .enter(began, events.board().ballot(), router::rebuildRoles, router::deliver);
     }
-    parts.platform().hooks().happened(event);
+    hooks.happened(event);
   }
 
   // ---------------------------------------------------------------- for the platform

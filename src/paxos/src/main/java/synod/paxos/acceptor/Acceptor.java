@@ -176,8 +176,8 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   }
 
   private void promise(Ballot ballot, Outbox out) {
-    Invariant.check(!ballot.isBelow(promised), "a promise never falls: %s, %s", promised, ballot);
-    if (ballot.isAbove(promised)) {
+    if (!ballot.equals(promised)) {
+      Invariant.check(ballot.isAbove(promised), "a promise never falls: %s, %s", promised, ballot);
       promised = ballot;
       out.promise(ballot);
       out.emit(new Event.Promised(ballot));
@@ -192,22 +192,23 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
    * without a write.
    */
   private void accept(ReplicaId from, Message.Accept accept, Outbox out) {
-    if (refused(accept.ballot(), from, out)) {
+    Ballot ballot = accept.ballot();
+    if (refused(ballot, from, out)) {
       return;
     }
     if (!accept.pressing()) {
       passOn(accept, out);
       return;
     }
-    promise(accept.ballot(), out);
-    leases.grant(accept.ballot());
-    if (accept.slot() > journal.truncated()) {
-      out.accept(new Acceptance(accept.slot(), accept.ballot(), accept.batch()));
+    promise(ballot, out);
+    leases.grant(ballot);
+    long slot = accept.slot();
+    if (slot > journal.truncated()) {
+      out.accept(new Acceptance(slot, ballot, accept.batch()));
     }
-    out.emit(new Event.Accepted(accept.ballot(), accept.slot()));
-    out.send(accept.ballot().replica(), new Message.Accepted(accept.ballot(), accept.slot()));
-    out.sendSelf(
-        new Message.Journaled(accept.ballot(), accept.slot(), accept.batch(), accept.chosen()));
+    out.emit(new Event.Accepted(ballot, slot));
+    out.send(ballot.replica(), new Message.Accepted(ballot, slot));
+    out.sendSelf(new Message.Journaled(ballot, slot, accept.batch(), accept.chosen()));
   }
 
   /** Other replicas make the quorum ({@code QuorumSelector}), but the learner needs the batch. */

@@ -1,9 +1,9 @@
 package synod.paxos.learner;
 
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Objects;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
@@ -13,7 +13,7 @@ import synod.paxos.ReplicaId;
  * Counts the acceptors of each slot at one ballot, the highest seen.
  *
  * <ol>
- *   <li>A count is a set of acceptors, so that a duplicated message counts once.
+ *   <li>An acceptor counts once for a slot, even if its message is duplicated.
  *   <li>Acceptances at different ballots are never added up.
  *   <li>The leader's own acceptor is always one of them. Agreement does not need that. But a leader
  *       whose disk hangs then gets nothing chosen, and stands down.
@@ -22,38 +22,52 @@ import synod.paxos.ReplicaId;
  * </ol>
  */
 final class AcceptanceCount {
-  private final TreeMap<Long, Set<ReplicaId>> acceptors = new TreeMap<>();
+  private final SlotRing<List<ReplicaId>> acceptors;
   private final Quorums quorums;
-  private final int window;
+  private final int capacity;
   private Ballot ballot = Ballot.NONE;
+  private long lastSlot;
 
   AcceptanceCount(Quorums quorums, int window) {
     this.quorums = quorums;
-    this.window = window;
+    this.capacity = 2 * window;
+    this.acceptors = new SlotRing<>(capacity);
   }
 
   /** Returns whether this acceptance completes the quorum of its slot. */
   boolean add(ReplicaId acceptor, Message.Accepted accepted) {
-    if (accepted.ballot().isBelow(ballot)) {
+    int order = accepted.ballot().compareTo(ballot);
+    if (order < 0) {
       return false;
     }
-    if (accepted.ballot().isAbove(ballot)) {
+    if (order > 0) {
       ballot = accepted.ballot();
       acceptors.clear();
+      lastSlot = 0;
     }
-    Set<ReplicaId> set = acceptors.computeIfAbsent(accepted.slot(), s -> new LinkedHashSet<>());
-    boolean before = isEnough(set);
-    set.add(acceptor);
-    acceptors.headMap(acceptors.lastKey() - 2L * window, true).clear();
-    return !before && isEnough(set) && acceptors.containsKey(accepted.slot());
+    long slot = accepted.slot();
+    lastSlot = Math.max(lastSlot, slot);
+    return slot > lastSlot - capacity && count(acceptor, slot);
   }
 
-  /** The acceptors that have accepted the slot at the highest ballot seen, in order of arrival. */
-  List<ReplicaId> acceptors(long slot) {
-    return acceptors.containsKey(slot) ? List.copyOf(acceptors.get(slot)) : List.of();
+  private boolean count(ReplicaId acceptor, long slot) {
+    List<ReplicaId> counted = acceptors.get(slot);
+    if (counted == null) {
+      counted = new ArrayList<>(quorums.phase2());
+      acceptors.put(slot, counted);
+    } else if (isEnough(counted) || counted.contains(acceptor)) {
+      return false;
+    }
+    counted.add(acceptor);
+    return isEnough(counted);
   }
 
-  private boolean isEnough(Set<ReplicaId> set) {
-    return quorums.isPhase2(set) && set.contains(ballot.replica());
+  /** The quorum that {@link #add} has just completed, in order of arrival. It never changes. */
+  List<ReplicaId> quorum(long slot) {
+    return Collections.unmodifiableList(Objects.requireNonNull(acceptors.get(slot)));
+  }
+
+  private boolean isEnough(List<ReplicaId> counted) {
+    return quorums.isPhase2(counted.size()) && counted.contains(ballot.replica());
   }
 }

@@ -2,9 +2,7 @@ package synod.paxos.learner;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import synod.base.Invariant;
+import java.util.Optional;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -49,17 +47,17 @@ public final class Learner implements Role<Message.ToLearner> {
 
   private final int epoch;
 
-  /** So many slots beyond the applied one are held in memory. */
-  private final long reach;
+  /** The number of slots beyond the applied one that are held in memory. */
+  private final int reach;
 
   /** Batches that the acceptor here has accepted. */
-  private final TreeMap<Long, Acceptance> journaled = new TreeMap<>();
+  private final SlotRing<Acceptance> journaled;
 
   /** Batches that other acceptors accept. They are written to the log before they are applied. */
-  private final TreeMap<Long, Acceptance> proposed = new TreeMap<>();
+  private final SlotRing<Acceptance> proposed;
 
   /** The ballot at which this learner has counted a quorum for a slot. */
-  private final TreeMap<Long, Ballot> counted = new TreeMap<>();
+  private final SlotRing<Ballot> counted;
 
   private Ballot announcedBy = Ballot.NONE;
   private long announced;
@@ -117,7 +115,10 @@ public final class Learner implements Role<Message.ToLearner> {
     this.listener = listener;
     this.count = new AcceptanceCount(settings.quorums(), settings.window());
     this.epoch = settings.epoch();
-    this.reach = 4L * settings.window();
+    this.reach = 4 * settings.window();
+    this.journaled = new SlotRing<>(reach);
+    this.proposed = new SlotRing<>(reach);
+    this.counted = new SlotRing<>(reach);
     this.known = machine.applied();
   }
 
@@ -145,7 +146,8 @@ public final class Learner implements Role<Message.ToLearner> {
 
   /** Whether the log here has led to a later epoch. */
   private boolean isOver() {
-    return machine.epoch().map(Epoch::number).orElse(0) > epoch;
+    Optional<Epoch> ofLog = machine.epoch();
+    return (ofLog.isPresent() ? ofLog.get().number() : 0) > epoch;
   }
 
   @Override
@@ -183,13 +185,15 @@ public final class Learner implements Role<Message.ToLearner> {
     if (!count.add(acceptor, accepted)) {
       return;
     }
-    List<ReplicaId> quorum = count.acceptors(accepted.slot());
-    out.emit(new Event.SlotChosen(accepted.ballot(), accepted.slot(), sorted(quorum)));
-    out.sendSelf(new Message.SlotChosen(accepted.ballot(), accepted.slot(), quorum));
-    if (isWithinReach(accepted.slot())) {
-      hold(counted, accepted.slot(), accepted.ballot());
+    Ballot ballot = accepted.ballot();
+    long slot = accepted.slot();
+    List<ReplicaId> quorum = count.quorum(slot);
+    out.emit(new Event.SlotChosen(ballot, slot, sorted(quorum)));
+    out.sendSelf(new Message.SlotChosen(ballot, slot, quorum));
+    if (isWithinReach(slot)) {
+      counted.put(slot, ballot);
       // The leader tells the others first. They then apply a large slot at the same time.
-      Acceptance own = journaled.get(accepted.slot());
+      Acceptance own = journaled.get(slot);
       waitsForTick = own != null && Batch.isLarge(own.batch().commands().size());
       if (!waitsForTick) {
         applyChosen(out);
@@ -198,39 +202,35 @@ public final class Learner implements Role<Message.ToLearner> {
   }
 
   private static List<ReplicaId> sorted(List<ReplicaId> replicas) {
-    ReplicaId[] array = replicas.toArray(new ReplicaId[0]);
+    ReplicaId[] array = replicas.toArray(new ReplicaId[replicas.size()]);
     Arrays.sort(array);
     return List.of(array);
   }
 
-  private void take(Acceptance heard, Map<Long, Acceptance> among, long chosen, Outbox out) {
+  private void take(Acceptance heard, SlotRing<Acceptance> among, long chosen, Outbox out) {
     hold(heard, among);
     announced(heard.ballot(), chosen);
     applyChosen(out);
   }
 
-  private void hold(Acceptance heard, Map<Long, Acceptance> among) {
+  private void hold(Acceptance heard, SlotRing<Acceptance> among) {
     if (isWithinReach(heard.slot())) {
-      hold(among, heard.slot(), heard);
+      among.put(heard.slot(), heard);
     }
   }
 
   private boolean isWithinReach(long slot) {
-    return slot > machine.applied() && slot <= machine.applied() + reach;
-  }
-
-  private <T> void hold(Map<Long, T> slots, long slot, T value) {
-    slots.put(slot, value);
-    Invariant.check(slots.size() <= reach, "%s slots are held in memory", slots.size());
+    long applied = machine.applied();
+    return slot > applied && slot <= applied + reach;
   }
 
   /** Of several leaders' announcements the one of the highest ballot counts. */
   private void announced(Ballot ballot, long chosen) {
-    if (ballot.isAbove(announcedBy)) {
+    if (ballot.equals(announcedBy)) {
+      announced = Math.max(announced, chosen);
+    } else if (ballot.isAbove(announcedBy)) {
       announcedBy = ballot;
       announced = chosen;
-    } else if (ballot.equals(announcedBy)) {
-      announced = Math.max(announced, chosen);
     }
     known = Math.max(known, chosen);
     announcedAt = now;
@@ -270,7 +270,7 @@ public final class Learner implements Role<Message.ToLearner> {
     return heard != null && isChosen(heard) && learnAndApply(slot, heard.batch(), out);
   }
 
-  /** The log here does not hold the batch yet. Returns false if there is no room for it. */
+  /** The log here does not hold the batch yet. Returns false if the journal is full. */
   private boolean learnAndApply(long slot, Batch batch, Outbox out) {
     if (out.isFull()) {
       return false;
@@ -293,6 +293,8 @@ public final class Learner implements Role<Message.ToLearner> {
     out.apply(slot);
     List<CommandResult> results = machine.apply(slot, batch);
     listener.applied(slot, batch);
+    journaled.remove(slot);
+    proposed.remove(slot);
     passed(slot, results, out);
     if (batch.endsEpoch()) {
       enterEpoch(out);
@@ -308,6 +310,8 @@ public final class Learner implements Role<Message.ToLearner> {
 
   /** A snapshot has replaced the state. */
   public void installed(Outbox out) {
+    journaled.removeUpTo(machine.applied());
+    proposed.removeUpTo(machine.applied());
     passed(machine.applied(), List.of(), out);
     if (isOver()) {
       enterEpoch(out);
@@ -316,9 +320,7 @@ public final class Learner implements Role<Message.ToLearner> {
   }
 
   private void passed(long slot, List<CommandResult> results, Outbox out) {
-    journaled.headMap(slot, true).clear();
-    proposed.headMap(slot, true).clear();
-    counted.headMap(slot, true).clear();
+
     known = Math.max(known, slot);
     tellClock(out);
     out.emit(new Event.Applied(slot, results.size()));

@@ -45,6 +45,10 @@ final class CommandQueue {
   /** Takes the longest run from the head that fits in {@code limit} bytes, but at least one. */
   Bytes take(int limit) {
     Bytes head = waiting.remove();
+    if (waiting.isEmpty()) {
+      bytes = 0;
+      return head;
+    }
     int total = head.size();
     int count = 0;
     for (Bytes next : waiting) {

@@ -1,9 +1,9 @@
 package synod.paxos.proposer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
@@ -21,92 +21,122 @@ import synod.paxos.ReplicaId;
  * soon ({@link Phase2#tellSoon}), or with the next tick.
  */
 final class Followers {
-  /** At most so many accepts are deferred for a replica. */
-  static final int MOST_DEFERRED = 64;
+  /** The maximum number of accepts that are deferred for a replica. */
+  static final int MAX_DEFERRED = 64;
 
-  private final int mostBytes;
-  private final TreeMap<ReplicaId, Deferred> deferred = new TreeMap<>();
-  private final TreeMap<ReplicaId, Long> toldChosen = new TreeMap<>();
-  private final TreeSet<ReplicaId> waiting = new TreeSet<>();
-  private final TreeMap<ReplicaId, Long> listening = new TreeMap<>();
+  private final Ballot ballot;
+  private final int maxBytes;
 
-  private static final class Deferred {
-    private final List<Window.Open> slots = new ArrayList<>();
-    private long bytes;
+  /** In the order of their ids. A replica that sends requests is here even if it is no member. */
+  private Follower[] all = {};
+
+  /** {@code maxBytes}: the maximum bytes of commands that are deferred for a replica. */
+  Followers(Ballot ballot, int maxBytes) {
+    this.ballot = ballot;
+    this.maxBytes = maxBytes;
   }
 
-  /** {@code mostBytes}: at most so many bytes of commands are deferred for a replica. */
-  Followers(int mostBytes) {
-    this.mostBytes = mostBytes;
+  /** Adds the replica if it is new. */
+  Follower of(ReplicaId replica) {
+    for (Follower follower : all) {
+      if (follower.id.equals(replica)) {
+        return follower;
+      }
+    }
+    Follower added = new Follower(replica);
+    all = Arrays.copyOf(all, all.length + 1);
+    all[all.length - 1] = added;
+    Arrays.sort(all, Comparator.comparing(follower -> follower.id));
+    return added;
   }
 
-  /** A ballot begins. */
-  void clear() {
-    deferred.clear();
-    toldChosen.clear();
-    waiting.clear();
-    listening.clear();
-  }
-
-  // ---------------------------------------------------------------- deferred accepts
-
-  /** Returns whether so much is deferred for the replica now that it has to be sent. */
-  boolean defer(ReplicaId replica, Window.Open slot) {
-    Deferred accepts = deferred.computeIfAbsent(replica, none -> new Deferred());
-    accepts.slots.add(slot);
-    accepts.bytes += slot.batch().commands().size();
-    return accepts.slots.size() >= MOST_DEFERRED || accepts.bytes >= mostBytes;
-  }
-
-  /** The replicas for which accepts are deferred. */
-  List<ReplicaId> deferred() {
-    return List.copyOf(deferred.keySet());
-  }
-
-  /** In the order in which they were proposed. */
-  List<Window.Open> takeDeferred(ReplicaId replica) {
-    Deferred accepts = deferred.remove(replica);
-    return accepts == null ? List.of() : accepts.slots;
-  }
-
-  // ---------------------------------------------------------------- the chosen prefix
-
-  /** The replica has sent commands or reads, and waits for their slot. */
-  void waits(ReplicaId replica) {
-    waiting.add(replica);
-  }
-
-  boolean isWaiting(ReplicaId replica) {
-    return waiting.contains(replica);
-  }
-
-  /** The replica counts as waiting until this time, also after its slot. */
-  void listens(ReplicaId replica, long until) {
-    listening.put(replica, until);
-  }
-
+  /** Only the replicas that still listen go on waiting. */
   void noneWaits(long now) {
-    listening.values().removeIf(until -> until <= now);
-    waiting.retainAll(listening.keySet());
+    for (Follower follower : all) {
+      follower.isWaiting &= now < follower.listensUntil;
+    }
   }
 
-  /** An accept has told these replicas the chosen prefix. */
-  void told(List<ReplicaId> replicas, long chosen) {
-    replicas.forEach(replica -> toldChosen.put(replica, chosen));
+  /** Sends the waiting replicas their deferred accepts, and the chosen prefix. */
+  void tellWaiting(long chosen, Outbox out) {
+    for (Follower follower : all) {
+      if (follower.isWaiting) {
+        follower.sendDeferred(chosen, out);
+      }
+    }
+    for (Follower follower : all) {
+      if (follower.isWaiting) {
+        follower.sendChosen(chosen, out);
+      }
+    }
   }
 
-  void tellWaiting(Ballot ballot, long chosen, Outbox out) {
-    waiting.forEach(replica -> tell(replica, ballot, chosen, out));
+  /** Sends all deferred accepts, and the chosen prefix to these members. */
+  void tellAll(List<ReplicaId> members, long chosen, Outbox out) {
+    for (Follower follower : all) {
+      follower.sendDeferred(chosen, out);
+    }
+    for (ReplicaId member : members) {
+      of(member).sendChosen(chosen, out);
+    }
   }
 
-  void tellAll(List<ReplicaId> replicas, Ballot ballot, long chosen, Outbox out) {
-    replicas.forEach(replica -> tell(replica, ballot, chosen, out));
-  }
+  /** The leader's record of one replica. */
+  final class Follower {
+    private final ReplicaId id;
+    private final List<Window.Open> deferred = new ArrayList<>();
+    private long deferredBytes;
 
-  private void tell(ReplicaId replica, Ballot ballot, long chosen, Outbox out) {
-    if (!replica.equals(out.self()) && toldChosen.getOrDefault(replica, 0L) < chosen) {
-      toldChosen.put(replica, chosen);
-      out.send(replica, new Message.Chosen(ballot, chosen));
+    /** The last chosen prefix that was sent to it. */
+    private long sentChosen;
+
+    private boolean isWaiting;
+    private long listensUntil = Long.MIN_VALUE;
+
+    private Follower(ReplicaId id) {
+      this.id = id;
+    }
+
+    /** The replica has sent commands or reads, and waits for their slot. */
+    void waits() {
+      isWaiting = true;
+    }
+
+    /** The replica counts as waiting until this time, also after its slot. */
+    void listens(long until) {
+      listensUntil = until;
+    }
+
+    void send(Message.Accept accept, Outbox out) {
+      out.send(id, accept);
+      sentChosen = accept.chosen();
+    }
+
+    /** Queues the slot. Sends the queue if it is full, or if the replica waits. */
+    void defer(Window.Open slot, long chosen, Outbox out) {
+      deferred.add(slot);
+      deferredBytes += slot.batch().commands().size();
+      if (isWaiting || deferred.size() >= MAX_DEFERRED || deferredBytes >= maxBytes) {
+        sendDeferred(chosen, out);
+      }
+    }
+
+    private void sendDeferred(long chosen, Outbox out) {
+      if (deferred.isEmpty()) {
+        return;
+      }
+      for (Window.Open open : deferred) {
+        send(new Message.Accept(ballot, open.slot(), open.batch(), chosen, false), out);
+      }
+      deferred.clear();
+      deferredBytes = 0;
+    }
+
+    private void sendChosen(long chosen, Outbox out) {
+      if (sentChosen < chosen && !id.equals(out.self())) {
+        sentChosen = chosen;
+        out.send(id, new Message.Chosen(ballot, chosen));
+      }
     }
   }
 }

@@ -43,11 +43,14 @@ final class Gathering {
 
   /** Whether so many bytes of commands should get a slot now. If not, it may set an alarm. */
   boolean isOver(int bytes, Window window, Outbox out) {
+    if (window.openSlots() == 0) {
+      return true;
+    }
     int largest = window.largestOpen();
     if (Batch.isLarge(largest) || (largest > sizes.batchBytes() && isCongested(window))) {
       return false;
     }
-    if (window.openSlots() == 0 || bytes >= sizes.batchBytes()) {
+    if (bytes >= sizes.batchBytes()) {
       return true;
     }
     return delay.isDistant() ? hasPaused(out) : bytes >= largest;

@@ -63,6 +63,10 @@ final class Leader {
 
   private Ballot ballot = Ballot.NONE;
   private Phase1 phase1;
+
+  /** The slot of its own no-op: the first one after those of phase 1. */
+  private long ownNoOp = 1;
+
   private boolean serving;
 
   /** The next epoch, if an operator wants one and it is not proposed yet. */
@@ -99,12 +103,12 @@ final class Leader {
 
   // ---------------------------------------------------------------- before it leads, and after
 
-  /** Queues commands. Returns whether there was room. */
+  /** Queues commands. Returns false if the queue is full. */
   boolean add(Bytes more) {
     return commands.offer(more);
   }
 
-  /** Queues a read. Returns whether there was room. */
+  /** Queues a read. Returns false if the queue is full. */
   boolean addRead(ReplicaId gateway, long id) {
     return reads.add(gateway, id);
   }
@@ -121,12 +125,13 @@ final class Leader {
   void begin(Ballot next, Phase1 complete, long time, Outbox out) {
     ballot = next;
     phase1 = complete;
+    ownNoOp = complete.last() + 1;
     now = time;
     serving = false;
     ending = false;
     wanted = Optional.empty();
     phase2.begin(ballot, phase1.first());
-    lease.begin(ballot, ownNoOp());
+    lease.begin(ballot, ownNoOp);
     lastProgress = now;
     out.emit(
         new Event.Recovered(
@@ -162,7 +167,7 @@ final class Leader {
     phase2.sendAgain(now, out);
     reads.askAgain(state(), out);
     resumeIfOverdue(out);
-    if (window().next() == ownNoOp()) {
+    if (window().next() == ownNoOp) {
       // The learner may have crashed before it could ring.
       proposeWhatFits(out);
     } else {
@@ -235,10 +240,10 @@ final class Leader {
       return Optional.empty();
     }
     long slot = window().next();
-    if (slot < ownNoOp()) {
+    if (slot < ownNoOp) {
       return Optional.of(phase1.adopted(slot).orElseGet(() -> stamper.gap(phase1.lastAdopted())));
     }
-    if (slot == ownNoOp()) {
+    if (slot == ownNoOp) {
       return stamper.open(ballot, slot, out);
     }
     if (wanted.isPresent() && !isHandingOver()) {
@@ -249,16 +254,12 @@ final class Leader {
         : Optional.of(stamper.stamp(commands.take(settings.sizes().batchBytes())));
   }
 
-  private long ownNoOp() {
-    return phase1.last() + 1;
-  }
-
   private void propose(Batch batch, Outbox out) {
     long slot = window().next();
     if (window().openSlots() == 0) {
       lastProgress = now;
     }
-    if (slot < ownNoOp()) {
+    if (slot < ownNoOp) {
       phase1.adoptedFrom(slot).ifPresent(from -> out.emit(new Event.Adopted(ballot, slot, from)));
     }
     lease.proposing(slot);
@@ -266,7 +267,7 @@ final class Leader {
     ending = batch.endsEpoch();
     if (ending) {
       lease.giveUp(out);
-    } else if (serving) {
+    } else if (serving && reads.areWaiting()) {
       reads.ride(state(), out);
     }
   }
@@ -292,7 +293,7 @@ final class Leader {
       return;
     }
     lastProgress = now;
-    if (!serving && window().chosen() >= ownNoOp()) {
+    if (!serving && window().chosen() >= ownNoOp) {
       serve(out);
     }
     if (ending && window().openSlots() == 0) {
@@ -310,7 +311,7 @@ final class Leader {
 
   private void serve(Outbox out) {
     serving = true;
-    out.emit(new Event.Led(ballot, ownNoOp()));
+    out.emit(new Event.Led(ballot, ownNoOp));
     out.sendSelf(new Message.Leading(ballot));
     reads.serve(state(), out);
   }
@@ -318,10 +319,12 @@ final class Leader {
   /** No slot is open, and none will be for now. */
   private void becomeIdle(Outbox out) {
     phase2.noneWaits(now);
-    if (serving) {
+    if (serving && reads.areWaiting()) {
       reads.serve(state(), out);
     }
-    nameSuccessor(out);
+    if (isHandingOver()) {
+      nameSuccessor(out);
+    }
   }
 
   private Window window() {

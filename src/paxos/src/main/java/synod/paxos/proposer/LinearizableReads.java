@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import synod.paxos.Ballot;
@@ -126,7 +125,11 @@ final class LinearizableReads {
     return this;
   }
 
-  /** A read waits from now on. Returns whether there was room. */
+  boolean areWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  /** Queues a read. Returns false if the queue is full. */
   boolean add(ReplicaId gateway, long id) {
     return waiting.size() < MOST_WAITING && waiting.add(new Read(gateway, id));
   }
@@ -237,13 +240,12 @@ final class LinearizableReads {
   }
 
   private boolean hasQuorum(Confirmation asked) {
-    TreeSet<ReplicaId> acceptors = new TreeSet<>();
-    lastConfirmed.forEach(
-        (acceptor, last) -> {
-          if (last >= asked.number()) {
-            acceptors.add(acceptor);
-          }
-        });
+    int acceptors = 0;
+    for (long last : lastConfirmed.values()) {
+      if (last >= asked.number) {
+        acceptors++;
+      }
+    }
     return settings.quorums().isPhase2(acceptors);
   }
 

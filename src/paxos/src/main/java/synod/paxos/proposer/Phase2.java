@@ -1,6 +1,5 @@
 package synod.paxos.proposer;
 
-import java.util.ArrayList;
 import java.util.List;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -8,6 +7,7 @@ import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.Followers.Follower;
 
 /**
  * Has the acceptors accept what one ballot proposes: which slots are open, which acceptors are
@@ -16,7 +16,7 @@ import synod.paxos.ReplicaId;
  */
 final class Phase2 {
   /** After a pause, so many slots in a row are told to all replicas at once. */
-  private static final int MOST_AT_ONCE = 5;
+  private static final int MAX_BURST = 5;
 
   /** A replica with clients that wait reads once a second. */
   private static final long LISTENS_MS = 1_500;
@@ -25,10 +25,18 @@ final class Phase2 {
   private final QuorumSelector selector;
   private final NetworkDelay delay;
   private final Gathering gathering;
-  private final Followers followers;
+  private Followers followers;
   private Ballot ballot = Ballot.NONE;
   private Window window;
   private long lastProposal;
+
+  /** The selected acceptors. Only {@link #select} sets this field and the next two. */
+  private List<ReplicaId> quorum = List.of();
+
+  private Follower[] inQuorum = {};
+
+  /** The replicas that only get the batches: the other voters, and non-voting members. */
+  private Follower[] outsideQuorum = {};
 
   /** When each slot of the window was proposed, by {@link NetworkDelay#now}. */
   private final long[] proposedAt;
@@ -42,7 +50,7 @@ final class Phase2 {
     this.delay = delay;
     this.proposedAt = new long[settings.sizes().window()];
     this.gathering = new Gathering(settings.sizes(), delay);
-    this.followers = new Followers(settings.sizes().batchBytes());
+    this.followers = new Followers(ballot, settings.sizes().batchBytes());
     this.window = new Window(1, settings.sizes().window());
   }
 
@@ -50,7 +58,8 @@ final class Phase2 {
   void begin(Ballot next, long first) {
     ballot = next;
     window = new Window(first, settings.sizes().window());
-    followers.clear();
+    followers = new Followers(ballot, settings.sizes().batchBytes());
+    select(quorum);
   }
 
   Window window() {
@@ -99,36 +108,32 @@ final class Phase2 {
   }
 
   private void send(Window.Open open, long now, Outbox out) {
-    List<ReplicaId> quorum = selector.quorum(out.self(), now);
-    out.sendAll(quorum, accept(open, true));
-    followers.told(quorum, window.chosen());
-    for (ReplicaId other : unasked(out.self(), now)) {
-      if (followers.defer(other, open) || followers.isWaiting(other)) {
-        sendDeferred(other, out);
-      }
+    List<ReplicaId> selected = selector.quorum(out.self(), now);
+    if (!selected.equals(quorum)) {
+      select(selected);
+    }
+    Message.Accept accept = accept(open);
+    for (Follower acceptor : inQuorum) {
+      acceptor.send(accept, out);
+    }
+    for (Follower other : outsideQuorum) {
+      other.defer(open, accept.chosen(), out);
     }
   }
 
-  private void sendDeferred(ReplicaId replica, Outbox out) {
-    for (Window.Open open : followers.takeDeferred(replica)) {
-      out.send(replica, accept(open, false));
-    }
-    followers.told(List.of(replica), window.chosen());
+  private void select(List<ReplicaId> acceptors) {
+    quorum = acceptors;
+    inQuorum = acceptors.stream().map(followers::of).toArray(Follower[]::new);
+    outsideQuorum =
+        settings.everybody().stream()
+            .filter(replica -> !acceptors.contains(replica))
+            .map(followers::of)
+            .toArray(Follower[]::new);
   }
 
-  private Message.Accept accept(Window.Open open, boolean pressing) {
-    return new Message.Accept(ballot, open.slot(), open.batch(), window.chosen(), pressing);
-  }
-
-  /** The replicas that only get the batches: voters outside the quorum, and non-voting members. */
-  private List<ReplicaId> unasked(ReplicaId self, long now) {
-    List<ReplicaId> nonVoters = settings.group().nonVoters();
-    if (nonVoters.isEmpty()) {
-      return selector.others(self, now);
-    }
-    List<ReplicaId> all = new ArrayList<>(selector.others(self, now));
-    all.addAll(nonVoters);
-    return all;
+  /** An accept that requests a vote. */
+  private Message.Accept accept(Window.Open open) {
+    return new Message.Accept(ballot, open.slot(), open.batch(), window.chosen(), true);
   }
 
   /** Whether the selected quorum is too slow for an open slot. */
@@ -143,7 +148,7 @@ final class Phase2 {
     List<ReplicaId> others = selector.others(out.self(), now);
     selector.selectAll(out.self(), now);
     for (Window.Open open : window.open()) {
-      out.sendAll(others, accept(open, true));
+      out.sendAll(others, accept(open));
     }
   }
 
@@ -163,7 +168,7 @@ final class Phase2 {
 
   /** The replica has sent commands, and waits for their slot. */
   void waits(ReplicaId replica) {
-    followers.waits(replica);
+    followers.of(replica).waits();
   }
 
   /**
@@ -171,20 +176,16 @@ final class Phase2 {
    * a queue, so it hears of each slot at once for a while.
    */
   void hasRead(ReplicaId replica, long now) {
-    followers.waits(replica);
+    Follower reader = followers.of(replica);
+    reader.waits();
     if (settings.timing().tellMs() > 0) {
-      followers.listens(replica, now + LISTENS_MS);
+      reader.listens(now + LISTENS_MS);
     }
   }
 
   /** Tells the chosen prefix to the waiting replicas, since no accept is about to carry it. */
   void tellWaiting(Outbox out) {
-    for (ReplicaId replica : followers.deferred()) {
-      if (followers.isWaiting(replica)) {
-        sendDeferred(replica, out);
-      }
-    }
-    followers.tellWaiting(ballot, window.chosen(), out);
+    followers.tellWaiting(window.chosen(), out);
   }
 
   /** Every command that a replica has sent is chosen. */
@@ -201,7 +202,7 @@ final class Phase2 {
    */
   void tellSoon(long elapsed, Outbox out) {
     long pause = settings.timing().tellMs();
-    tellFrom = Math.max(tellFrom, elapsed - (MOST_AT_ONCE - 1) * pause);
+    tellFrom = Math.max(tellFrom, elapsed - (MAX_BURST - 1) * pause);
     if (pause > 0 && elapsed >= tellFrom) {
       tellFrom += pause;
       tellAll(out);
@@ -210,7 +211,6 @@ final class Phase2 {
 
   /** Sends all that was deferred, and the chosen prefix. */
   void tellAll(Outbox out) {
-    followers.deferred().forEach(replica -> sendDeferred(replica, out));
-    followers.tellAll(settings.everybody(), ballot, window.chosen(), out);
+    followers.tellAll(settings.everybody(), window.chosen(), out);
   }
 }

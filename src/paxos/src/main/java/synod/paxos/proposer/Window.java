@@ -1,7 +1,8 @@
 package synod.paxos.proposer;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.TreeMap;
+import java.util.List;
 import synod.paxos.Batch;
 
 /**
@@ -15,12 +16,16 @@ import synod.paxos.Batch;
  * </ol>
  */
 final class Window {
-  private final TreeMap<Long, Open> open = new TreeMap<>();
+  /** In the order of the slots, which is usually the order in which they are chosen. */
+  private final List<Open> open = new ArrayList<>();
+
   private final int size;
   private long next;
+  private long chosen;
 
   Window(long first, int size) {
     this.next = first;
+    this.chosen = first - 1;
     this.size = size;
   }
 
@@ -33,7 +38,7 @@ final class Window {
   }
 
   boolean hasRoom() {
-    return next <= chosen() + size;
+    return next <= chosen + size;
   }
 
   /** The slot of the next proposal. */
@@ -46,11 +51,20 @@ final class Window {
   }
 
   long chosen() {
-    return open.isEmpty() ? next - 1 : open.firstKey() - 1;
+    return chosen;
   }
 
   boolean isOpen(long slot) {
-    return open.containsKey(slot);
+    return indexOf(slot) >= 0;
+  }
+
+  private int indexOf(long slot) {
+    for (int i = 0; i < open.size(); i++) {
+      if (open.get(i).slot == slot) {
+        return i;
+      }
+    }
+    return -1;
   }
 
   int openSlots() {
@@ -60,7 +74,7 @@ final class Window {
   /** Bytes of commands in the largest open slot; 0 if none is open. */
   int largestOpen() {
     int largest = 0;
-    for (Open slot : open.values()) {
+    for (Open slot : open) {
       largest = Math.max(largest, slot.batch().commands().size());
     }
     return largest;
@@ -69,7 +83,7 @@ final class Window {
   /** Bytes of commands in all open slots. */
   long openBytes() {
     long sum = 0;
-    for (Open slot : open.values()) {
+    for (Open slot : open) {
       sum += slot.batch().commands().size();
     }
     return sum;
@@ -77,23 +91,31 @@ final class Window {
 
   Open propose(Batch batch, long now) {
     Open slot = new Open(next, batch, now);
-    open.put(next, slot);
+    open.add(slot);
     next = Math.addExact(next, 1);
     return slot;
   }
 
   /** Returns whether the chosen prefix grew. */
   boolean choose(long slot) {
-    long before = chosen();
-    open.remove(slot);
-    return chosen() > before;
+    int index = indexOf(slot);
+    if (index >= 0) {
+      open.remove(index);
+    }
+    if (index == 0) {
+      chosen = (open.isEmpty() ? next : open.get(0).slot) - 1;
+    }
+    return index == 0;
   }
 
   Collection<Open> open() {
-    return open.values();
+    return open;
   }
 
   void sentAgain(Open slot, long now) {
-    open.replace(slot.slot(), new Open(slot.slot(), slot.batch(), now));
+    int index = indexOf(slot.slot);
+    if (index >= 0) {
+      open.set(index, new Open(slot.slot, slot.batch, now));
+    }
   }
 }

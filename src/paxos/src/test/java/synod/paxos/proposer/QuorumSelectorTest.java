@@ -129,15 +129,15 @@ class QuorumSelectorTest {
 
   @Test
   void deferredAcceptsAreSentWhenTheyAreMany() {
-    for (int i = 1; i < Followers.MOST_DEFERRED; i++) {
+    for (int i = 1; i < Followers.MAX_DEFERRED; i++) {
       put(2, "a");
     }
     assertEquals(List.of(), words(4));
     put(2, "a");
-    assertEquals(Followers.MOST_DEFERRED, words(4).size());
+    assertEquals(Followers.MAX_DEFERRED, words(4).size());
 
     put(2, "a".repeat(BATCH_BYTES));
-    assertEquals(1, words(5).size() - Followers.MOST_DEFERRED);
+    assertEquals(1, words(5).size() - Followers.MAX_DEFERRED);
   }
 
   @Test

@@ -83,9 +83,9 @@ public final class HostedGateway implements Hosted<Message.ToGateway> {
   }
 
   private void receive(Envelope<Message.ToGateway> envelope) {
-    boolean understood = ((Envelope<?>) envelope).message() instanceof Message.ToGateway;
-    if (understood && shared.filters().admits().test(envelope)) {
-      if (envelope.message() instanceof Message.Applied applied) {
+    Message message = ((Envelope<?>) envelope).message();
+    if (message instanceof Message.ToGateway && shared.filter().admits(envelope)) {
+      if (message instanceof Message.Applied applied) {
         backlog.taken(applied.results());
       }
       gateway.receive(envelope, outbox);

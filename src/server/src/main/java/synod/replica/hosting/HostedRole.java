@@ -28,6 +28,8 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
   private final Class<M> messages;
   private final Supplier<Role<M>> maker;
   private final RoleContext shared;
+  private final RoleContext.Filter filter;
+  private final RoleContext.Observers observers;
   private @Nullable Incarnation current;
   private int starts;
 
@@ -37,6 +39,8 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     this.messages = messages;
     this.maker = maker;
     this.shared = shared;
+    this.filter = shared.filter();
+    this.observers = shared.observers();
   }
 
   public RoleName name() {
@@ -87,10 +91,6 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     return shared.clock().getAsLong();
   }
 
-  private TraceRecorder trace() {
-    return shared.observers().trace();
-  }
-
   private void emit(Event event) {
     shared.owner().events().accept(event);
   }
@@ -110,12 +110,12 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
 
     void handle(RoleInput<M> input) {
       if (input instanceof Envelope<M> envelope) {
-        if (!shared.filters().ignores().test(envelope)) {
-          trace().receivedByAkka(envelope);
+        if (!filter.ignores(envelope)) {
+          observers.trace().receivedByAkka(envelope);
           receive(envelope);
         }
       } else if (input instanceof ControlMessage.Traced<M> traced) {
-        trace().received(traced);
+        observers.trace().received(traced);
         receive(traced.envelope());
       } else if (input instanceof ControlMessage.Tick) {
         role.tick(now(), outbox);
@@ -129,10 +129,12 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
       }
     }
 
-    /** Anyone who can connect can send anything. */
     private void receive(Envelope<M> envelope) {
-      if (messages.isInstance(envelope.message()) && shared.filters().admits().test(envelope)) {
-        if (shared.filters().needsTick().test(envelope)) {
+      Message message = envelope.message();
+      if (messages.isInstance(message) && filter.admits(envelope)) {
+        if (Message.isOfRing(message)) {
+          // Akka does not wake the IdleTicker. From an old tick, the next hop would time out at
+          // once.
           role.tick(now(), outbox);
         }
         role.receive(envelope, outbox);
@@ -164,18 +166,18 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
 
     /** The disk listener hears no end if the disk fails. */
     private void syncAndRelease() {
-      shared.observers().disk().begins(name);
+      observers.disk().begins(name);
       if (outbox.needsSync()) {
-        long began = shared.observers().clock().now();
+        long began = observers.clock().now();
         outbox.sync();
         reportSync(began);
       }
       outbox.release();
-      shared.observers().disk().ends(name);
+      observers.disk().ends(name);
     }
 
     private void syncInBackground() {
-      long began = shared.observers().clock().now();
+      long began = observers.clock().now();
       outbox.syncBehind(
           writes -> {
             reportSync(began);
@@ -184,9 +186,9 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     }
 
     private void reportSync(long began) {
-      long nanos = shared.observers().clock().now() - began;
-      shared.observers().disk().synced(name, nanos);
-      trace().synced(name, nanos);
+      long nanos = observers.clock().now() - began;
+      observers.disk().synced(name, nanos);
+      observers.trace().synced(name, nanos);
     }
 
     private void synced(ControlMessage.Synced<M> synced) {

@@ -1,7 +1,6 @@
 package synod.replica.hosting;
 
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import synod.diagnostics.Events;
 import synod.paxos.Envelope;
 import synod.paxos.Outbox;
@@ -13,24 +12,16 @@ import synod.transport.Clock;
  * @param clock in ms; never falls
  */
 public record RoleContext(
-    Outbox.Owner owner,
-    RoleContext.Filters filters,
-    LongSupplier clock,
-    RoleContext.Observers observers) {
+    Outbox.Owner owner, Filter filter, LongSupplier clock, Observers observers) {
 
-  /**
-   * Checks on incoming envelopes.
-   *
-   * @param admits whether the sender may have sent the envelope
-   * @param ignores whether to drop it without a warning: see {@code MessageRouter.ignores}
-   * @param needsTick whether the role must tick before it takes the envelope. Election messages
-   *     arrive by Akka and do not wake the {@code IdleTicker}; measured from an old tick, the
-   *     timeout of a token's next hop would be over at once
-   */
-  public record Filters(
-      Predicate<Envelope<?>> admits,
-      Predicate<Envelope<?>> ignores,
-      Predicate<Envelope<?>> needsTick) {}
+  /** Checks incoming envelopes. Anyone who can connect can send anything. */
+  public interface Filter {
+    /** Whether the envelope is for this replica, and its sender may send such a message. */
+    boolean admits(Envelope<?> envelope);
+
+    /** Whether its sender is cut off, in another epoch or of another cluster. */
+    boolean ignores(Envelope<?> envelope);
+  }
 
   /** Hear what the roles do. {@code clock} measures the syncs. */
   public record Observers(Events.DiskListener disk, TraceRecorder trace, Clock clock) {}

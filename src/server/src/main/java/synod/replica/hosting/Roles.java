@@ -17,9 +17,8 @@ public record Roles(
   public static final Roles NONE =
       new Roles(input -> {}, input -> {}, input -> {}, input -> {}, input -> {});
 
-  /** Delivers an envelope, traced or not, to the role that its message is for. */
-  public void deliver(RoleInput<?> input) {
-    Message message = message(input);
+  /** Delivers the envelope of a message, traced or not, to the role that the message is for. */
+  public void deliver(Message message, RoleInput<?> input) {
     if (message instanceof Message.ToAcceptor) {
       acceptor.tell(typed(input));
     } else if (message instanceof Message.ToLearner) {
@@ -31,12 +30,6 @@ public record Roles(
     } else if (message instanceof Message.ToElector) {
       elector.tell(typed(input));
     }
-  }
-
-  private static Message message(RoleInput<?> input) {
-    return input instanceof ControlMessage.Traced<?> traced
-        ? traced.envelope().message()
-        : ((Envelope<?>) input).message();
   }
 
   /** Safe because the caller has checked the type of the message. */

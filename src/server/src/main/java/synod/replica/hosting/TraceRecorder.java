@@ -20,8 +20,8 @@ import synod.paxos.RoleInput;
 import synod.transport.Clock;
 
 /**
- * Records the trace of one replica for its followers. Without followers, a message costs one look
- * at an empty list. Any thread may call it.
+ * Records the trace of one replica for its followers. Without followers, a message costs one
+ * branch. Any thread may call it.
  *
  * <ol>
  *   <li>The number of an entry is never used twice, not even by the next process on the same disk:
@@ -40,6 +40,7 @@ public final class TraceRecorder {
   private final Clock clock;
   private final long incarnation;
   private final List<Consumer<Entry>> followers = new CopyOnWriteArrayList<>();
+  private volatile boolean isOn;
   private long entries;
   private long messages;
 
@@ -50,24 +51,27 @@ public final class TraceRecorder {
   }
 
   public Subscription follow(Consumer<Entry> follower) {
-    followers.add(follower);
-    return () -> followers.remove(follower);
+    change(() -> followers.add(follower));
+    return () -> change(() -> followers.remove(follower));
   }
 
-  boolean isOn() {
-    return !followers.isEmpty();
+  private void change(Runnable ofFollowers) {
+    synchronized (followers) {
+      ofFollowers.run();
+      isOn = !followers.isEmpty();
+    }
   }
 
   // ---------------------------------------------------------------- events
 
   public void happened(Event event) {
-    if (isOn()) {
+    if (isOn) {
       write(EventText.happened(event));
     }
   }
 
   public void synced(RoleName role, long nanos) {
-    if (isOn()) {
+    if (isOn) {
       write(new Fact.Synced(role.toString(), TimeUnit.NANOSECONDS.toMicros(nanos)));
     }
   }
@@ -76,7 +80,7 @@ public final class TraceRecorder {
 
   /** Records a message between roles of this replica, and returns the input to deliver. */
   public RoleInput<?> sentLocally(Envelope<?> envelope) {
-    if (!isOn()) {
+    if (!isOn) {
       return envelope;
     }
     String id = between(envelope) + incarnation + "." + count();
@@ -86,7 +90,7 @@ public final class TraceRecorder {
 
   /** Records a message that has this position on the connection. */
   public void sent(Envelope<?> envelope, long connection, long position) {
-    if (isOn()) {
+    if (isOn) {
       sent(onConnection(envelope, connection, position), envelope);
     }
   }
@@ -95,7 +99,7 @@ public final class TraceRecorder {
    * Records a message that is dropped because there is no connection, or because its queue is full.
    */
   public void lost(Envelope<?> envelope) {
-    if (isOn()) {
+    if (isOn) {
       String id = between(envelope) + "lost" + incarnation + "." + count();
       sent(id, envelope);
       write(new Fact.Lost(id, envelope.to().number(), MessageText.of(envelope.message())));
@@ -104,7 +108,7 @@ public final class TraceRecorder {
 
   /** Records a message that Akka delivers. */
   public void sentByAkka(Envelope<?> envelope) {
-    if (isOn()) {
+    if (isOn) {
       sent(inElection(envelope), envelope);
     }
   }
@@ -117,26 +121,26 @@ public final class TraceRecorder {
 
   /** Returns the input to deliver for a message that has arrived on a TCP connection. */
   public RoleInput<?> arrived(Envelope<?> envelope, long connection, long position) {
-    return isOn() ? traced(onConnection(envelope, connection, position), envelope) : envelope;
+    return isOn ? traced(onConnection(envelope, connection, position), envelope) : envelope;
   }
 
   /** Records that a role takes the message. */
   public void received(ControlMessage.Traced<?> traced) {
-    if (isOn()) {
+    if (isOn) {
       received(traced.id(), traced.envelope());
     }
   }
 
   /** Records that a role takes a message of Akka. Ignores all others, which precede the trace. */
   public void receivedByAkka(Envelope<?> envelope) {
-    if (isOn() && !envelope.from().equals(self) && Message.isOfRing(envelope.message())) {
+    if (isOn && !envelope.from().equals(self) && Message.isOfRing(envelope.message())) {
       received(inElection(envelope), envelope);
     }
   }
 
   /** Records a message that is dropped because the mailbox of its role is full. */
   public void dropped(ControlMessage.Traced<?> traced) {
-    if (isOn()) {
+    if (isOn) {
       Envelope<?> envelope = traced.envelope();
       write(
           new Fact.Dropped(

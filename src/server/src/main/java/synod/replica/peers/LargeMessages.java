@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import synod.base.Bytes;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
@@ -18,7 +17,7 @@ import synod.replica.hosting.Payload;
  * Safe for use by several threads.
  */
 public final class LargeMessages {
-  /** A sent message is remembered for so many times its {@link #patienceMs}. */
+  /** A sent message is remembered for so many times its {@link #timeoutMs}. */
   private static final int REMEMBERED = 8;
 
   /** A submit begins with the id of its command. */
@@ -26,7 +25,7 @@ public final class LargeMessages {
 
   private final Map<List<Object>, Sent> sent = new LinkedHashMap<>();
 
-  private record Sent(long at, long patienceMs) {}
+  private record Sent(long at, long timeoutMs) {}
 
   public enum Verdict {
     FIRST,
@@ -34,23 +33,21 @@ public final class LargeMessages {
     TOO_EARLY
   }
 
-  /** The time in which a message is expected to be sent, synced and answered; empty if small. */
-  public static Optional<Long> patienceMs(Message message) {
+  /** The time in which a large message should be sent, synced and answered; 0 for a small one. */
+  public static long timeoutMs(Message message) {
     long bytes = Payload.of(message);
-    return Batch.isLarge(bytes)
-        ? Optional.of(1_000 + 4 * Batch.transferMs(bytes))
-        : Optional.empty();
+    return Batch.isLarge(bytes) ? 1_000 + 4 * Batch.transferMs(bytes) : 0;
   }
 
   /** Decides about a large message, and notes it unless it is too early. */
   public synchronized Verdict judge(ReplicaId to, Message message, long now) {
-    sent.values().removeIf(old -> now - old.at() > REMEMBERED * old.patienceMs());
+    sent.values().removeIf(old -> now - old.at() > REMEMBERED * old.timeoutMs());
     List<Object> key = List.of(to, message.getClass(), identity(message));
     Sent last = sent.get(key);
-    if (last != null && now - last.at() < last.patienceMs()) {
+    if (last != null && now - last.at() < last.timeoutMs()) {
       return Verdict.TOO_EARLY;
     }
-    sent.put(key, new Sent(now, patienceMs(message).orElse(0L)));
+    sent.put(key, new Sent(now, timeoutMs(message)));
     return last == null ? Verdict.FIRST : Verdict.REPEAT;
   }
 

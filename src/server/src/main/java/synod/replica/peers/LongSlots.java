@@ -45,16 +45,18 @@ public final class LongSlots implements BusyReplicas {
   }
 
   /** A large message is on its way. No other slot is chosen meanwhile, so nobody is heard. */
-  public void transfers(long patienceMs) {
-    transfersUntil = Math.max(transfersUntil, clock.getAsLong() + patienceMs);
+  public void transfers(long timeoutMs) {
+    if (timeoutMs > 0) {
+      transfersUntil = Math.max(transfersUntil, clock.getAsLong() + timeoutMs);
+    }
   }
 
   /** Returns whether the message is a notice, which no role gets. */
   public boolean heard(ReplicaId peer, Message message) {
     if (message instanceof Message.Accept || message instanceof Message.Promise) {
-      LargeMessages.patienceMs(message).ifPresent(this::transfers);
+      transfers(LargeMessages.timeoutMs(message));
     }
-    boolean isNotice = NOTICE.equals(message);
+    boolean isNotice = message instanceof Message.Ping ping && ping.at() == NOTICE.at();
     if (isNotice) {
       busyUntil.put(peer, clock.getAsLong() + PATIENCE_MS);
     } else {

@@ -54,9 +54,7 @@ public final class Membership {
     tellLeases(false, epoch);
   }
 
-  /**
-   * The log counts, and not the configuration. Only where this replica listens is its own matter.
-   */
+  /** The membership in the log overrides the configuration file, except for the listen address. */
   private void tellDifferences(Epoch epoch) {
     Optional<Epoch.Address> known = epoch.member(self).map(Epoch.Member::address);
     if (known.isEmpty()) {
@@ -110,7 +108,7 @@ public final class Membership {
    * members have called is one until the log says otherwise, and its clients wait meanwhile.
    */
   public boolean isMember() {
-    return epoch().isUnknown() ? wasCalled : epoch().member(self).isPresent();
+    return epoch().isUnknown() ? wasCalled : gate.hasMember(self);
   }
 
   public void connectLinks(Links peers) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.diagnostics.ClockRateText;
@@ -16,6 +15,7 @@ import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
+import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.ClusterId;
 import synod.paxos.acceptor.admission.StartingState;
@@ -95,34 +95,34 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return comparison.withChecksum(envelope);
   }
 
-  /** A message has come over a link. Returns it as a role takes it; empty if no role may. */
-  public Optional<Envelope<?>> hear(Envelope<?> envelope) {
+  /** Checks a message from a link, and may reply. Returns it for its role; empty if refused. */
+  public Optional<Envelope<?>> hear(Envelope<?> envelope, Network replies) {
     long now = clock.nowMs();
-    if (cluster.hear(envelope, now)) {
-      Optional<Envelope<?>> heard = comparison.hear(envelope, now);
-      heard.ifPresent(this::compareClocks);
-      return heard.filter(plain -> start.hear(envelope, now));
+    if (!cluster.hear(envelope, now)) {
+      if (cluster.showsWrongGuess(envelope)) {
+        comparison.stop(new Divergence(1, List.of(envelope.from())));
+      }
+      cluster.answer(envelope).ifPresent(replies::send);
+      return Optional.empty();
     }
-    if (cluster.showsWrongGuess(envelope)) {
-      comparison.stop(new Divergence(1, List.of(envelope.from())));
+    Optional<Envelope<?>> heard = comparison.hear(envelope, now);
+    if (heard.isPresent()) {
+      compareClocks(envelope.from(), heard.get().message());
+      heard = start.hear(envelope, now) ? heard : Optional.empty();
     }
-    return Optional.empty();
+    start.question(envelope).ifPresent(replies::send);
+    return heard;
   }
 
-  private void compareClocks(Envelope<?> heard) {
-    if (heard.message() instanceof Message.Ping || heard.message() instanceof Message.Pong) {
-      rates.hear(heard.from(), heard.message(), elapsed());
+  private void compareClocks(ReplicaId from, Message message) {
+    if (message instanceof Message.Ping || message instanceof Message.Pong) {
+      rates.hear(from, message, elapsed());
     }
   }
 
   /** The clock of the roles, whose readings the pings carry. */
   private long elapsed() {
     return storage.clock().source().elapsed();
-  }
-
-  /** What these checks reply to a message: see {@link ClusterId#answer}. */
-  public Optional<Envelope<?>> answer(Envelope<?> heard) {
-    return cluster.admits(heard) ? start.question(heard) : cluster.answer(heard);
   }
 
   /** Whether a role may hear this message of another replica. */
@@ -172,7 +172,10 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
 
   @Override
   public OptionalLong checksum(long slot) {
-    return machine.summary(slot).stream().mapToLong(state -> state.checksum()).findFirst();
+    return machine
+        .summary(slot)
+        .map(state -> OptionalLong.of(state.checksum()))
+        .orElse(OptionalLong.empty());
   }
 
   @Override
@@ -228,7 +231,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
         "at slot %d its state differs from that of the majority (%s), so it neither serves nor votes:"
             + " 'repair %s' in the console replaces the state",
         divergence.slot(),
-        join(divergence.from()),
+        ReplicaId.join(" ", divergence.from()),
         self);
   }
 
@@ -282,7 +285,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     if (!toldDiffering.containsAll(differing) && !isDiverged()) {
       LOG.error(
           "the state of replica {} differs from this one: 'status' says which is wrong",
-          join(differing));
+          ReplicaId.join(" ", differing));
     }
     toldDiffering = differing;
     reportClocks();
@@ -296,10 +299,6 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
       LOG.info("the monotonic clocks of the replicas no longer run apart");
     }
     toldApart = !apart.isEmpty();
-  }
-
-  private static String join(List<ReplicaId> replicas) {
-    return replicas.stream().map(ReplicaId::toString).collect(Collectors.joining(" "));
   }
 
   private static String text(long id) {

@@ -102,10 +102,17 @@ abstract class RoleActorFixture {
     Outbox.Owner owner = new Outbox.Owner(ONE, journal, network.getRef()::tell, this::record);
     return new RoleContext(
         owner,
-        new RoleContext.Filters(
-            envelope -> envelope.to().equals(ONE),
-            none -> false,
-            envelope -> Message.isOfRing(envelope.message())),
+        new RoleContext.Filter() {
+          @Override
+          public boolean admits(Envelope<?> envelope) {
+            return envelope.to().equals(ONE);
+          }
+
+          @Override
+          public boolean ignores(Envelope<?> envelope) {
+            return false;
+          }
+        },
         clock::get,
         new RoleContext.Observers(
             diskWaits, new TraceRecorder(ONE, 1, Clock.MACHINE), Clock.MACHINE));

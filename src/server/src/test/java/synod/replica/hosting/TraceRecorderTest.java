@@ -137,6 +137,7 @@ class TraceRecorderTest {
   void aClosedSubscriptionReceivesNothing() {
     one.follow(recorded::add).close();
 
-    assertTrue(!one.isOn());
+    var envelope = new Envelope<>(ONE, ONE, new Message.Fetch(1));
+    assertEquals(envelope, one.sentLocally(envelope));
   }
 }

@@ -22,12 +22,12 @@ final class LargeMessagesTest {
 
   @Test
   void aMessageGoesToAPeerAgainOnlyAfterItsTime() {
-    long patience = LargeMessages.patienceMs(learned(1)).orElseThrow();
+    long timeout = LargeMessages.timeoutMs(learned(1));
 
     assertEquals(Verdict.FIRST, messages.judge(PEER, learned(1), 0));
-    assertEquals(Verdict.TOO_EARLY, messages.judge(PEER, learned(1), patience - 1));
-    assertEquals(Verdict.FIRST, messages.judge(PEER, learned(2), patience - 1));
-    assertEquals(Verdict.FIRST, messages.judge(new ReplicaId(3), learned(1), patience - 1));
-    assertEquals(Verdict.REPEAT, messages.judge(PEER, learned(1), patience));
+    assertEquals(Verdict.TOO_EARLY, messages.judge(PEER, learned(1), timeout - 1));
+    assertEquals(Verdict.FIRST, messages.judge(PEER, learned(2), timeout - 1));
+    assertEquals(Verdict.FIRST, messages.judge(new ReplicaId(3), learned(1), timeout - 1));
+    assertEquals(Verdict.REPEAT, messages.judge(PEER, learned(1), timeout));
   }
 }

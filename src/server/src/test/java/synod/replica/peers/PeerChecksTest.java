@@ -44,8 +44,8 @@ class PeerChecksTest {
     for (int ping = 0; ping < 60; ping++) {
       now += 500;
       theirClock += theirMs;
-      checks.hear(new Envelope<>(TWO, ONE, new Message.Pong(now - 1, 0)));
-      checks.hear(new Envelope<>(TWO, ONE, new Message.Ping(theirClock)));
+      checks.hear(new Envelope<>(TWO, ONE, new Message.Pong(now - 1, 0)), reply -> {});
+      checks.hear(new Envelope<>(TWO, ONE, new Message.Ping(theirClock)), reply -> {});
       checks.report();
     }
   }

@@ -78,9 +78,11 @@ public final class StateComparison {
 
   /** Whether this message of an own role may leave for its receiver, which may be an own role. */
   public boolean maySend(Envelope<?> envelope) {
+    if (divergence.isEmpty()) {
+      return true;
+    }
     Message message = envelope.message();
-    return divergence.isEmpty()
-        || message instanceof Message.Ping
+    return message instanceof Message.Ping
         || message.equals(ClusterId.ANSWER)
         || isAboutDisks(message)
         || (envelope.to().equals(self) && !(message instanceof Message.ToAcceptor));

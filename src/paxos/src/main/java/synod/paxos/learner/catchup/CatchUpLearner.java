@@ -108,13 +108,14 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
       transfer.piece(from, piece, out);
     } else if (message instanceof Message.FetchFrom ahead) {
       fetchFromLaterEpoch(ahead.peer(), out);
-    } else {
+    } else if (message instanceof Message.Learned) {
       long before = machine.applied();
       learner.receive(envelope, out);
-      boolean helped = message instanceof Message.Learned && machine.applied() > before;
-      if (helped && learner.known() > machine.applied()) {
+      if (machine.applied() > before && learner.known() > machine.applied()) {
         fetchMore(from, out);
       }
+    } else {
+      learner.receive(envelope, out);
     }
   }
 

@@ -158,7 +158,7 @@ public final class SimulatedProcess {
   void receive(Envelope<?> envelope, SimulatedNetwork.Path path, long number) {
     Runnable delivery =
         path == SimulatedNetwork.Path.RING
-            ? () -> roles.deliver(envelope)
+            ? () -> roles.deliver(envelope.message(), envelope)
             : () -> assembly.listener().received(envelope, 0, number);
     loop.inNextPass(() -> links.arrive(envelope, number, delivery));
   }
@@ -181,7 +181,8 @@ public final class SimulatedProcess {
 
   /** Gives a role a message that no role has sent. */
   public void inject(Message message) {
-    loop.inNextPass(() -> roles.deliver(new Envelope<>(machine.self(), machine.self(), message)));
+    loop.inNextPass(
+        () -> roles.deliver(message, new Envelope<>(machine.self(), machine.self(), message)));
   }
 
   /** An operator changes the limit of memory. */

@@ -1,0 +1,38 @@
+package synod.gateway;
+
+import java.util.OptionalLong;
+import synod.paxos.proposer.BusyReplicas;
+import synod.store.log.Command.Capacity;
+import synod.store.members.StoredCapacities;
+
+/** The conditions of a gateway's replica, as a test sets them. */
+final class TestHost implements Gateway.Host {
+  BusyReplicas busy = BusyReplicas.NONE;
+  OptionalLong timeUnderLease = OptionalLong.empty();
+  boolean isShortOfMemory;
+
+  /** For a replica that takes commands of any size, and announces nothing. */
+  static Capacities unlimited() {
+    return new Capacities(() -> Capacity.UNLIMITED, () -> StoredCapacities.NONE, Long.MAX_VALUE);
+  }
+
+  @Override
+  public BusyReplicas busyReplicas() {
+    return busy;
+  }
+
+  @Override
+  public OptionalLong timeUnderLease() {
+    return timeUnderLease;
+  }
+
+  @Override
+  public boolean isShortOfMemoryForAnswers() {
+    return isShortOfMemory;
+  }
+
+  @Override
+  public boolean isWakingUp() {
+    return false;
+  }
+}

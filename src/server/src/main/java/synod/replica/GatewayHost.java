@@ -1,0 +1,77 @@
+package synod.replica;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import synod.gateway.Gateway;
+import synod.gateway.MemberView;
+import synod.paxos.Epoch;
+import synod.paxos.Incarnation;
+import synod.paxos.ReplicaId;
+import synod.paxos.acceptor.admission.StateComparison.Verdict;
+import synod.paxos.proposer.BusyReplicas;
+
+/** Tells the gateway the members and the conditions of its replica. */
+final class GatewayHost implements MemberView, Gateway.Host {
+
+  private final ReplicaParts parts;
+  private final BusyReplicas busy;
+
+  GatewayHost(ReplicaParts parts, BusyReplicas busy) {
+    this.parts = parts;
+    this.busy = busy;
+  }
+
+  @Override
+  public BusyReplicas busyReplicas() {
+    return busy;
+  }
+
+  @Override
+  public OptionalLong timeUnderLease() {
+    return parts.lease().allowsRead()
+        ? OptionalLong.of(parts.storage().clock().time())
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public boolean isShortOfMemoryForAnswers() {
+    return parts.accounts().isShortOfMemoryForAnswers();
+  }
+
+  @Override
+  public boolean isWakingUp() {
+    return parts.isWakingUp();
+  }
+
+  @Override
+  public Epoch epoch() {
+    return parts.membership().epoch();
+  }
+
+  @Override
+  public int level() {
+    return parts.storage().machine().level();
+  }
+
+  @Override
+  public Verdict compared(ReplicaId replica) {
+    return parts.checks().verdict(replica);
+  }
+
+  @Override
+  public Optional<Incarnation> met(ReplicaId replica) {
+    return parts.storage().journal().met(replica);
+  }
+
+  @Override
+  public List<Epoch.Address> announced(ReplicaId replica) {
+    return parts.membership().announced(replica);
+  }
+
+  @Override
+  public void askAt(Map<ReplicaId, Epoch.Address> addresses) {
+    parts.membership().askAt(addresses);
+  }
+}
