@@ -169,7 +169,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.members = new MemberChange(view);
   }
 
-  /** The state machine of this replica has to call it, or no read can ride on a write. */
+  /** The state machine of this replica has to call it, or no read can be piggybacked on a write. */
   public InterimState.Observer observer() {
     return commands;
   }
@@ -418,7 +418,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);
     }
-    if (host.busyReplicas().excuse(leader.replica())) {
+    if (host.busyReplicas().isInGracePeriod(leader.replica())) {
       restartTimers(now);
     }
     lastAnswer = commands.isEmpty() ? now : lastAnswer;

@@ -22,8 +22,9 @@ import synod.store.log.ReplyCodec;
 import synod.store.log.ScriptGrant;
 
 /**
- * The unfinished reads of one connection. A later write need not wait for them: they <em>ride</em>
- * on it, and this replica answers them from the state just before it applies that write.
+ * The unfinished reads of one connection. A later write need not wait for them: they are
+ * <em>piggybacked</em> on it, and this replica answers them from the state just before it applies
+ * that write.
  *
  * <pre>{@code
  * connection   SET a    GET a    SET b    GET b
@@ -34,20 +35,20 @@ import synod.store.log.ScriptGrant;
  * <ol>
  *   <li>A read sees no write that follows it on its connection. Each write carries all unfinished
  *       reads before it, so it does not matter which of these writes are refused or lost.
- *   <li>A riding read sees every write that was acknowledged before it arrived. That write and all
- *       slots before it were chosen by then, and the carrying write was proposed later.
+ *   <li>A piggybacked read sees every write that was acknowledged before it arrived. That write and
+ *       all slots before it were chosen by then, and the carrying write was proposed later.
  *   <li>A read sees the writes before it on its connection, unless their outcome is unknown. A
  *       gateway's commands take effect in order.
- *   <li>Every read also asks for a confirmation, as if it did not ride. So it never depends on the
- *       outcome of a write, and gets exactly one outcome: the first of the two.
- *   <li>A read needs a slot at most once. A riding read never does: the slot of its write was
+ *   <li>Every read also asks for a confirmation, as if it were not piggybacked. So it never depends
+ *       on the outcome of a write, and gets exactly one outcome: the first of the two.
+ *   <li>A read needs a slot at most once. A piggybacked read never does: the slot of its write was
  *       stamped after it had arrived.
  *   <li>A read whose place in the log has passed without an answer is refused. It never gets a
  *       later state.
  *   <li>A write passes only reads whose keys fit into half of {@link Account#RIDING}, and into an
- *       eighth for one connection. The rest is for reads that ride already. A read does not run
- *       before its place is reached, so the elements of a collection do not count. A frozen state
- *       shares them with the store.
+ *       eighth for one connection. The rest is for reads that are piggybacked already. A read does
+ *       not run before its place is reached, so the elements of a collection do not count. A frozen
+ *       state shares them with the store.
  * </ol>
  */
 public final class Pipeline {
@@ -63,7 +64,7 @@ public final class Pipeline {
   private final Deque<Read> unpassed = new ArrayDeque<>(2);
 
   /** The reads that a write has passed, until their place in the log is reached. */
-  private final Deque<Read> riding = new ArrayDeque<>(2);
+  private final Deque<Read> piggybacked = new ArrayDeque<>(2);
 
   /** The reads whose place was reached, until they have their outcome or have ended. */
   private final Deque<Read> arrived = new ArrayDeque<>(2);
@@ -119,7 +120,7 @@ public final class Pipeline {
       }
       read.hold(bytes);
       passed.add(unpassed.remove());
-      riding.add(read);
+      piggybacked.add(read);
     }
     return true;
   }
@@ -160,9 +161,9 @@ public final class Pipeline {
 
   // ---------------------------------------------------------------- the replica
 
-  /** Answers the riding reads up to this one. Runs inside apply. */
+  /** Answers the piggybacked reads up to this one. Runs inside apply. */
   void answer(long last, InterimState state) {
-    for (Read read = nextRider(last); read != null; read = nextRider(last)) {
+    for (Read read = nextPiggybacked(last); read != null; read = nextPiggybacked(last)) {
       Optional<Reply> reply =
           frozen == null ? state.read(read.query, read.limits) : Optional.empty();
       long bytes = reply.isPresent() ? ReplyCodec.size(reply.get()) : 0;
@@ -175,7 +176,7 @@ public final class Pipeline {
     }
   }
 
-  /** This read and the other riders of the write share one frozen state. */
+  /** This read and the other reads of the write share one frozen state. */
   private void freeze(Read first, long last, InterimState state) {
     Result result = OUTGROWN;
     Optional<InterimState.Kept> kept =
@@ -185,20 +186,22 @@ public final class Pipeline {
       memory.add(Account.RIDING, frozen.bytes());
       result = new Later(kept.get().state());
     }
-    for (Read read = first; read != null; read = nextRider(last)) {
+    for (Read read = first; read != null; read = nextPiggybacked(last)) {
       arrive(read, result, 0);
     }
   }
 
-  /** Refuses the riding reads up to this one. */
+  /** Refuses the piggybacked reads up to this one. */
   void skip(long last) {
-    for (Read read = nextRider(last); read != null; read = nextRider(last)) {
+    for (Read read = nextPiggybacked(last); read != null; read = nextPiggybacked(last)) {
       arrive(read, SKIPPED, 0);
     }
   }
 
-  private @Nullable Read nextRider(long last) {
-    return !riding.isEmpty() && riding.element().number <= last ? riding.remove() : null;
+  private @Nullable Read nextPiggybacked(long last) {
+    return !piggybacked.isEmpty() && piggybacked.element().number <= last
+        ? piggybacked.remove()
+        : null;
   }
 
   private void arrive(Read read, Result result, long bytes) {
@@ -300,7 +303,7 @@ public final class Pipeline {
       if (unpassed.peek() == this) {
         unpassed.remove();
       } else if (passed.remove(this)) {
-        removeFirst(riding);
+        removeFirst(piggybacked);
         removeFirst(arrived);
         hold(0);
         if (passed.isEmpty()) {

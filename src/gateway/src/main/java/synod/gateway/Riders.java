@@ -5,7 +5,7 @@ import synod.heap.Accounts;
 import synod.store.InterimState;
 import synod.store.log.Outcome;
 
-/** The reads that ride on one write: those of its {@link Pipeline} up to a number. */
+/** The reads that are piggybacked on one write: those of its {@link Pipeline} up to a number. */
 public final class Riders {
   /** For a write that belongs to no connection. */
   public static final Riders NONE = new Riders(new Pipeline(new Accounts(() -> 0).newClient()), 0);

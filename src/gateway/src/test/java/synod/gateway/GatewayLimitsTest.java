@@ -167,12 +167,12 @@ class GatewayLimitsTest extends GatewayFixture {
     host.busy =
         new BusyReplicas() {
           @Override
-          public boolean excuse(ReplicaId peer) {
+          public boolean isInGracePeriod(ReplicaId peer) {
             return true;
           }
 
           @Override
-          public boolean excuseAny() {
+          public boolean isAnyInGracePeriod() {
             return true;
           }
         };

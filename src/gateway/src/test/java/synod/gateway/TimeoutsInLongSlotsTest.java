@@ -15,12 +15,12 @@ final class TimeoutsInLongSlotsTest extends GatewayFixture implements BusyReplic
   private boolean isBusy = true;
 
   @Override
-  public boolean excuse(ReplicaId peer) {
+  public boolean isInGracePeriod(ReplicaId peer) {
     return isBusy;
   }
 
   @Override
-  public boolean excuseAny() {
+  public boolean isAnyInGracePeriod() {
     return isBusy;
   }
 

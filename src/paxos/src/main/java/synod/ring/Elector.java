@@ -123,7 +123,7 @@ public final class Elector implements Role<Message.ToElector> {
 
   /** A leader hears itself only through a quorum, and its followers apply a long slot after it. */
   private boolean isExcused(ReplicaId leader) {
-    return leader.equals(state.self) ? busy.excuseAny() : busy.excuse(leader);
+    return leader.equals(state.self) ? busy.isAnyInGracePeriod() : busy.isInGracePeriod(leader);
   }
 
   /**

@@ -88,12 +88,12 @@ class ElectorTest extends ElectorFixture {
     elector.excusing(
         new BusyReplicas() {
           @Override
-          public boolean excuse(ReplicaId peer) {
+          public boolean isInGracePeriod(ReplicaId peer) {
             return isBusy[0] && peer.equals(THREE);
           }
 
           @Override
-          public boolean excuseAny() {
+          public boolean isAnyInGracePeriod() {
             return isBusy[0];
           }
         });

@@ -86,7 +86,7 @@ public final class Outages {
   public void excuse(BusyReplicas busy) {
     peers.forEach(
         (peer, outage) -> {
-          if (busy.excuse(peer)) {
+          if (busy.isInGracePeriod(peer)) {
             outage.restart();
           }
         });

@@ -34,7 +34,7 @@ final class CutOffWatch {
 
     @Override
     public boolean reaches(ReplicaId replica) {
-      return board.reaches(replica) || router.busyReplicas().excuse(replica);
+      return board.reaches(replica) || router.busyReplicas().isInGracePeriod(replica);
     }
 
     /** A replica that is no member, or is diverged, hears nobody, and tells its clients why. */

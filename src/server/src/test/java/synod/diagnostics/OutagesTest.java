@@ -46,12 +46,12 @@ class OutagesTest {
     outages.excuse(
         new BusyReplicas() {
           @Override
-          public boolean excuse(ReplicaId peer) {
+          public boolean isInGracePeriod(ReplicaId peer) {
             return busy.contains(peer.number());
           }
 
           @Override
-          public boolean excuseAny() {
+          public boolean isAnyInGracePeriod() {
             return !busy.isEmpty();
           }
         });

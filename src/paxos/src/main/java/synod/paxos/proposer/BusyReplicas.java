@@ -10,21 +10,21 @@ public interface BusyReplicas {
   BusyReplicas NONE =
       new BusyReplicas() {
         @Override
-        public boolean excuse(ReplicaId peer) {
+        public boolean isInGracePeriod(ReplicaId peer) {
           return false;
         }
 
         @Override
-        public boolean excuseAny() {
+        public boolean isAnyInGracePeriod() {
           return false;
         }
       };
 
   /** Whether the silence of a peer means nothing: it is busy, or this replica has just been. */
-  boolean excuse(ReplicaId peer);
+  boolean isInGracePeriod(ReplicaId peer);
 
   /** Whether that holds for any replica. */
-  boolean excuseAny();
+  boolean isAnyInGracePeriod();
 
   /** Whether a peer has said that it is busy, or this replica has just been. */
   default boolean holdUpSlots() {

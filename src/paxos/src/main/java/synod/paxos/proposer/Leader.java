@@ -268,7 +268,7 @@ final class Leader {
     if (ending) {
       lease.giveUp(out);
     } else if (serving && reads.areWaiting()) {
-      reads.ride(state(), out);
+      reads.piggyback(state(), out);
     }
   }
 

@@ -24,8 +24,8 @@ import synod.paxos.ReplicaId;
  * <ul>
  *   <li>A <em>confirmation</em> asks the acceptors to confirm the ballot. One confirmation serves
  *       all reads that were waiting when it began.
- *   <li>Reads <em>ride</em> on a slot that is proposed while they wait. An acceptor that accepts it
- *       has promised no higher ballot.
+ *   <li>Reads are <em>piggybacked</em> on a slot that is proposed while they wait. An acceptor that
+ *       accepts it has promised no higher ballot.
  * </ul>
  *
  * <p>If the quorum is near ({@link NetworkDelay}), reads gather while a confirmation or a slot is
@@ -41,14 +41,14 @@ import synod.paxos.ReplicaId;
  *       too.
  *   <li>The index is named only when that slot or a later one is chosen. The next leader might
  *       leave it empty otherwise, and the read would wait for it.
- *   <li>At most {@link #MOST_WAITING} reads wait. A gateway asks once for all the reads that it
- *       has, and repeats the question now and then, so that any more are copies.
+ *   <li>At most {@link #MAX_WAITING} reads wait. A gateway asks once for all the reads that it has,
+ *       and repeats the question now and then, so that any more are copies.
  * </ol>
  *
  * <p>Source: Ongaro, Consensus: Bridging Theory and Practice, 6.4.
  */
 final class LinearizableReads {
-  static final int MOST_WAITING = 4096;
+  static final int MAX_WAITING = 4096;
 
   /**
    * Open confirmations for each ms of the round trip: about the rate of confirmations with a near
@@ -57,7 +57,7 @@ final class LinearizableReads {
   static final int CONFIRMATIONS_PER_MS = 8;
 
   /** At most so many confirmations are open, however distant the quorum is. */
-  static final int MOST_OPEN = 256;
+  static final int MAX_OPEN = 256;
 
   private final ProposerSettings settings;
   private final QuorumSelector selector;
@@ -69,7 +69,7 @@ final class LinearizableReads {
   private final List<Read> waiting = new ArrayList<>();
 
   /** Reads that are answered when their index is chosen. */
-  private final PriorityQueue<Group> riding =
+  private final PriorityQueue<Group> awaitingIndex =
       new PriorityQueue<>(Comparator.comparingLong(Group::index));
 
   /** The oldest comes first. */
@@ -131,16 +131,16 @@ final class LinearizableReads {
 
   /** Queues a read. Returns false if the queue is full. */
   boolean add(ReplicaId gateway, long id) {
-    return waiting.size() < MOST_WAITING && waiting.add(new Read(gateway, id));
+    return waiting.size() < MAX_WAITING && waiting.add(new Read(gateway, id));
   }
 
   // ---------------------------------------------------------------- on a slot
 
-  /** The last slot is being proposed: the waiting reads ride on it, whatever it contains. */
-  void ride(LeaderState leader, Outbox out) {
+  /** The last slot is being proposed: the waiting reads are piggybacked on it. */
+  void piggyback(LeaderState leader, Outbox out) {
     if (!waiting.isEmpty()) {
       Group group = takeWaiting(leader);
-      riding.add(group);
+      awaitingIndex.add(group);
       out.emit(new Event.ReadsRide(leader.ballot(), group.index(), group.reads().size()));
     }
   }
@@ -148,8 +148,8 @@ final class LinearizableReads {
   /** A slot is chosen at the ballot, which is proof for the reads on earlier slots too. */
   void chosen(long slot, Outbox out) {
     lastChosen = Math.max(lastChosen, slot);
-    while (!riding.isEmpty() && riding.element().index() <= slot) {
-      answer(riding.remove(), out);
+    while (!awaitingIndex.isEmpty() && awaitingIndex.element().index() <= slot) {
+      answer(awaitingIndex.remove(), out);
     }
   }
 
@@ -166,7 +166,7 @@ final class LinearizableReads {
 
   private boolean mayBegin(LeaderState leader) {
     long most =
-        delay.isDistant() ? Math.min(CONFIRMATIONS_PER_MS * delay.roundTripMs(), MOST_OPEN) : 1;
+        delay.isDistant() ? Math.min(CONFIRMATIONS_PER_MS * delay.roundTripMs(), MAX_OPEN) : 1;
     return open.size() < most && !leader.isBusy();
   }
 
@@ -254,7 +254,7 @@ final class LinearizableReads {
     if (confirmed.group().index() <= lastChosen) {
       answer(confirmed.group(), out);
     } else {
-      riding.add(confirmed.group());
+      awaitingIndex.add(confirmed.group());
     }
   }
 
@@ -275,7 +275,7 @@ final class LinearizableReads {
   /** The ballot is over. Gateways ask the next leader. */
   void clear() {
     waiting.clear();
-    riding.clear();
+    awaitingIndex.clear();
     open.clear();
   }
 }

@@ -15,7 +15,7 @@ import synod.paxos.proposer.Followers.Follower;
  * batches.
  */
 final class Phase2 {
-  /** After a pause, so many slots in a row are told to all replicas at once. */
+  /** After an idle period, this many slots in a row are announced to all replicas at once. */
   private static final int MAX_BURST = 5;
 
   /** A replica with clients that wait reads once a second. */

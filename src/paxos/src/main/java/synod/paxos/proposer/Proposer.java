@@ -131,7 +131,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     if (state == State.IDLE) {
       return;
     }
-    excusedAt = busy.excuseAny() ? now : excusedAt;
+    excusedAt = busy.isAnyInGracePeriod() ? now : excusedAt;
     long since = Math.max(excusedAt, state == State.LEADING ? leader.lastProgress() : lastProgress);
     if (now - since >= settings.timing().leaderTimeoutMs()) {
       giveUp(out);

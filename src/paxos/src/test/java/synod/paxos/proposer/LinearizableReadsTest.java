@@ -77,7 +77,7 @@ class LinearizableReadsTest {
   }
 
   private void ride(long lastProposed) {
-    reads.ride(busy(lastProposed), probe.outbox());
+    reads.piggyback(busy(lastProposed), probe.outbox());
   }
 
   private List<Message.ReadIndex> chosen(long slot) {
@@ -225,7 +225,7 @@ class LinearizableReadsTest {
 
   @Test
   void pastItsBoundNoMoreReadsWaitUntilAConfirmationBegins() {
-    for (int id = 1; id <= LinearizableReads.MOST_WAITING; id++) {
+    for (int id = 1; id <= LinearizableReads.MAX_WAITING; id++) {
       assertTrue(reads.add(GATEWAY, id));
     }
     assertFalse(reads.add(GATEWAY, 0));
@@ -234,7 +234,7 @@ class LinearizableReadsTest {
 
     assertTrue(reads.add(GATEWAY, 0));
     confirm(confirmation, 1, 2, 3);
-    assertEquals(LinearizableReads.MOST_WAITING, answers().size());
+    assertEquals(LinearizableReads.MAX_WAITING, answers().size());
   }
 
   // ---------------------------------------------------------------- a distant quorum

@@ -335,7 +335,7 @@ class ProposalsTest {
   @Test
   void pastItsBoundOfReadsAGatewayIsToldToComeLater() {
     lead(4, 0);
-    for (int read = 1; read <= LinearizableReads.MOST_WAITING; read++) {
+    for (int read = 1; read <= LinearizableReads.MAX_WAITING; read++) {
       probe.tell(proposer, 3, new Message.Read(read));
     }
     assertEquals(List.of(), probe.only(Message.Busy.class));

@@ -72,13 +72,13 @@ public final class LongSlots implements BusyReplicas {
   }
 
   @Override
-  public boolean excuse(ReplicaId peer) {
+  public boolean isInGracePeriod(ReplicaId peer) {
     return recovers() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
   }
 
   @Override
-  public boolean excuseAny() {
-    return recovers() || busyUntil.keySet().stream().anyMatch(this::excuse);
+  public boolean isAnyInGracePeriod() {
+    return recovers() || busyUntil.keySet().stream().anyMatch(this::isInGracePeriod);
   }
 
   @Override

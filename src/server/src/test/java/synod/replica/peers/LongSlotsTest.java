@@ -17,11 +17,11 @@ final class LongSlotsTest {
   void aPeerIsBusyUntilItsNextMessage() {
     assertTrue(slots.heard(PEER, LongSlots.NOTICE));
     now += LongSlots.PATIENCE_MS - 1;
-    assertTrue(slots.excuse(PEER) && slots.excuseAny());
-    assertFalse(slots.excuse(new ReplicaId(3)));
+    assertTrue(slots.isInGracePeriod(PEER) && slots.isAnyInGracePeriod());
+    assertFalse(slots.isInGracePeriod(new ReplicaId(3)));
 
     assertFalse(slots.heard(PEER, new Message.Ping(now)));
-    assertFalse(slots.excuse(PEER) || slots.excuseAny());
+    assertFalse(slots.isInGracePeriod(PEER) || slots.isAnyInGracePeriod());
   }
 
   @Test
@@ -29,7 +29,7 @@ final class LongSlotsTest {
     slots.heard(PEER, LongSlots.NOTICE);
     now += LongSlots.PATIENCE_MS;
 
-    assertFalse(slots.excuse(PEER) || slots.excuseAny());
+    assertFalse(slots.isInGracePeriod(PEER) || slots.isAnyInGracePeriod());
   }
 
   @Test
@@ -52,18 +52,18 @@ final class LongSlotsTest {
     now += 60_000;
 
     for (long end = now + LongSlots.RECOVERY_MS; now < end; now += 50) {
-      assertTrue(slots.excuse(PEER));
+      assertTrue(slots.isInGracePeriod(PEER));
     }
-    assertFalse(slots.excuse(PEER));
+    assertFalse(slots.isInGracePeriod(PEER));
   }
 
   @Test
   void aPauseAfterItsOwnSlotDoesNotUseUpThatTime() {
     slots.begin();
-    slots.excuseAny();
+    slots.isAnyInGracePeriod();
 
     now += 10 * LongSlots.RECOVERY_MS;
 
-    assertTrue(slots.excuse(PEER));
+    assertTrue(slots.isInGracePeriod(PEER));
   }
 }
