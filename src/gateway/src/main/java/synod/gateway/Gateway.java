@@ -183,11 +183,11 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** Accepts a command of a client. The next {@link #flush} sends it. */
   public void write(Command command, Consumer<Outcome> then) {
-    write(command, Riders.NONE, then);
+    write(command, PiggybackedReads.NONE, then);
   }
 
   /** The same for a command that passes reads of its connection: see {@link Pipeline}. */
-  public void write(Command command, Riders riders, Consumer<Outcome> then) {
+  public void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
     if (isFull()) {
       then.accept(overload());
       return;
@@ -204,7 +204,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
       return;
     }
-    commands.add(command, size, deadline(), then, riders);
+    commands.add(command, size, deadline(), then, piggybacked);
   }
 
   /** Only the log can refuse a numbered command: another replica may have sent a copy. */

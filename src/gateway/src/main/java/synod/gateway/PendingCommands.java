@@ -35,7 +35,7 @@ import synod.store.sessions.SequenceMap;
  *   <li>Commands are sent in order. After {@link #sendAllAgain} all are sent again from the first.
  *   <li>A client gets one outcome. If it is unknown, a {@link SessionRequest.GiveUp} takes the
  *       place of the command, until the log has settled and saved the outcome. It keeps the {@link
- *       Riders}, since the command may still take effect.
+ *       PiggybackedReads}, since the command may still take effect.
  * </ol>
  */
 final class PendingCommands implements InterimState.Observer {
@@ -84,9 +84,13 @@ final class PendingCommands implements InterimState.Observer {
   }
 
   private record Pending(
-      Command command, int size, long deadline, Consumer<Outcome> then, Riders riders) {
+      Command command,
+      int size,
+      long deadline,
+      Consumer<Outcome> then,
+      PiggybackedReads piggybacked) {
     Pending(Command command, int size, long deadline, Consumer<Outcome> then) {
-      this(command, size, deadline, then, Riders.NONE);
+      this(command, size, deadline, then, PiggybackedReads.NONE);
     }
 
     boolean isGiveUp() {
@@ -118,11 +122,12 @@ final class PendingCommands implements InterimState.Observer {
   }
 
   void add(Command command, long deadline, Consumer<Outcome> then) {
-    add(command, CommandCodec.size(command), deadline, then, Riders.NONE);
+    add(command, CommandCodec.size(command), deadline, then, PiggybackedReads.NONE);
   }
 
   /** {@code size} is that of {@link CommandCodec#size(Command)}. */
-  void add(Command command, int size, long deadline, Consumer<Outcome> then, Riders reads) {
+  void add(
+      Command command, int size, long deadline, Consumer<Outcome> then, PiggybackedReads reads) {
     unsent.add(new Pending(command, size, deadline, reads.before(then), reads));
     bytes += size;
     unsentBytes += size;
@@ -245,14 +250,14 @@ final class PendingCommands implements InterimState.Observer {
   @Override
   public void before(CommandId command, InterimState state) {
     if (command.session() == session && sent.contains(command.number())) {
-      sent.get(command.number()).riders().answer(state);
+      sent.get(command.number()).piggybacked().answer(state);
     }
   }
 
   @Override
   public void beforeSnapshot() {
     for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
-      sent.get(number).riders().skip();
+      sent.get(number).piggybacked().skip();
     }
   }
 
@@ -318,23 +323,23 @@ final class PendingCommands implements InterimState.Observer {
 
   boolean hasAnyOfAConnection() {
     for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
-      if (sent.get(number).riders().hasConnection()) {
+      if (sent.get(number).piggybacked().hasConnection()) {
         return true;
       }
     }
-    return unsent.stream().anyMatch(command -> command.riders().hasConnection());
+    return unsent.stream().anyMatch(command -> command.piggybacked().hasConnection());
   }
 
   /** Ends the commands of clients that have left, as their timeouts would. */
   void giveUpAbandoned() {
     for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
-      if (sent.get(number).riders().isAbandoned()) {
+      if (sent.get(number).piggybacked().isAbandoned()) {
         giveUp(number, sent.get(number), NO_ANSWER);
       }
     }
     List<Pending> abandoned =
-        unsent.stream().filter(command -> command.riders().isAbandoned()).toList();
-    unsent.removeIf(command -> command.riders().isAbandoned());
+        unsent.stream().filter(command -> command.piggybacked().isAbandoned()).toList();
+    unsent.removeIf(command -> command.piggybacked().isAbandoned());
     for (Pending command : abandoned) {
       unsentBytes -= command.size();
       conclude(command, NotDone.of(Cause.BEHIND));
@@ -363,7 +368,8 @@ final class PendingCommands implements InterimState.Observer {
     if (command.isGiveUp()) {
       return;
     }
-    sent.put(number, new Pending(giveUp, GIVE_UP_BYTES, NEVER, outcome -> {}, command.riders()));
+    sent.put(
+        number, new Pending(giveUp, GIVE_UP_BYTES, NEVER, outcome -> {}, command.piggybacked()));
     bytes += GIVE_UP_BYTES;
     conclude(command, new Outcome.Unknown(session, number, reason));
   }

@@ -72,7 +72,7 @@ public final class Pipeline {
   /** All passed reads that have not ended. */
   private final Deque<Read> passed = new ArrayDeque<>(2);
 
-  private final Riders noRiders = new Riders(this, 0);
+  private final PiggybackedReads noReads = new PiggybackedReads(this, 0);
   private long lastNumber;
   private boolean isAbandoned;
 
@@ -131,8 +131,8 @@ public final class Pipeline {
   }
 
   /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
-  public Riders riders() {
-    return passed.isEmpty() ? noRiders : new Riders(this, passed.getLast().number);
+  public PiggybackedReads piggybacked() {
+    return passed.isEmpty() ? noReads : new PiggybackedReads(this, passed.getLast().number);
   }
 
   /** The memory that only the frozen states of its reads keep by now. */

@@ -436,7 +436,7 @@ class PipelineTest {
   private void write(Pipeline of, String command) {
     assertTrue(of.admitsWrite(machine));
     var call = new Command.Call(arguments(command), CallLimits.NONE);
-    gateway.write(call, of.riders(), ofWrites::add);
+    gateway.write(call, of.piggybacked(), ofWrites::add);
   }
 
   private Reply reply(Started read) {

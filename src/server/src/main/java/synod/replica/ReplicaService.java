@@ -24,7 +24,7 @@ import synod.diagnostics.TakeoverOutcome;
 import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Confirmation;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.heap.Accounts;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
@@ -119,7 +119,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   // ---------------------------------------------------------------- clients
 
   @Override
-  public void write(Command command, Riders riders, Consumer<Outcome> then) {
+  public void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
     // A former member still reports on its last pops. Otherwise their jobs would come again.
     boolean isReport = command instanceof Command.OfPops.Report && !parts.checks().isDiverged();
     if (!isReport && refusesAll(then)) {
@@ -133,7 +133,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     Consumer<Outcome> end = outcome -> then.accept(firstOutcome(command, outcome));
     if (admitted.isPresent()) {
       ticker.wake();
-      requests.add(new ControlMessage.Write(admitted.get(), riders, end));
+      requests.add(new ControlMessage.Write(admitted.get(), piggybacked, end));
     } else {
       end.accept(refusal.orElseThrow());
     }

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.replica.api.Administration.CopyResult;
 import synod.replica.api.Replica;
 import synod.store.log.Command;
@@ -40,7 +40,7 @@ public final class Tap {
   private boolean skipsSnapshots;
   private int feeds;
 
-  private record Write(Command command, Riders riders) {}
+  private record Write(Command command, PiggybackedReads piggybacked) {}
 
   /** {@code loop} runs a task on the event loop of the replica, and returns after it. */
   public Tap(Replica replica, Executor loop) {
@@ -95,7 +95,7 @@ public final class Tap {
         (write, then) ->
             replica.write(
                 isApplied ? write.command() : Command.Call.of("ping"),
-                write.riders(),
+                write.piggybacked(),
                 lost -> then.accept(unknown)));
   }
 
@@ -104,7 +104,8 @@ public final class Tap {
     interceptNextWrite(
         (write, then) -> {
           replica.write(before.apply(write.command()), done -> {});
-          replica.write(write.command(), write.riders(), done -> held.add(() -> then.accept(done)));
+          replica.write(
+              write.command(), write.piggybacked(), done -> held.add(() -> then.accept(done)));
           replica.write(after, done -> {});
         });
   }
@@ -158,7 +159,8 @@ public final class Tap {
     }
     Consumer<Outcome> then = (Consumer<Outcome>) arguments[arguments.length - 1];
     switch (name) {
-      case "write" -> write(new Write((Command) arguments[0], (Riders) arguments[1]), then);
+      case "write" ->
+          write(new Write((Command) arguments[0], (PiggybackedReads) arguments[1]), then);
       case "read" -> pass(() -> replica.read(then), then);
       default -> pass(() -> replica.readAfterSlot(then), then);
     }
@@ -183,7 +185,7 @@ public final class Tap {
 
   private void write(Write write, Consumer<Outcome> then) {
     if (nextWrites.isEmpty()) {
-      pass(() -> replica.write(write.command(), write.riders(), then), then);
+      pass(() -> replica.write(write.command(), write.piggybacked(), then), then);
     } else {
       nextWrites.remove().accept(write, then);
     }

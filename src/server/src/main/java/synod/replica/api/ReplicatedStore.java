@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import synod.diagnostics.Subscription;
 import synod.gateway.Confirmation;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.heap.Accounts;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
@@ -29,11 +29,11 @@ public interface ReplicatedStore {
 
   /** Replicates and applies a command. The callback is called exactly once. */
   default void write(Command command, Consumer<Outcome> then) {
-    write(command, Riders.NONE, then);
+    write(command, PiggybackedReads.NONE, then);
   }
 
   /** The same for a command that passes reads of its connection. */
-  void write(Command command, Riders riders, Consumer<Outcome> then);
+  void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then);
 
   /**
    * Confirms that {@link #state} is recent enough for a linearizable read that began before this

@@ -3,7 +3,7 @@ package synod.replica.hosting;
 import java.util.Set;
 import java.util.function.Consumer;
 import synod.gateway.ChangeOutcome;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
@@ -54,9 +54,10 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
   /** Requests have gathered. */
   record Requests(GatheredRequests gathered) implements ControlMessage<Message.ToGateway> {}
 
-  record Write(Command command, Riders riders, Consumer<Outcome> then) implements ClientRequest {
+  record Write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then)
+      implements ClientRequest {
     public Write(Command command, Consumer<Outcome> then) {
-      this(command, Riders.NONE, then);
+      this(command, PiggybackedReads.NONE, then);
     }
   }
 

@@ -74,7 +74,7 @@ public final class HostedGateway implements Hosted<Message.ToGateway> {
 
   private void accept(ControlMessage.ClientRequest request) {
     if (request instanceof ControlMessage.Write write) {
-      gateway.write(write.command(), write.riders(), write.then());
+      gateway.write(write.command(), write.piggybacked(), write.then());
     } else if (request instanceof ControlMessage.Read read) {
       gateway.read(read.then());
     } else if (request instanceof ControlMessage.ReadAfterSlot read) {

@@ -85,7 +85,7 @@ final class NumberedCommand {
   }
 
   private void write(SessionRequest request, Consumer<Outcome> then) {
-    replica.write(request, call.connection().pipeline().riders(), then);
+    replica.write(request, call.connection().pipeline().piggybacked(), then);
   }
 
   private Consumer<Outcome> thenAnswer(UnaryOperator<Answer> told, boolean isPermitted) {

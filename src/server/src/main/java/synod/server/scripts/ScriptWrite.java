@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.server.call.Call;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
@@ -31,7 +31,7 @@ final class ScriptWrite extends ScriptRequest {
   final long number;
 
   private final Command command;
-  private final Riders riders;
+  private final PiggybackedReads piggybacked;
   private final WriteOrder order;
   private final ScriptWrites shared;
   private final Consumer<Outcome> then;
@@ -45,7 +45,7 @@ final class ScriptWrite extends ScriptRequest {
     super(write.call(), write.kind(), shared.trials.history);
     this.command = write.command();
     this.then = write.then();
-    this.riders = call.connection().pipeline().riders();
+    this.piggybacked = call.connection().pipeline().piggybacked();
     this.number = number;
     this.order = order;
     this.shared = shared;
@@ -75,7 +75,7 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   private void send(ScriptGrant grant, Consumer<Outcome> next) {
-    shared.send(call, grant.addTo(command), riders, next);
+    shared.send(call, grant.addTo(command), piggybacked, next);
   }
 
   private void postponed(Answer.Postponed later) {

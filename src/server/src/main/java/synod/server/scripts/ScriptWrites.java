@@ -3,7 +3,7 @@ package synod.server.scripts;
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
 import synod.base.Rules;
-import synod.gateway.Riders;
+import synod.gateway.PiggybackedReads;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Connection;
@@ -44,7 +44,7 @@ public final class ScriptWrites {
       orders.put(call.connection(), order);
     }
     if (order == null) {
-      send(call, command, call.connection().pipeline().riders(), then);
+      send(call, command, call.connection().pipeline().piggybacked(), then);
     } else {
       order.add(new ScriptWrite.Started(call, command, kind, then));
     }
@@ -56,12 +56,12 @@ public final class ScriptWrites {
     trials.refuse(ScriptRequest::hasClientLeft, Cause.SCRIPT_DROPPED);
   }
 
-  void send(Call call, Command command, Riders riders, Consumer<Outcome> then) {
+  void send(Call call, Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
     Command sent =
         call.commandId().isPresent()
             ? new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command))
             : command;
-    replica.write(sent, riders, then);
+    replica.write(sent, piggybacked, then);
   }
 
   /** The lowest generation that is not known to be closed. */

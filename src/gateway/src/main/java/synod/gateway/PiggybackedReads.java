@@ -6,14 +6,15 @@ import synod.store.InterimState;
 import synod.store.log.Outcome;
 
 /** The reads that are piggybacked on one write: those of its {@link Pipeline} up to a number. */
-public final class Riders {
+public final class PiggybackedReads {
   /** For a write that belongs to no connection. */
-  public static final Riders NONE = new Riders(new Pipeline(new Accounts(() -> 0).newClient()), 0);
+  public static final PiggybackedReads NONE =
+      new PiggybackedReads(new Pipeline(new Accounts(() -> 0).newClient()), 0);
 
   private final Pipeline pipeline;
   private final long last;
 
-  Riders(Pipeline pipeline, long last) {
+  PiggybackedReads(Pipeline pipeline, long last) {
     this.pipeline = pipeline;
     this.last = last;
   }
