@@ -11,11 +11,16 @@ import synod.config.Settings;
  * it gathers its profile. But optimizing it takes several seconds of a core.
  */
 enum CompilerOptions {
-  /** Optimizes after about a thousand slots, on a core that nothing else needs. */
+  /** Optimizes as soon as it has a profile, on a core that nothing else needs. */
   SPARE_CORES(600, 200, 2_000),
 
-  /** Optimizes after a few thousand slots, so that the first clients get the cores. */
-  SHARED_CORES(2_500, 2_000, 50_000);
+  /**
+   * Leaves out more of the code that is hot only briefly. Higher values would delay the warm-up.
+   */
+  SHARED_CORES(800, 600, 15_000),
+
+  /** For the several replicas of {@code start}, whose first seconds matter most. */
+  QUICK_START(15_000, 2_000, 50_000);
 
   /** The event loop, the acceptor and the two compilers can each keep a core busy. */
   private static final int ENOUGH_CORES = 4;

@@ -81,7 +81,9 @@ final class Jvm {
       Installation installation, HeapOptions.Share share, String id, List<String> properties)
       throws IOException {
     CompilerOptions compilers =
-        CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors());
+        share.equals(HeapOptions.Share.ALONE)
+            ? CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors())
+            : CompilerOptions.QUICK_START;
     List<String> line = new ArrayList<>(replica(installation, share, compilers));
     if (!Installation.isWindows()) {
       line.add(heap(installation).adviceWhenFull(share));

@@ -122,7 +122,7 @@ final class Training implements AutoCloseable {
             Jvm.replica(
                 installation,
                 memory -> Math.min(memory / 2, TRAINING_HEAP),
-                CompilerOptions.SHARED_CORES));
+                CompilerOptions.QUICK_START));
     options.addAll(layout);
     options.addAll(more);
     options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
