@@ -8,12 +8,14 @@ import synod.benchmarks.Benchmark;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Workspace;
+import synod.tools.sim.world.ReplicaLog;
 
 /** Prints the counts, and writes the call trees into {@code target/benchmarks/counts}. */
 final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    ReplicaLog.showOnlyWarningsOfOthers();
     Benchmark benchmark = Main::run;
     benchmark.runAndExit(List.of(arguments));
   }
