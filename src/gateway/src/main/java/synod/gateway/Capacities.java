@@ -39,11 +39,6 @@ public final class Capacities {
     return present.get();
   }
 
-  /** What this replica and all members can hold. */
-  public Capacity least() {
-    return own().min(stored.get().agreed());
-  }
-
   /** Why no link carries a command of so many bytes; empty if all do. */
   Optional<NotDone> refusal(int bytes, int level) {
     boolean isOld = level > 0 && level < Level.APPLIED_LIMITS;

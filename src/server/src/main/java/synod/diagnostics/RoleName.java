@@ -2,7 +2,6 @@ package synod.diagnostics;
 
 import java.util.Locale;
 import java.util.Optional;
-import synod.paxos.Message;
 
 /** The four roles of a replica, by the names that appear in commands and in the log. */
 public enum RoleName {
@@ -19,24 +18,6 @@ public enum RoleName {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * The role that takes a message.
-   *
-   * @throws IllegalArgumentException if the message is for the gateway
-   */
-  public static RoleName recipientOf(Message message) {
-    if (message instanceof Message.ToAcceptor) {
-      return ACCEPTOR;
-    } else if (message instanceof Message.ToLearner) {
-      return LEARNER;
-    } else if (message instanceof Message.ToElector) {
-      return ELECTOR;
-    } else if (message instanceof Message.ToProposer) {
-      return PROPOSER;
-    }
-    throw new IllegalArgumentException("no role understands " + message);
   }
 
   /** Whether the role writes to the journal. */

@@ -109,10 +109,5 @@ public record Status(
       int clientPort,
       boolean reachable,
       String member,
-      boolean blocksToken) {
-    /** A replica that gets the token if it is reachable. */
-    public Peer(ReplicaId id, String host, int clientPort, boolean reachable, String member) {
-      this(id, host, clientPort, reachable, member, false);
-    }
-  }
+      boolean blocksToken) {}
 }

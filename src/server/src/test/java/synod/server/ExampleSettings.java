@@ -2,6 +2,8 @@ package synod.server;
 
 import java.time.Duration;
 import java.util.Optional;
+import synod.commands.Databases;
+import synod.commands.HeldPops.Orphans;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Discovery;
@@ -17,9 +19,24 @@ public final class ExampleSettings {
   public static final Access OPEN =
       new Access(false, Optional.empty(), Optional.empty(), Optional.empty());
 
-  private static final ServerSettings DEFAULTS = ServerSettings.of("127.0.0.1", 0);
+  private static final ServerSettings DEFAULTS = at("127.0.0.1", 0);
 
   private ExampleSettings() {}
+
+  /** The defaults, without a password. */
+  public static ServerSettings at(String host, int port) {
+    return new ServerSettings(
+        "synod",
+        host,
+        port,
+        Limits.DEFAULTS,
+        Monitoring.DEFAULTS,
+        Access.DEFAULTS,
+        ServerSettings.DEFAULT_KEEP_ALIVE,
+        Discovery.DEFAULTS,
+        Databases.DEFAULT_COUNT,
+        Orphans.RETURN);
+  }
 
   public static ServerSettings of(Limits limits) {
     return of(limits, DEFAULTS.monitoring());

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import synod.fixtures.Stranger;
-import synod.server.call.ServerSettings;
 import synod.transport.EventLoopThread;
 
 /** What a client sends: a target of the fuzzer. */
@@ -46,7 +45,7 @@ public final class RequestFuzz {
       replica.ifPresent(SoleReplica::close);
       replica = Optional.of(new SoleReplica(LOOP));
       server =
-          replica.map(one -> Server.open(ServerSettings.of("127.0.0.1", 0), LOOP, one.service()));
+          replica.map(one -> Server.open(ExampleSettings.at("127.0.0.1", 0), LOOP, one.service()));
     }
     Stranger.send(server.orElseThrow().port(), input);
   }

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Monitoring;
 import synod.server.settings.Host;
@@ -34,7 +33,7 @@ final class UsersTest extends SimulatedFixture {
   void everyCommandHasACategory() {
     ServerParts parts =
         new ServerParts(
-            ServerSettings.of("127.0.0.1", 0),
+            ExampleSettings.at("127.0.0.1", 0),
             replica,
             machine.process().orElseThrow().loop(),
             Host.NONE);

@@ -33,7 +33,6 @@ public record ServerSettings(
     Orphans orphans) {
   public static final Duration DEFAULT_KEEP_ALIVE = Duration.ofMinutes(1);
 
-  private static final String DEFAULT_CLUSTER = "synod";
   private static final int KIB = 1024;
 
   /**
@@ -170,21 +169,6 @@ public record ServerSettings(
     check("port", port, 0, 65_535);
     check("databases", databases, 1, Databases.MAX_COUNT);
     check("keep-alive (s)", keepAlive.toSeconds(), 0, 7200);
-  }
-
-  /** The defaults, without a password. */
-  public static ServerSettings of(String host, int port) {
-    return new ServerSettings(
-        DEFAULT_CLUSTER,
-        host,
-        port,
-        Limits.DEFAULTS,
-        Monitoring.DEFAULTS,
-        Access.DEFAULTS,
-        DEFAULT_KEEP_ALIVE,
-        Discovery.DEFAULTS,
-        Databases.DEFAULT_COUNT,
-        Orphans.RETURN);
   }
 
   /** The settings of the sentinel port. If the client port is 0 (any free port), so is this one. */

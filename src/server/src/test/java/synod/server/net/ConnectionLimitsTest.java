@@ -35,7 +35,7 @@ final class ConnectionLimitsTest extends ServerFixture {
 
   @Test
   void namesThePortThatIsInUse() {
-    ServerSettings same = ServerSettings.of("127.0.0.1", server.port());
+    ServerSettings same = ExampleSettings.at("127.0.0.1", server.port());
 
     Server.StartException error =
         assertThrows(Server.StartException.class, () -> Server.open(same, loop, replica));
@@ -47,8 +47,8 @@ final class ConnectionLimitsTest extends ServerFixture {
 
   @Test
   void refusesInvalidSettings() {
-    assertThrows(IllegalArgumentException.class, () -> ServerSettings.of("127.0.0.1", 65_536));
-    assertThrows(IllegalArgumentException.class, () -> ServerSettings.of(" ", 0));
+    assertThrows(IllegalArgumentException.class, () -> ExampleSettings.at("127.0.0.1", 65_536));
+    assertThrows(IllegalArgumentException.class, () -> ExampleSettings.at(" ", 0));
     assertThrows(
         IllegalArgumentException.class, () -> ExampleSettings.limits(64, 64, 64, MIB, 64, 2));
   }
