@@ -15,9 +15,10 @@ enum CompilerOptions {
   SPARE_CORES(600, 200, 2_000),
 
   /**
-   * Leaves out more of the code that is hot only briefly. Higher values would delay the warm-up.
+   * Leaves out the loops that are hot only briefly. Waiting for more calls would keep locks slow
+   * for longer.
    */
-  SHARED_CORES(800, 600, 15_000),
+  SHARED_CORES(600, 600, 15_000),
 
   /** For the several replicas of {@code start}, whose first seconds matter most. */
   QUICK_START(15_000, 2_000, 50_000);
