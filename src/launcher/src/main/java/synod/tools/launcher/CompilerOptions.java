@@ -45,19 +45,34 @@ enum CompilerOptions {
           "-XX:CompileCommand=quiet");
 
   /**
-   * Prefixes of classes that are hot only during a start. They load classes, generate lambdas and
-   * parse settings. Optimizing them would take an eighth of the start.
+   * Prefixes of classes that are hot only during a start, or in the first election. They load
+   * classes, link lambdas, parse settings and set up Akka's remoting. The optimizing compiler still
+   * inlines their methods into hot callers.
    */
   private static final List<String> ONLY_AT_THE_START =
       List.of(
+          "akka.cluster.",
+          "akka.remote.",
+          "akka.stream.",
+          "ch.qos.logback.",
+          "com.fasterxml.jackson.databind.introspect.",
+          "com.fasterxml.jackson.databind.util.",
           "com.typesafe.",
-          "java.lang.invoke.M",
+          "java.lang.Class",
+          "java.lang.Module",
+          "java.lang.invoke.",
+          "java.lang.ref",
+          "java.util.StringTokenizer",
           "java.util.jar.",
           "java.util.zip.Zip",
           "jdk.internal.classfile.",
+          "jdk.internal.jimage.",
           "jdk.internal.loader.",
           "jdk.internal.org.",
-          "sun.invoke.");
+          "jdk.internal.reflect.",
+          "scala.collection.",
+          "sun.invoke.",
+          "sun.util.");
 
   private final int calls;
   private final int minCalls;
