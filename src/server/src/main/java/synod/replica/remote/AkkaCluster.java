@@ -14,10 +14,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Supplier;
 import synod.config.HostAddress;
 import synod.config.Settings;
@@ -31,18 +29,6 @@ import synod.paxos.ReplicaId;
  * quorum together while Akka Cluster calls one of them unreachable.
  */
 public final class AkkaCluster {
-  private static final List<String> UNUSED_SERIALIZERS =
-      List.of(
-          "akka-cluster-client",
-          "akka-data-replication",
-          "akka-pubsub",
-          "akka-replicated-data",
-          "akka-singleton",
-          "akka-stream-ref",
-          "jackson-cbor-264",
-          "jackson-json",
-          "reliable-delivery");
-
   private AkkaCluster() {}
 
   /**
@@ -62,20 +48,8 @@ public final class AkkaCluster {
         .withValue("synod.mailbox.bound", value(settings.links().maxMailbox()))
         .withValue("akka.remote.artery.transport", value(transport(settings)))
         .withFallback(ConfigFactory.parseResources(AkkaCluster.class, "replica.conf"))
-        .withFallback(referenceWithoutUnusedSerializers())
+        .withFallback(ConfigFactory.defaultReference())
         .resolve();
-  }
-
-  /** Akka creates each serializer at the start, and a file cannot remove a setting. */
-  private static Config referenceWithoutUnusedSerializers() {
-    Config reference = ConfigFactory.defaultReference();
-    for (String table : List.of("akka.actor.serializers", "akka.actor.serialization-bindings")) {
-      Map<String, Object> entries = new HashMap<>(reference.getObject(table).unwrapped());
-      entries.keySet().removeAll(UNUSED_SERIALIZERS);
-      entries.values().removeAll(UNUSED_SERIALIZERS);
-      reference = reference.withValue(table, value(entries));
-    }
-    return reference;
   }
 
   private static String transport(Settings settings) {

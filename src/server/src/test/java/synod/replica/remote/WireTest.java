@@ -12,12 +12,16 @@ import akka.serialization.Serializer;
 import com.typesafe.config.ConfigFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import scala.jdk.javaapi.CollectionConverters;
 import synod.base.Bytes;
 import synod.fixtures.Samples;
 import synod.paxos.Ballot;
@@ -45,6 +49,19 @@ class WireTest {
   @AfterAll
   static void stop() {
     system.terminate();
+  }
+
+  @Test
+  void akkaCreatesNoSerializerOfAModuleThatIsNotUsed() {
+    List<String> unused = List.of(".ddata.", ".pubsub.", ".singleton.", ".client.", ".delivery.");
+
+    Set<String> created =
+        CollectionConverters.asJava(serialization.serializerByIdentity()).values().stream()
+            .map(serializer -> serializer.getClass().getName())
+            .filter(name -> unused.stream().anyMatch(name::contains))
+            .collect(Collectors.toSet());
+
+    assertEquals(Set.of(), created);
   }
 
   @TestFactory
