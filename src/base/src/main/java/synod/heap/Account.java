@@ -15,7 +15,7 @@ public enum Account {
       "connections run one request at a time; a request above 2 KiB is queued"),
   RIDING(
       1,
-      "replies and data views of reads that are piggybacked on a pipeline's next write",
+      "replies of piggybacked reads, and the old versions of data that these reads need",
       "the write waits; a piggybacked read that needs more memory gets `BUSY`"),
   RESULTS(
       2,
@@ -25,7 +25,7 @@ public enum Account {
   ANSWERS(
       1,
       "large replies of writes, until their clients read them",
-      "such writes are queued; as a last resort, replies become `ANSWERLOST`"),
+      "writes with large replies are queued; as a last resort, replies become `ANSWERLOST`"),
   REPLIES(2, "large replies of reads, while they are sent", "the read waits in a queue"),
   OUTPUT(
       1,
@@ -39,7 +39,10 @@ public enum Account {
       1,
       "subscriptions, and the keys tracked for client-side caches",
       "new subscriptions get `OOM`; keys of the largest client-side cache are invalidated"),
-  FROZEN(1, "old versions of data that a slow read still needs", "running reads continue");
+  FROZEN(
+      1,
+      "old versions of data that a slow read still needs",
+      "the slow reads continue, and use memory of other accounts");
 
   /** The own parts of all accounts add up to this number. */
   public static final int PARTS = 16;

@@ -120,8 +120,7 @@ public final class Metrics {
           new Metric(
               "synod_info",
               GAUGE,
-              "Labels with the version of Synod and the cluster's level (the version of its log"
-                  + " rules)",
+              "Always 1. Its labels give the version of Synod and the level of the cluster",
               (now, to) ->
                   to.sample(
                       1,
@@ -158,7 +157,7 @@ public final class Metrics {
           new Metric(
               "synod_quorum_voters",
               GAUGE,
-              "Voters that an election (phase 1) and a write (phase 2) need",
+              "The size of the quorum for an election (phase 1) and for a write (phase 2)",
               (now, to) -> {
                 to.sample(now.status.quorums().phase1(), "phase", "1");
                 to.sample(now.status.quorums().phase2(), "phase", "2");
@@ -214,7 +213,7 @@ public final class Metrics {
               "synod_commands_total",
               COUNTER,
               "Client commands by outcome: done, failed with an error, or refused before they ran."
-                  + " Commands with kind=local need no other replica",
+                  + " kind=local counts the commands that a replica answers by itself",
               (now, to) -> now.of.outcomes(to)),
           new Metric(
               "synod_errors_total",
