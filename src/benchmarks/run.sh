@@ -8,7 +8,7 @@ usage() {
 usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
 
   stores [STORE...]    throughput, latency, CPU and memory of replicated stores
-  start [STORE...]     the first put after a start, and after kill -9 of all servers
+  start [STORE...]     the first put after a start and after kill -9, and the rate of young servers
   failover [STORE...]  the longest time without a put when the leader is killed
   tls                  Synod with and without TLS
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
@@ -37,6 +37,9 @@ Options of all benchmarks but counts, hits, jmh and scripts:
   --rounds N    turns of each store (not for disk and queues)
   --keys N      size of the large data set of redis and disk (900000), and of scale
   --rtt N       round-trip time between zones in ms (10)
+  --against DIRECTORY
+                also measures another built checkout, such as that of the last release
+                (not for redis, waiters and endless)
 
 COUNTED=DIRECTORY makes counts measure another built checkout, of version 0.4.0 or later.
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.

@@ -1,16 +1,22 @@
-// Queues.java runs this:
-// node bench.mjs SECONDS REDIS-PORT LEADER-PORT FOLLOWER-PORT REDIS-PID REPLICA-PID...
+// Queues.java runs this. The last store is Redis.
+// node bench.mjs SECONDS [TITLE LEADER-PORT FOLLOWER-PORT PID,PID...]...
 import { Queue, Worker } from 'bullmq';
 import Redis from 'ioredis';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const TURNS = 3;
+const ROUNDS = 3;
 const CONCURRENCY = 25;
 const MICROS_A_TICK = 10_000; // USER_HZ is 100 on all common architectures
-const [seconds, redis, leader, follower, redisPid, ...replicaPids] =
-  process.argv.slice(2).map(Number);
+const seconds = Number(process.argv[2]);
+const stores = [];
+for (let at = 3; at < process.argv.length; at += 4) {
+  const [title, leader, follower, pids] = process.argv.slice(at, at + 4);
+  stores.push({ title, leader: Number(leader), follower: Number(follower), pids: pids.split(',') });
+}
+const synods = stores.slice(0, -1);
+const redis = stores.at(-1);
 const address = port => ({ port, host: '127.0.0.1', maxRetriesPerRequest: null });
 const median = values => values.toSorted((a, b) => a - b)[values.length >> 1];
 const row = (name, ...cells) =>
@@ -78,35 +84,36 @@ function summary(turns, figure) {
   return `${median(all)} (${Math.min(...all)}-${Math.max(...all)})`;
 }
 
+// Every second round runs backwards: a store goes on compiling after its turn.
 async function compare(name, run) {
-  const stores = [[], []];
-  for (let turn = 0; turn < TURNS; turn++) {
-    stores[0].push(await measure(run, leader, replicaPids));
-    stores[1].push(await measure(run, redis, [redisPid]));
+  const turns = new Map(stores.map(store => [store, []]));
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const store of round % 2 ? stores.toReversed() : stores) {
+      turns.get(store).push(await measure(run, store.leader, store.pids));
+    }
   }
-  row(`${name}, jobs a second`, ...stores.map(turns => summary(turns, 'rate')));
-  row(`${name}, µs a job at the busiest`, ...stores.map(turns => summary(turns, 'micros')));
+  const cells = figure => [...turns.values()].map(ofStore => summary(ofStore, figure));
+  row(`${name}, jobs a second`, ...cells('rate'));
+  row(`${name}, µs a job at the busiest`, ...cells('micros'));
 }
 
-const control = new Redis(address(leader));
-await control.call('SYNOD', 'LEAD');
-control.disconnect();
-
-row(`${CONCURRENCY} jobs at once: median (range)`, 'Synod', 'Redis');
+row(`${CONCURRENCY} jobs at once: median (range)`, ...stores.map(store => store.title));
 for (const [name, run, warmUp] of [['BullMQ', bullmq, 25], ['Sidekiq', sidekiq, 6]]) {
   await compare(`${name}, young`, run);
-  await run(leader, warmUp * seconds);
+  for (const synod of synods) await run(synod.leader, warmUp * seconds);
   await compare(`${name}, warm`, run);
+}
+
+async function latencyRow(name, from, to) {
+  row(name, ...(await latency(from, to, seconds)).map(ms => ms.toFixed(2)));
 }
 
 console.log();
 row('median ms: producer, worker', 'LPUSH to BRPOP', 'two SETs');
-await latency(leader, follower, 2 * seconds);
-for (const [name, from, to] of [
-  ['leader, leader', leader, leader],
-  ['leader, follower', leader, follower],
-  ['follower, the same follower', follower, follower],
-  ['Redis', redis, redis],
-]) {
-  row(name, ...(await latency(from, to, seconds)).map(ms => ms.toFixed(2)));
+for (const synod of synods) await latency(synod.leader, synod.follower, 2 * seconds);
+for (const [from, to] of [['leader', 'leader'], ['leader', 'follower'], ['follower', 'follower']]) {
+  for (const synod of synods) {
+    await latencyRow(`${synod.title}: ${from}, ${to}`, synod[from], synod[to]);
+  }
 }
+await latencyRow(redis.title, redis.leader, redis.leader);

@@ -13,7 +13,8 @@ public interface Benchmark {
     int status = 1;
     try {
       Options options = Options.parse(arguments);
-      Workspace workspace = new Workspace(Path.of(System.getProperty("synod.home", ".")));
+      Path home = Path.of(System.getProperty("synod.home", "."));
+      Workspace workspace = new Workspace(home, options.baseline());
       // The hook also runs at Ctrl-C.
       Runtime.getRuntime().addShutdownHook(new Thread(workspace::close));
       run(workspace, options);

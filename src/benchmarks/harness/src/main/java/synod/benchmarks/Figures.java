@@ -37,6 +37,11 @@ public final class Figures {
     return format(sorted[0]) + " to " + format(max());
   }
 
+  /** Such as "4.20 (4.10 to 4.30)". */
+  public String medianAndRange() {
+    return format(median()) + " (" + range() + ")";
+  }
+
   /** Three significant digits, or all digits before the point. */
   static String format(double value) {
     return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : "%.3g", value);

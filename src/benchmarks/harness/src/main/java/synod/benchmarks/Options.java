@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The command line. Each benchmark has defaults of its own. */
@@ -15,6 +16,7 @@ public final class Options {
 
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<String> names = new ArrayList<>();
+  private Optional<Checkout> baseline = Optional.empty();
 
   /** A mistake in the command line. */
   public static final class Invalid extends RuntimeException {
@@ -37,6 +39,11 @@ public final class Options {
           throw new Invalid(argument + " needs a positive whole number");
         }
         options.numbers.put(argument, Integer.parseInt(value));
+      } else if (argument.equals("--against")) {
+        if (!rest.hasNext()) {
+          throw new Invalid("--against needs the directory of a built checkout");
+        }
+        options.baseline = Optional.of(Checkout.baseline(rest.next()));
       } else if (argument.startsWith("-")) {
         throw new Invalid("unknown option " + argument + ": see 'run.sh help'");
       } else {
@@ -44,6 +51,10 @@ public final class Options {
       }
     }
     return options;
+  }
+
+  Optional<Checkout> baseline() {
+    return baseline;
   }
 
   /** How long one turn of one store lasts. */

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,17 +27,28 @@ public final class Workspace implements AutoCloseable {
   private static final int LAST_PORT = 32_767;
 
   private final Path home;
+  private final Optional<Checkout> baseline;
   private final List<Path> directories = new ArrayList<>();
   private int nextPort = FIRST_PORT;
   private boolean deletes;
 
-  Workspace(Path home) {
+  Workspace(Path home, Optional<Checkout> baseline) {
     this.home = home.toAbsolutePath().normalize();
+    this.baseline = baseline;
   }
 
   /** The top directory of the project. */
   public Path home() {
     return home;
+  }
+
+  public Checkout own() {
+    return new Checkout(home, false);
+  }
+
+  /** The versions of Synod to measure: the baseline, if there is one, and then this checkout. */
+  public List<Checkout> checkouts() {
+    return Stream.concat(baseline.stream(), Stream.of(own())).toList();
   }
 
   public synchronized Path newDirectory(String name) throws IOException {

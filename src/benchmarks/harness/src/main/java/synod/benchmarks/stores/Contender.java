@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.Load;
 import synod.benchmarks.Options;
 import synod.benchmarks.Store;
@@ -36,9 +37,10 @@ final class Contender {
 
   private final String name;
   private final Workspace workspace;
+  private final Checkout checkout;
   private final Class<? extends Store> type;
 
-  private Contender(String name, Workspace workspace) throws Exception {
+  private Contender(String name, Workspace workspace, Checkout checkout) throws Exception {
     String className = CLASSES.get(name);
     if (className == null) {
       throw new Options.Invalid(
@@ -51,6 +53,7 @@ final class Contender {
     ClassLoader loader = new URLClassLoader(jars.toArray(URL[]::new), Store.class.getClassLoader());
     this.name = name;
     this.workspace = workspace;
+    this.checkout = checkout;
     this.type = loader.loadClass("synod.benchmarks." + className).asSubclass(Store.class);
   }
 
@@ -59,21 +62,34 @@ final class Contender {
     return all(workspace, options.names("zookeeper", "jraft", "synod"));
   }
 
+  /** A store of Synod comes once for each checkout. */
   static List<Contender> all(Workspace workspace, List<String> names) throws Exception {
     List<Contender> contenders = new ArrayList<>();
     for (String name : names) {
-      contenders.add(new Contender(name, workspace));
+      for (Checkout checkout : isSynod(name) ? workspace.checkouts() : List.of(workspace.own())) {
+        contenders.add(new Contender(name, workspace, checkout));
+      }
     }
     return contenders;
   }
 
+  private static boolean isSynod(String name) {
+    return name.startsWith("synod");
+  }
+
   static List<String> names(List<Contender> contenders) {
-    return contenders.stream().map(contender -> contender.name).toList();
+    return contenders.stream().map(one -> one.checkout.title(one.name)).toList();
+  }
+
+  boolean isBaseline() {
+    return checkout.isBaseline();
   }
 
   /** A store with empty directories. */
   Store newStore() throws ReflectiveOperationException {
-    return type.getConstructor(Workspace.class).newInstance(workspace);
+    return isSynod(name)
+        ? type.getConstructor(Workspace.class, Checkout.class).newInstance(workspace, checkout)
+        : type.getConstructor(Workspace.class).newInstance(workspace);
   }
 
   /** Starts all servers. Returns the seconds until a put has succeeded. */

@@ -32,7 +32,7 @@ final class Failover implements Benchmark {
         gaps.add(killLeader(contender, store, options).toNanos() / 1e9);
       }
       store.cluster().kill();
-      cells.add(Figures.of(gaps).range());
+      cells.add(Figures.of(gaps).medianAndRange());
     }
     MarkdownTable.print("the leader is killed", Contender.names(contenders))
         .row("longest time without a put, seconds", cells);

@@ -6,34 +6,29 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import synod.benchmarks.Cluster;
 import synod.benchmarks.Figures;
 import synod.benchmarks.Load;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
+import synod.benchmarks.Rounds;
 import synod.benchmarks.Store;
 import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
 
-/**
- * Each store has a first turn while it is young. Then the warm stores take turns. The last store is
- * compared with the best of the others.
- */
+/** Warm stores take turns. The last store is compared with the best of the others. */
 final class Throughput {
-  private static final double MOST_STOLEN_CORES = 0.1;
-  private static final int MOST_REPEATS = 3;
-  private static final Duration YOUTH = Duration.ofSeconds(10);
+  private static final double MAX_STOLEN_CORES = 0.1;
+  private static final int MAX_REPEATS = 3;
 
   private final List<Contender> contenders;
   private final Options options;
   private final List<Running> stores = new ArrayList<>();
   private final Map<Workload, List<Round>> results = new EnumMap<>(Workload.class);
 
-  /** {@code young}: its first turn, which begins with its first put. */
-  private record Running(Cluster cluster, Driver driver, Turn young) {
+  private record Running(Cluster cluster, Driver driver) {
     Turn turn(Workload workload, Duration length) throws Exception {
       return Load.turn(cluster, driver, workload, length);
     }
@@ -43,6 +38,17 @@ final class Throughput {
   private record Round(List<Turn> turns) {
     double stolenCores() {
       return Figures.of(turns, Turn::stolenCores).max();
+    }
+
+    List<Double> rates() {
+      return turns.stream().map(Turn::rate).toList();
+    }
+  }
+
+  /** The rate of the last store, divided by the best rate among the stores at these positions. */
+  private record Comparison(String title, List<Integer> others) {
+    double ratio(List<Double> rates) {
+      return rates.get(rates.size() - 1) / Figures.of(others, rates::get).max();
     }
   }
 
@@ -56,18 +62,17 @@ final class Throughput {
       stores.add(startAndWarmUp(contender));
     }
     List<String> columns = new ArrayList<>(Contender.names(contenders));
-    if (stores.size() > 1) {
-      columns.add(columns.get(columns.size() - 1) + " to the best other");
+    String last = columns.get(columns.size() - 1);
+    for (Comparison comparison : comparisons()) {
+      columns.add(last + " to " + comparison.title());
       columns.add("in single rounds");
     }
     columns.add("most stolen cores");
     MarkdownTable rates = MarkdownTable.print("operations a second", columns);
-    Round young = new Round(stores.stream().map(Running::young).toList());
-    rates.row(Workload.PUT_64.title + ", young", rateCells(List.of(young)));
     for (Workload workload : workloads) {
       List<Round> rounds = new ArrayList<>();
       while (rounds.size() < options.rounds(5)) {
-        rounds.add(undisturbedRound(workload));
+        rounds.add(undisturbedRound(rounds.size(), workload));
       }
       results.put(workload, rounds);
       rates.row(workload.title, rateCells(rounds));
@@ -82,41 +87,46 @@ final class Throughput {
     Store store = contender.newStore();
     store.cluster().start();
     Driver driver = contender.connect(store, Workload.PUT_256.clients);
-    Turn young = Load.turn(store.cluster(), driver, Workload.PUT_64, YOUTH);
     Contender.fill(driver);
-    Running running = new Running(store.cluster(), driver, young);
+    Running running = new Running(store.cluster(), driver);
     running.turn(Workload.MIXED_64, options.warmUp(90));
     return running;
   }
 
-  private Round undisturbedRound(Workload workload) throws Exception {
+  private Round undisturbedRound(int number, Workload workload) throws Exception {
     for (int repeats = 0; ; repeats++) {
-      List<Turn> turns = new ArrayList<>();
-      for (Running store : stores) {
-        turns.add(store.turn(workload, options.turn(4)));
-      }
-      Round round = new Round(turns);
-      if (round.stolenCores() <= MOST_STOLEN_CORES || repeats == MOST_REPEATS) {
+      Round round =
+          new Round(Rounds.one(number, stores, store -> store.turn(workload, options.turn(4))));
+      if (round.stolenCores() <= MAX_STOLEN_CORES || repeats == MAX_REPEATS) {
         return round;
       }
     }
   }
 
+  /** Compares the last store with the best other one, and with its own baseline. */
+  private List<Comparison> comparisons() {
+    int last = contenders.size() - 1;
+    List<Integer> rivals =
+        IntStream.range(0, last).filter(i -> !contenders.get(i).isBaseline()).boxed().toList();
+    List<Comparison> comparisons = new ArrayList<>();
+    if (!rivals.isEmpty()) {
+      comparisons.add(new Comparison("the best other", rivals));
+    }
+    if (last > 0 && contenders.get(last - 1).isBaseline()) {
+      comparisons.add(new Comparison("the baseline", List.of(last - 1)));
+    }
+    return comparisons;
+  }
+
   private List<Object> rateCells(List<Round> rounds) {
     List<Double> means = ofEachStore(rounds, turns -> Figures.of(turns, Turn::rate).mean());
     List<Object> cells = new ArrayList<>(means);
-    if (stores.size() > 1) {
-      ToDoubleFunction<Round> ratio = r -> ratio(r.turns().stream().map(Turn::rate).toList());
-      cells.add(ratio(means));
-      cells.add(Figures.of(rounds, ratio).range());
+    for (Comparison comparison : comparisons()) {
+      cells.add(comparison.ratio(means));
+      cells.add(Figures.of(rounds, round -> comparison.ratio(round.rates())).range());
     }
     cells.add(Figures.of(rounds, Round::stolenCores).max());
     return cells;
-  }
-
-  private static double ratio(List<Double> rates) {
-    int last = rates.size() - 1;
-    return rates.get(last) / Figures.of(rates.subList(0, last)).max();
   }
 
   private void print(String title, Function<List<Turn>, Number> figure) {

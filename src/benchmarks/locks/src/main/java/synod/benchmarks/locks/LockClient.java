@@ -1,11 +1,11 @@
 package synod.benchmarks.locks;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -13,9 +13,6 @@ import org.apache.curator.retry.RetryNTimes;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
 import org.redisson.config.Config;
-import synod.client.HeldLock;
-import synod.client.Lock;
-import synod.client.SynodClient;
 
 /**
  * A client with the lock that it shares with the others. A lock of some libraries belongs to the
@@ -35,11 +32,13 @@ final class LockClient {
     this.unlock = unlock;
   }
 
-  static LockClient synod(int port) {
-    Lock lock = SynodClient.connect("127.0.0.1:" + port).lock("lock", Duration.ofSeconds(10));
-    Deque<HeldLock> held = new ArrayDeque<>();
-    return new LockClient(
-        () -> held.push(lock.acquire().join()), () -> held.pop().release().join());
+  /** {@code client} loads {@link SynodLock} with the version of the client to be measured. */
+  static LockClient synod(ClassLoader client, int port) throws ReflectiveOperationException {
+    Class<?> type = client.loadClass(SynodLock.class.getName());
+    Supplier<?> lock =
+        (Supplier<?>) type.getConstructor(String.class).newInstance("127.0.0.1:" + port);
+    Deque<Runnable> releases = new ArrayDeque<>();
+    return new LockClient(() -> releases.push((Runnable) lock.get()), () -> releases.pop().run());
   }
 
   static LockClient redisson(int port) {

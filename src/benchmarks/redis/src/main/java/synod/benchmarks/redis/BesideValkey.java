@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.Cluster;
 import synod.benchmarks.Figures;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Placement;
+import synod.benchmarks.Rounds;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workspace;
 
@@ -55,10 +57,10 @@ final class BesideValkey {
 
   private final Options options;
   private final Servers valkey;
-  private final Servers synod;
+  private final List<SynodStore> synods = new ArrayList<>();
 
   /** The clients are at the server that is {@code offset} places after the leader. */
-  private record Target(Servers servers, int offset) {
+  private record Target(String title, Servers servers, int offset) {
     Turn run(Pipelines load, Duration length) throws Exception {
       return load.run(servers, (servers.leader() + offset) % Cluster.SIZE, length);
     }
@@ -72,18 +74,11 @@ final class BesideValkey {
   private BesideValkey(Workspace workspace, Options options, Placement network) throws Exception {
     this.options = options;
     valkey = RedisServers.durableValkeys(workspace, network);
-    synod = new SynodStore(workspace, network, false);
     valkey.start();
-    synod.start();
-  }
-
-  private void warmUp() throws Exception {
-    // A new shape makes the JVM compile again, so the last pass must bring nothing new.
-    Duration turn = options.warmUp(90).dividedBy((long) PASSES * ON_ONE_HOST.size());
-    for (int pass = 0; pass < PASSES; pass++) {
-      for (Pipelines load : ON_ONE_HOST) {
-        new Target(synod, 0).run(load, turn);
-      }
+    for (Checkout checkout : workspace.checkouts()) {
+      SynodStore synod = new SynodStore(workspace, checkout, SynodStore.Layout.five(network));
+      synod.start();
+      synods.add(synod);
     }
   }
 
@@ -96,24 +91,20 @@ final class BesideValkey {
   }
 
   private void printRates() throws Exception {
-    MarkdownTable table =
-        MarkdownTable.print(
-            "operations a second; connections x depth",
-            List.of(
-                "five Valkeys",
-                "Synod",
-                "ratio",
-                "µs of CPU: Valkey",
-                "Synod",
-                "µs at the busiest: Valkey",
-                "Synod"));
-    List<Target> targets = List.of(new Target(valkey, 0), new Target(synod, 0));
+    List<Target> targets = new ArrayList<>(List.of(new Target("Valkey", valkey, 0)));
+    synods.forEach(synod -> targets.add(new Target(synod.title(), synod, 0)));
+    List<Target> others = targets.subList(0, targets.size() - 1);
+    List<String> columns = new ArrayList<>(titles("", targets));
+    columns.addAll(titles("Synod to ", others));
+    columns.addAll(titles("µs of CPU: ", targets));
+    columns.addAll(titles("µs at the busiest: ", targets));
+    MarkdownTable table = MarkdownTable.print("operations a second; connections x depth", columns);
     Row row =
         (title, load) -> {
           List<List<Turn>> turns = takeTurns(targets, load);
           List<Double> rates = medians(turns, Turn::rate);
           List<Double> cells = new ArrayList<>(rates);
-          cells.add(rates.get(1) / rates.get(0));
+          rates.subList(0, others.size()).forEach(r -> cells.add(rates.get(others.size()) / r));
           cells.addAll(medians(turns, Turn::cpuMicros));
           cells.addAll(medians(turns, Turn::busiestCpuMicros));
           table.row(title, cells);
@@ -126,43 +117,52 @@ final class BesideValkey {
 
   /** The median latency divided by the round-trip time is the number of round trips. */
   private void printRoundTrips() throws Exception {
+    List<Target> targets = new ArrayList<>(List.of(new Target("Valkey", valkey, 0)));
+    for (SynodStore synod : synods) {
+      targets.add(new Target(synod.title() + ", leader", synod, 0));
+      targets.add(new Target(synod.title() + ", follower", synod, 2));
+    }
     MarkdownTable table =
-        MarkdownTable.print(
-            "round trips; connections x depth",
-            List.of("five Valkeys", "Synod's leader", "Synod's follower"));
-    List<Target> targets =
-        List.of(new Target(valkey, 0), new Target(synod, 0), new Target(synod, 2));
+        MarkdownTable.print("round trips; connections x depth", titles("", targets));
     ToDoubleFunction<Turn> trips = turn -> turn.latencyMs(50) / options.roundTrip().toMillis();
     printRows(
         IN_ZONES, (title, load) -> table.row(title, medians(takeTurns(targets, load), trips)));
   }
 
+  private static List<String> titles(String prefix, List<Target> targets) {
+    return targets.stream().map(target -> prefix + target.title()).toList();
+  }
+
   /** Prints all loads after the warm-up, and then those that only read again, with leases. */
   private void printRows(List<Pipelines> loads, Row row) throws Exception {
-    warmUp();
+    // A new shape makes the JVM compile again, so the last pass must bring nothing new.
+    for (int pass = 0; pass < PASSES; pass++) {
+      warmUp(ON_ONE_HOST, options.warmUp(90).dividedBy((long) PASSES * ON_ONE_HOST.size()));
+    }
     for (Pipelines load : loads) {
       row.print(load.title(), load);
     }
-    synod.call(synod.leader(), "SYNOD", "LEASES", "ON");
-    List<Pipelines> reads = loads.stream().filter(load -> load.shape() == GET).toList();
-    for (Pipelines load : reads) {
-      new Target(synod, 0).run(load, options.warmUp(90).dividedBy(2L * ON_ONE_HOST.size()));
+    for (SynodStore synod : synods) {
+      synod.call(synod.leader(), "SYNOD", "LEASES", "ON");
     }
+    List<Pipelines> reads = loads.stream().filter(load -> load.shape() == GET).toList();
+    warmUp(reads, options.warmUp(90).dividedBy(2L * ON_ONE_HOST.size()));
     for (Pipelines load : reads) {
       row.print(load.title() + ", with leases", load);
     }
   }
 
-  /** Returns the turns of each target. */
-  private List<List<Turn>> takeTurns(List<Target> targets, Pipelines load) throws Exception {
-    List<List<Turn>> turns = new ArrayList<>();
-    targets.forEach(target -> turns.add(new ArrayList<>()));
-    for (int round = 0; round < options.rounds(3); round++) {
-      for (int i = 0; i < targets.size(); i++) {
-        turns.get(i).add(targets.get(i).run(load, options.turn(3)));
+  private void warmUp(List<Pipelines> loads, Duration each) throws Exception {
+    for (SynodStore synod : synods) {
+      for (Pipelines load : loads) {
+        load.run(synod, synod.leader(), each);
       }
     }
-    return turns;
+  }
+
+  /** Returns the turns of each target. */
+  private List<List<Turn>> takeTurns(List<Target> targets, Pipelines load) throws Exception {
+    return Rounds.run(options.rounds(3), targets, target -> target.run(load, options.turn(3)));
   }
 
   private static List<Double> medians(List<List<Turn>> turns, ToDoubleFunction<Turn> figure) {

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.Cluster;
 import synod.benchmarks.Load;
 import synod.benchmarks.MarkdownTable;
@@ -20,11 +21,17 @@ import synod.benchmarks.Workspace;
 final class DiskCosts implements Benchmark {
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
-    SynodStore synod = new SynodStore(workspace);
+    for (Checkout checkout : workspace.checkouts()) {
+      measure(new SynodStore(workspace, checkout), workspace, options);
+    }
+  }
+
+  private static void measure(SynodStore synod, Workspace workspace, Options options)
+      throws Exception {
     synod.start();
     Cluster cluster = synod.cluster();
     Driver driver = synod.connect(Workload.PUT_64.clients);
-    MarkdownTable table = MarkdownTable.print("what", List.of("Synod"));
+    MarkdownTable table = MarkdownTable.print("what", List.of(synod.title()));
 
     Load.turn(cluster, driver, Workload.PUT_64, options.warmUp(90));
     Turn large = Load.turn(cluster, driver, Workload.LARGE_PUT_64, options.turn(20));
@@ -39,6 +46,8 @@ final class DiskCosts implements Benchmark {
     load.stop();
     table.row("ms for the longest put before the snapshots", List.of(before.latencyMs(100)));
     table.row("ms for the longest put during the snapshots", List.of(during.latencyMs(100)));
+    driver.close();
+    cluster.kill();
   }
 
   private static void snapshotAll(Servers servers) throws Exception {

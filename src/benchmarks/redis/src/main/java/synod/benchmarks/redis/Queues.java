@@ -1,10 +1,13 @@
 package synod.benchmarks.redis;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.Options;
 import synod.benchmarks.Workspace;
 
@@ -29,22 +32,24 @@ final class Queues implements Benchmark {
         new ProcessBuilder("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund")
             .directory(directory.toFile()));
     Servers redis = RedisServers.durableRedis(workspace);
-    Servers synod = new SynodStore(workspace);
     redis.start();
-    synod.start();
     ProcessBuilder node =
-        new ProcessBuilder(
-            "node",
-            "bench.mjs",
-            Long.toString(options.turn(4).toSeconds()),
-            Integer.toString(redis.port(0)),
-            Integer.toString(synod.port(0)),
-            Integer.toString(synod.port(1)));
-    for (Servers servers : List.of(redis, synod)) {
-      servers.cluster().pids().forEach(pid -> node.command().add(pid.toString()));
+        new ProcessBuilder("node", "bench.mjs", Long.toString(options.turn(4).toSeconds()));
+    for (Checkout checkout : workspace.checkouts()) {
+      SynodStore synod = new SynodStore(workspace, checkout);
+      synod.start();
+      synod.call(0, "SYNOD", "LEAD");
+      node.command().addAll(describe(synod.title(), synod, synod.port(1)));
     }
+    node.command().addAll(describe("Redis", redis, redis.port(0)));
     if (node.directory(directory.toFile()).inheritIO().start().waitFor() != 0) {
       throw new IOException("bench.mjs failed");
     }
+  }
+
+  /** The four arguments of {@code bench.mjs} for one store. */
+  private static List<String> describe(String title, Servers servers, int followerPort) {
+    String pids = servers.cluster().pids().stream().map(String::valueOf).collect(joining(","));
+    return List.of(title, String.valueOf(servers.port(0)), String.valueOf(followerPort), pids);
   }
 }

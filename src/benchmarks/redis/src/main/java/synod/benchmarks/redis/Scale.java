@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Placement;
@@ -30,19 +31,30 @@ final class Scale implements Benchmark {
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
     for (String name : options.names("valkey", "three")) {
-      switch (name) {
-        case "valkey" -> valkey(workspace, options.keys(9_000_000));
-        case "three" -> replicas(synod(workspace, 3, "-Xmx5g"), 3, options.keys(9_000_000));
-        case "one" -> replicas(synod(workspace, 1, ""), 1, options.keys(40_000_000));
-        case "full" -> full(synod(workspace, 3, "-XX:MaxRAM=" + LIMIT_MB + "m"));
-        default -> throw new Options.Invalid(name + " is none of valkey, three, one and full");
+      if (name.equals("valkey")) {
+        valkey(workspace, options.keys(9_000_000));
+      } else {
+        for (Checkout checkout : workspace.checkouts()) {
+          run(name, workspace, checkout, options);
+        }
       }
     }
   }
 
-  private static SynodStore synod(Workspace workspace, int replicas, String heap) throws Exception {
-    var size = new SynodStore.Size(replicas, heap + GC_LOG);
-    SynodStore synod = new SynodStore(workspace, Placement.LOOPBACK, false, size);
+  private static void run(String part, Workspace workspace, Checkout checkout, Options options)
+      throws Exception {
+    switch (part) {
+      case "three" -> replicas(synod(workspace, checkout, 3, "-Xmx5g"), 3, options.keys(9_000_000));
+      case "one" -> replicas(synod(workspace, checkout, 1, ""), 1, options.keys(40_000_000));
+      case "full" -> full(synod(workspace, checkout, 3, "-XX:MaxRAM=" + LIMIT_MB + "m"));
+      default -> throw new Options.Invalid(part + " is none of valkey, three, one and full");
+    }
+  }
+
+  private static SynodStore synod(Workspace workspace, Checkout checkout, int replicas, String heap)
+      throws Exception {
+    var layout = new SynodStore.Layout(Placement.LOOPBACK, false, replicas, heap + GC_LOG);
+    SynodStore synod = new SynodStore(workspace, checkout, layout);
     synod.start();
     synod.call(0, "SET", WaitProbe.KEY, WaitProbe.VALUE);
     return synod;
@@ -59,7 +71,7 @@ final class Scale implements Benchmark {
 
   private static void replicas(SynodStore synod, int replicas, int keys) throws Exception {
     MarkdownTable table =
-        MarkdownTable.print(keys + " keys", List.of("Synod, replicas: " + replicas));
+        MarkdownTable.print(keys + " keys", List.of(synod.title() + ", replicas: " + replicas));
     String ballot = status(synod, 0, "ballot");
     write(synod, keys, table);
     requireBallot(synod, 0, ballot);
@@ -123,7 +135,7 @@ final class Scale implements Benchmark {
   /** A follower with a full state falls behind the log, and takes a snapshot under load. */
   private static void full(SynodStore synod) throws Exception {
     MarkdownTable table =
-        MarkdownTable.print(LIMIT_MB + " MiB for each process", List.of("Synod, replicas: 3"));
+        MarkdownTable.print(LIMIT_MB + " MiB for each process", List.of(synod.title()));
     int leader = synod.leader();
     int follower = followerOf(leader);
     String ballot = status(synod, leader, "ballot");

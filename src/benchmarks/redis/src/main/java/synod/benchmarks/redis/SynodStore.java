@@ -16,6 +16,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import synod.benchmarks.Checkout;
 import synod.benchmarks.Cluster;
 import synod.benchmarks.Placement;
 import synod.benchmarks.Store;
@@ -26,8 +27,9 @@ import synod.benchmarks.Workspace;
 public sealed class SynodStore implements Store, Servers {
   private static final int CONNECTIONS = 16;
 
+  private final Checkout checkout;
   private final Placement network;
-  private final Size size;
+  private final Layout layout;
   private final Path directory;
   private final List<Integer> ports;
   private final Cluster cluster;
@@ -35,33 +37,38 @@ public sealed class SynodStore implements Store, Servers {
 
   /** With TLS between the replicas, and to the clients. */
   public static final class WithTls extends SynodStore {
-    public WithTls(Workspace workspace) throws Exception {
-      super(workspace, Placement.LOOPBACK, true);
+    public WithTls(Workspace workspace, Checkout checkout) throws Exception {
+      super(workspace, checkout, new Layout(Placement.LOOPBACK, true, Cluster.SIZE, Cluster.HEAP));
+    }
+  }
+
+  /** {@code SYNOD_JAVA_OPTS} in the environment replaces the options. */
+  record Layout(Placement network, boolean tls, int replicas, String javaOptions) {
+    static Layout five(Placement network) {
+      return new Layout(network, false, Cluster.SIZE, Cluster.HEAP);
     }
   }
 
   public SynodStore(Workspace workspace) throws Exception {
-    this(workspace, Placement.LOOPBACK, false);
+    this(workspace, workspace.own());
   }
 
-  SynodStore(Workspace workspace, Placement network, boolean tls) throws Exception {
-    this(workspace, network, tls, new Size(Cluster.SIZE, Cluster.HEAP));
+  public SynodStore(Workspace workspace, Checkout checkout) throws Exception {
+    this(workspace, checkout, Layout.five(Placement.LOOPBACK));
   }
 
-  /** {@code SYNOD_JAVA_OPTS} in the environment replaces the options. */
-  record Size(int replicas, String javaOptions) {}
-
-  SynodStore(Workspace workspace, Placement network, boolean tls, Size size) throws Exception {
-    this.network = network;
-    this.size = size;
-    this.ports = workspace.newPorts(size.replicas());
+  SynodStore(Workspace workspace, Checkout checkout, Layout layout) throws Exception {
+    this.checkout = checkout;
+    this.network = layout.network();
+    this.layout = layout;
+    this.ports = workspace.newPorts(layout.replicas());
     this.directory = workspace.newDirectory("synod");
     List<String> settings = new ArrayList<>(members(workspace));
     settings.add("insecure = " + (network != Placement.LOOPBACK));
     Path file = Files.write(directory.resolve("synod.conf"), settings);
-    if (tls) {
+    if (layout.tls()) {
       Path certificates = directory.resolve("certificates");
-      Workspace.output(launcher(workspace, file, "certificates", certificates.toString()));
+      Workspace.output(launcher(file, "certificates", certificates.toString()));
       settings.add("tls.certificates = certificates");
       Files.write(file, settings);
       authority = trust(certificates.resolve("ca.pem"));
@@ -69,15 +76,15 @@ public sealed class SynodStore implements Store, Servers {
       authority = null;
     }
     List<ProcessBuilder> replicas =
-        IntStream.rangeClosed(1, size.replicas())
-            .mapToObj(id -> launcher(workspace, file, "replica", Integer.toString(id)))
+        IntStream.rangeClosed(1, layout.replicas())
+            .mapToObj(id -> launcher(file, "replica", Integer.toString(id)))
             .toList();
     cluster = new Cluster(directory, replicas, network);
   }
 
   private List<String> members(Workspace workspace) throws IOException {
     List<String> lines = new ArrayList<>(List.of("replicas = ["));
-    for (int server = 0; server < size.replicas(); server++) {
+    for (int server = 0; server < layout.replicas(); server++) {
       List<Integer> own = workspace.newPorts(2);
       lines.add(
           String.format(
@@ -93,15 +100,15 @@ public sealed class SynodStore implements Store, Servers {
     return lines;
   }
 
-  private ProcessBuilder launcher(Workspace workspace, Path settings, String... command) {
+  private ProcessBuilder launcher(Path settings, String... command) {
     ProcessBuilder launcher =
-        new ProcessBuilder(workspace.home().resolve("run-cluster.sh").toString());
+        new ProcessBuilder(checkout.home().resolve("run-cluster.sh").toString());
     launcher.command().addAll(List.of(command));
     Map<String, String> environment = launcher.environment();
     environment.put("SYNOD_CONF", settings.toString());
     environment.put("SYNOD_RUN", settings.resolveSibling("run").toString());
     environment.remove("SYNOD_DATA");
-    environment.putIfAbsent("SYNOD_JAVA_OPTS", size.javaOptions());
+    environment.putIfAbsent("SYNOD_JAVA_OPTS", layout.javaOptions());
     return launcher;
   }
 
@@ -121,6 +128,10 @@ public sealed class SynodStore implements Store, Servers {
   @Override
   public Cluster cluster() {
     return cluster;
+  }
+
+  String title() {
+    return checkout.title("Synod");
   }
 
   /** The working directory of the replicas. Their data and logs are in {@code run} below it. */
@@ -157,7 +168,7 @@ public sealed class SynodStore implements Store, Servers {
   @Override
   public void start() throws Exception {
     cluster.start();
-    for (int server = 0; server < size.replicas(); server++) {
+    for (int server = 0; server < layout.replicas(); server++) {
       awaitVoter(server);
     }
   }
