@@ -97,8 +97,9 @@ public final class Diagram {
   }
 
   private String draw() {
+    boolean hasLeader = background(new VerticalLayout(items, 0), 0).showsALeader();
     Legend measured = new Legend(new Svg(new Point(0, 0), "", ""), LEGEND, width());
-    measured.draw(shown, leftOut);
+    measured.draw(shown, leftOut, hasLeader);
     double names = measured.bottom() + NAMES;
     double top = names + ROLES;
     VerticalLayout layout = new VerticalLayout(items, top + FOOT);
@@ -107,7 +108,7 @@ public final class Diagram {
     Svg svg = new Svg(new Point(width(), bottom + 2 * FOOT), title, MessageStyle.sheet(styles));
     styles.forEach(style -> defineHead(svg, style));
     svg.text(new Point(14, TITLE), title, "title");
-    new Legend(svg, LEGEND, width()).draw(shown, leftOut);
+    new Legend(svg, LEGEND, width()).draw(shown, leftOut, hasLeader);
     LaneBackground background = background(layout, top);
     background.draw(svg, bottom);
     background.drawNames(svg, names);

@@ -37,6 +37,9 @@ final class DiagramFilter {
   private static final List<String> MINOR_EVENTS =
       List.of("ReachChanged", "Stands", "Proposed", "Accepted", Diagram.ALREADY_LEADS);
 
+  /** Events that the diagram of any slot shows, since they tell which replica leads. */
+  private static final List<String> LEADER_EVENTS = List.of("Led", "StoodDown", "RoleCrashed");
+
   private final Diagram.Options options;
   private final Optional<TraceFilter.SlotFilter> slot;
   private final List<Entry> shown = new ArrayList<>();
@@ -123,7 +126,7 @@ final class DiagramFilter {
       return isOfSlot(event);
     }
     if (slot.isPresent()) {
-      return isOfSlot(event) || name.equals("RoleCrashed");
+      return isOfSlot(event) || LEADER_EVENTS.contains(name);
     }
     return !options.election()
         || TraceFilter.isElection(event)

@@ -84,6 +84,10 @@ final class LaneBackground {
     }
   }
 
+  boolean showsALeader() {
+    return !leads.isEmpty() || stretches.stream().anyMatch(one -> one.kind().equals("leads"));
+  }
+
   void draw(Svg svg, double bottom) {
     List.copyOf(leads.keySet()).forEach(replica -> end(leads, replica, bottom, "leads"));
     List.copyOf(dead.keySet()).forEach(replica -> end(dead, replica, bottom, "dead"));

@@ -28,7 +28,7 @@ final class Legend {
     this.width = width;
   }
 
-  void draw(List<Entry> shown, Map<String, Integer> leftOut) {
+  void draw(List<Entry> shown, Map<String, Integer> leftOut, boolean hasLeader) {
     TreeSet<String> kinds = new TreeSet<>();
     TreeSet<EventMark.Shape> shapes = new TreeSet<>();
     for (Entry entry : shown) {
@@ -39,7 +39,12 @@ final class Legend {
     }
     MessageStyle.all().stream().filter(style -> kinds.contains(style.kind())).forEach(this::arrow);
     shapes.forEach(this::mark);
-    signs();
+    if (shown.stream().anyMatch(entry -> entry.fact() instanceof Fact.Synced)) {
+      sync();
+    }
+    if (hasLeader) {
+      leads();
+    }
     if (shown.stream().anyMatch(Legend::isOfAProcess)) {
       deadProcess();
     }
@@ -71,9 +76,12 @@ final class Legend {
     svg.endGroup();
   }
 
-  private void signs() {
+  private void sync() {
     Point bar = next(18, "disk synced");
     svg.box(new Point(bar.x() + 2, bar.y() - 6), new Point(bar.x() + 14, bar.y() - 2), "sync");
+  }
+
+  private void leads() {
     Point leads = next(18, "leads");
     svg.box(
         new Point(leads.x(), leads.y() - 10), new Point(leads.x() + 16, leads.y() + 2), "leads");

@@ -178,6 +178,31 @@ class DiagramTest {
   }
 
   @Test
+  void theLegendExplainsSyncsAndLeadersOnlyIfThereAreAny() {
+    send(2, 3, new Said("token", "elector", "elector", "", 0, "token 1 of 2"));
+    String without = Diagram.svg(entries, ALL);
+    exchange(1, 3);
+    String with = Diagram.svg(entries, ALL);
+
+    for (String sign : List.of(">disk synced<", ">leads<")) {
+      assertFalse(without.contains(sign), sign);
+      assertTrue(with.contains(sign), sign);
+    }
+  }
+
+  @Test
+  void theDiagramOfASlotShowsALeaderThatWasElectedInAnEarlierSlot() {
+    write(1, new Fact.Happened("process", "Began", "", 0, "begins"));
+    write(1, new Fact.Happened("proposer", "Led", "7.1", 1, "leads"));
+    exchange(7, 3);
+
+    String text = Diagram.svg(entries, new Diagram.Options("one", OptionalLong.of(7), false));
+
+    long inLaneAndLegend = text.lines().filter(line -> line.contains("class=\"leads\"")).count();
+    assertEquals(2, inLaneAndLegend);
+  }
+
+  @Test
   void marksRepeatedAndDoubledMessages() throws Exception {
     send(1, 2, accept(1));
     send(1, 2, accept(1));
