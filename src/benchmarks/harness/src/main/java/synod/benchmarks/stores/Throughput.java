@@ -22,6 +22,7 @@ import synod.benchmarks.Workload;
 final class Throughput {
   private static final double MAX_STOLEN_CORES = 0.1;
   private static final int MAX_REPEATS = 3;
+  private static final int WARM_UP_PASSES = 3;
 
   private final List<Contender> contenders;
   private final Options options;
@@ -59,7 +60,7 @@ final class Throughput {
 
   void run(List<Workload> workloads) throws Exception {
     for (Contender contender : contenders) {
-      stores.add(startAndWarmUp(contender));
+      stores.add(startAndWarmUp(contender, workloads));
     }
     List<String> columns = new ArrayList<>(Contender.names(contenders));
     String last = columns.get(columns.size() - 1);
@@ -83,13 +84,19 @@ final class Throughput {
     print("failed operations", turns -> turns.stream().mapToLong(Turn::failures).sum());
   }
 
-  private Running startAndWarmUp(Contender contender) throws Exception {
+  private Running startAndWarmUp(Contender contender, List<Workload> workloads) throws Exception {
     Store store = contender.newStore();
     store.cluster().start();
     Driver driver = contender.connect(store, Workload.PUT_256.clients);
     Contender.fill(driver);
     Running running = new Running(store.cluster(), driver);
-    running.turn(Workload.MIXED_64, options.warmUp(90));
+    // Each load makes a JVM compile other code, so the warm-up goes through all of them.
+    Duration each = options.warmUp(120).dividedBy((long) WARM_UP_PASSES * workloads.size());
+    for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+      for (Workload workload : workloads) {
+        running.turn(workload, each);
+      }
+    }
     return running;
   }
 
