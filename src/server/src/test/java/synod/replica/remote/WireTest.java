@@ -64,6 +64,19 @@ class WireTest {
     assertEquals(Set.of(), created);
   }
 
+  /** Akka would log a warning for each such message, at each start. */
+  @Test
+  void noMessageOfAkkaIsBoundToAnUnusedSerializer() {
+    List<String> bound =
+        CollectionConverters.asJava(serialization.bindings()).stream()
+            .filter(binding -> binding._2() instanceof UnusedSerializer)
+            .map(binding -> binding._1().getName())
+            .filter(name -> name.startsWith("akka."))
+            .toList();
+
+    assertEquals(List.of(), bound);
+  }
+
   @TestFactory
   Stream<DynamicTest> everyMessageSurvivesARoundTrip() {
     return messages()
