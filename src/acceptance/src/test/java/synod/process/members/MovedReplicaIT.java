@@ -39,8 +39,8 @@ class MovedReplicaIT {
   /** In seconds. The JVM keeps an address for 30 unless it is told otherwise. */
   private static final long LONGEST_AWAY = 10;
 
-  /** In seconds. A path counts as blocked after six, so it takes longer to tell that none is. */
-  private static final long WATCHED = 8;
+  /** In seconds. A new path counts as blocked after 21, so it takes longer to tell that none is. */
+  private static final long WATCHED = 24;
 
   private final List<Integer> ports = FreePorts.find(3);
   private final Map<Integer, String> addresses =

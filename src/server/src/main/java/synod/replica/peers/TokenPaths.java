@@ -26,30 +26,41 @@ public final class TokenPaths {
 
   private static final long RETRY_MS = 1_000;
 
-  /** Akka needs some seconds to reach a process that has just started. */
-  private static final int MAX_UNANSWERED = 5;
-
+  /** A connection that has worked is replaced after so many lost probes. */
   private static final int FIRST_RECONNECT = 4;
+
+  /**
+   * The same before the first answer. Both processes may still be loading Akka's streams, which
+   * takes ten seconds on a busy machine, and a new connection would repeat the handshake.
+   */
+  private static final int FIRST_RECONNECT_AT_START = 16;
+
+  /** A path is blocked if the new connection loses so many probes too. */
+  private static final int PROBES_OF_A_HANDSHAKE = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenPaths.class);
 
   private final Map<ReplicaId, Path> paths = new ConcurrentHashMap<>();
 
-  private record Path(long nextProbeAt, int unanswered) {}
+  private record Path(long nextProbeAt, int unanswered, int firstReconnect) {
+    int maxUnanswered() {
+      return firstReconnect + PROBES_OF_A_HANDSHAKE;
+    }
+  }
 
   /** The peer has answered over its link. Returns whether to send it a probe now. */
   public boolean takeProbe(ReplicaId peer, long nowMs) {
-    Path path = paths.getOrDefault(peer, new Path(nowMs, 0));
+    Path path = paths.getOrDefault(peer, new Path(nowMs, 0, FIRST_RECONNECT_AT_START));
     if (nowMs - path.nextProbeAt() < 0) {
       return false;
     }
-    if (path.unanswered() == MAX_UNANSWERED) {
+    if (path.unanswered() == path.maxUnanswered()) {
       LOG.warn(
           "replica {} answers on its link-port, but not on its artery-port: elections may fail."
               + " Check that port, the firewall and the certificates",
           peer);
     }
-    paths.put(peer, new Path(nowMs + RETRY_MS, path.unanswered() + 1));
+    paths.put(peer, new Path(nowMs + RETRY_MS, path.unanswered() + 1, path.firstReconnect()));
     return true;
   }
 
@@ -59,8 +70,10 @@ public final class TokenPaths {
    * be the cause instead, so the time until the next attempt doubles.
    */
   public boolean needsNewConnection(ReplicaId peer) {
-    int lost = paths.containsKey(peer) ? paths.get(peer).unanswered() - 1 : 0;
-    return lost >= FIRST_RECONNECT && Integer.bitCount(lost) == 1;
+    Path path = paths.get(peer);
+    return path != null
+        && path.unanswered() > path.firstReconnect()
+        && Integer.bitCount(path.unanswered() - 1) == 1;
   }
 
   /** The peer has answered a probe. */
@@ -68,11 +81,11 @@ public final class TokenPaths {
     if (isBlocked(peer)) {
       LOG.info("replica {} answers on its artery-port again", peer);
     }
-    paths.computeIfPresent(peer, (id, path) -> new Path(nowMs + INTERVAL_MS, 0));
+    paths.computeIfPresent(peer, (id, path) -> new Path(nowMs + INTERVAL_MS, 0, FIRST_RECONNECT));
   }
 
   public boolean isBlocked(ReplicaId peer) {
     Path path = paths.get(peer);
-    return path != null && path.unanswered() > MAX_UNANSWERED;
+    return path != null && path.unanswered() > path.maxUnanswered();
   }
 }

@@ -29,28 +29,32 @@ class TokenPathsTest {
   }
 
   @Test
-  void aPathIsBlockedFromFiveLostProbesToTheNextAnswer() {
-    for (long now = 0; now <= 5_000; now += 250) {
-      assertFalse(paths.isBlocked(PEER));
-      paths.takeProbe(PEER, now);
-    }
+  void aPathIsBlockedUntilTheNextAnswerIfANewConnectionFailsToo() {
+    hasWorked();
+
+    assertEquals(9_000, loseProbesUntilBlocked());
     assertTrue(paths.isBlocked(PEER));
 
-    paths.answered(PEER, 5_100);
+    paths.answered(PEER, 9_100);
 
     assertFalse(paths.isBlocked(PEER));
   }
 
   @Test
-  void aBlockedPathGetsNewConnectionsLessAndLessOften() {
-    List<Long> reconnects = new ArrayList<>();
-    for (long now = 0; now <= 60_000; now += 250) {
-      if (paths.takeProbe(PEER, now) && paths.needsNewConnection(PEER)) {
-        reconnects.add(now);
-      }
-    }
+  void aSlowFirstHandshakeIsNotReportedAsAFirewall() {
+    assertEquals(21_000, loseProbesUntilBlocked());
+  }
 
-    assertEquals(List.of(4_000L, 8_000L, 16_000L, 32_000L), reconnects);
+  @Test
+  void aSlowFirstHandshakeIsNotInterrupted() {
+    assertEquals(List.of(16_000L, 32_000L), reconnectsInAMinute());
+  }
+
+  @Test
+  void aBlockedPathGetsNewConnectionsLessAndLessOften() {
+    hasWorked();
+
+    assertEquals(List.of(4_000L, 8_000L, 16_000L, 32_000L), reconnectsInAMinute());
   }
 
   @Test
@@ -60,5 +64,30 @@ class TokenPathsTest {
     paths.takeProbe(PEER, 3_600_000);
 
     assertFalse(paths.isBlocked(PEER));
+  }
+
+  /** The next probe is due at the time 0. */
+  private void hasWorked() {
+    paths.takeProbe(PEER, -5_000);
+    paths.answered(PEER, -5_000);
+  }
+
+  private long loseProbesUntilBlocked() {
+    for (long now = 0; now <= 60_000; now += 250) {
+      if (paths.takeProbe(PEER, now) && paths.isBlocked(PEER)) {
+        return now;
+      }
+    }
+    throw new AssertionError("the path is not blocked after a minute");
+  }
+
+  private List<Long> reconnectsInAMinute() {
+    List<Long> reconnects = new ArrayList<>();
+    for (long now = 0; now <= 60_000; now += 250) {
+      if (paths.takeProbe(PEER, now) && paths.needsNewConnection(PEER)) {
+        reconnects.add(now);
+      }
+    }
+    return reconnects;
   }
 }
