@@ -1,21 +1,20 @@
 package synod.benchmarks.locks;
 
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import org.HdrHistogram.Histogram;
 import synod.benchmarks.Benchmark;
 import synod.benchmarks.Checkout;
-import synod.benchmarks.Cluster;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Rounds;
 import synod.benchmarks.Workspace;
+import synod.benchmarks.locks.LockUsers.Times;
 import synod.benchmarks.redis.RedisServers;
 import synod.benchmarks.redis.Servers;
 import synod.benchmarks.redis.SynodStore;
@@ -23,140 +22,108 @@ import synod.benchmarks.zookeeper.ZooKeeperStore;
 
 /** Synod, Curator with ZooKeeper, and Redisson with a single Redis take turns. */
 final class LockBenchmark implements Benchmark {
-  /** Five clients of one library, and their times in ns. */
-  private record Library(
-      String name, List<LockClient> clients, Histogram alone, Histogram handedOver) {
-    static Library connect(String name, Connector connector) throws Exception {
-      List<LockClient> clients = new ArrayList<>();
-      while (clients.size() < Cluster.SIZE) {
-        clients.add(connector.connect(clients.size()));
-      }
-      return new Library(name, clients, new Histogram(3), new Histogram(3));
+  /** Each call of {@code start} starts new servers. */
+  private record Library(String name, Callable<LockUsers> start) {
+    /** No other servers run meanwhile: they would go on compiling, and take the processor. */
+    Times youngTurn(Duration length) throws Exception {
+      LockUsers users = start.call();
+      Times times = users.turn(length);
+      users.end();
+      return times;
     }
-
-    /** Some libraries connect only at their first use. */
-    void awaitServers() throws Exception {
-      for (LockClient client : clients) {
-        client.acquire().get();
-        client.release().get();
-      }
-    }
-
-    Library turn(Duration length) throws Exception {
-      lockAlone(length.toNanos() / 2);
-      handOver(length.toNanos() / 2);
-      return this;
-    }
-
-    /** Each client in turn, since one of them may be nearer to the leader. */
-    private void lockAlone(long nanos) throws Exception {
-      for (LockClient client : clients) {
-        long end = System.nanoTime() + nanos / clients.size();
-        for (long start = System.nanoTime(); start < end; start = System.nanoTime()) {
-          client.acquire().get();
-          client.release().get();
-          alone.recordValue(System.nanoTime() - start);
-        }
-      }
-    }
-
-    /** From the call that releases the lock until the next client, which waits for it, has it. */
-    private void handOver(long nanos) throws Exception {
-      int owner = 0;
-      clients.get(owner).acquire().get();
-      long end = System.nanoTime() + nanos;
-      while (System.nanoTime() < end) {
-        int next = (owner + 1) % clients.size();
-        Future<Long> acquired = clients.get(next).acquire();
-        Thread.sleep(ThreadLocalRandom.current().nextInt(20, 80));
-        long released = clients.get(owner).release().get();
-        handedOver.recordValue(acquired.get() - released);
-        owner = next;
-      }
-      clients.get(owner).release().get();
-    }
-
-    /** Returns the figures since the last call. */
-    List<Double> takeFigures() {
-      List<Double> figures =
-          List.of(ms(alone, 50), ms(alone, 99), ms(handedOver, 50), ms(handedOver, 99));
-      alone.reset();
-      handedOver.reset();
-      return figures;
-    }
-
-    private static double ms(Histogram nanos, double percentile) {
-      return nanos.getValueAtPercentile(percentile) / 1e6;
-    }
-  }
-
-  private interface Connector {
-    LockClient connect(int server) throws Exception;
   }
 
   public static void main(String[] arguments) {
     new LockBenchmark().runAndExit(List.of(arguments));
   }
 
-  /** Each of them starts the servers of one library. */
-  private static List<Callable<Library>> starts(String name, Workspace workspace) {
-    return switch (name) {
-      case "synod" ->
-          workspace.checkouts().stream()
-              .<Callable<Library>>map(checkout -> () -> synod(workspace, checkout))
-              .toList();
-      case "curator" -> List.of(() -> curator(workspace));
-      case "redisson" -> List.of(() -> redisson(workspace));
+  @Override
+  public void run(Workspace workspace, Options options) throws Exception {
+    List<Library> libraries = new ArrayList<>();
+    for (String name : options.names("synod", "curator", "redisson")) {
+      libraries.addAll(libraries(name, workspace));
+    }
+    int rounds = options.rounds(5);
+    Duration length = options.turn(6);
+    MarkdownTable table =
+        MarkdownTable.print(
+            "ms",
+            List.of("lock and unlock", "99th percentile", "to the next owner", "99th percentile"));
+    print(table, libraries, "young", Rounds.run(rounds, libraries, one -> one.youngTurn(length)));
+
+    List<LockUsers> warm = new ArrayList<>();
+    for (Library library : libraries) {
+      LockUsers users = library.start().call();
+      users.turn(options.warmUp(60));
+      warm.add(users);
+    }
+    print(table, libraries, "warm", Rounds.run(rounds, warm, one -> one.turn(length)));
+  }
+
+  private static void print(
+      MarkdownTable table, List<Library> libraries, String age, List<List<Times>> turns) {
+    for (int library = 0; library < libraries.size(); library++) {
+      Histogram alone = new Histogram(3);
+      Histogram handedOver = new Histogram(3);
+      for (Times turn : turns.get(library)) {
+        alone.add(turn.alone());
+        handedOver.add(turn.handedOver());
+      }
+      table.row(
+          libraries.get(library).name() + ", " + age,
+          List.of(ms(alone, 50), ms(alone, 99), ms(handedOver, 50), ms(handedOver, 99)));
+    }
+  }
+
+  private static double ms(Histogram nanos, double percentile) {
+    return nanos.getValueAtPercentile(percentile) / 1e6;
+  }
+
+  /** Synod comes once for each checkout. */
+  private static List<Library> libraries(String name, Workspace workspace)
+      throws MalformedURLException {
+    List<Library> libraries = new ArrayList<>();
+    switch (name) {
+      case "synod" -> {
+        for (Checkout checkout : workspace.checkouts()) {
+          libraries.add(synod(workspace, checkout));
+        }
+      }
+      case "curator" ->
+          libraries.add(new Library("Curator, five ZooKeepers", () -> curator(workspace)));
+      case "redisson" ->
+          libraries.add(new Library("Redisson, a single Redis", () -> redisson(workspace)));
       default -> throw new Options.Invalid("unknown library " + name + ": see 'run.sh help'");
-    };
+    }
+    return libraries;
   }
 
   /** The client has the same version as the replicas. */
-  private static Library synod(Workspace workspace, Checkout checkout) throws Exception {
-    Servers synod = new SynodStore(workspace, checkout);
-    synod.start();
+  private static Library synod(Workspace workspace, Checkout checkout)
+      throws MalformedURLException {
     URL[] jars = {
       SynodLock.class.getProtectionDomain().getCodeSource().getLocation(),
       checkout.home().resolve("target/synod-client.jar").toUri().toURL()
     };
     ClassLoader client = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader());
-    return Library.connect(
-        checkout.title("Java client, five replicas"), i -> LockClient.synod(client, synod.port(i)));
+    return new Library(
+        checkout.title("Java client, five replicas"),
+        () -> {
+          Servers synod = new SynodStore(workspace, checkout);
+          synod.start();
+          return new LockUsers(synod.cluster(), i -> LockClient.synod(client, synod.port(i)));
+        });
   }
 
-  private static Library curator(Workspace workspace) throws Exception {
+  private static LockUsers curator(Workspace workspace) throws Exception {
     ZooKeeperStore zooKeeper = new ZooKeeperStore(workspace);
     zooKeeper.cluster().start();
-    return Library.connect("Curator, five ZooKeepers", i -> LockClient.curator(zooKeeper.port(i)));
+    return new LockUsers(zooKeeper.cluster(), i -> LockClient.curator(zooKeeper.port(i)));
   }
 
-  private static Library redisson(Workspace workspace) throws Exception {
+  private static LockUsers redisson(Workspace workspace) throws Exception {
     Servers redis = RedisServers.redisInMemory(workspace);
     redis.start();
-    return Library.connect("Redisson, a single Redis", i -> LockClient.redisson(redis.port(0)));
-  }
-
-  @Override
-  public void run(Workspace workspace, Options options) throws Exception {
-    List<Callable<Library>> starts =
-        options.names("synod", "curator", "redisson").stream()
-            .flatMap(name -> starts(name, workspace).stream())
-            .toList();
-    MarkdownTable table =
-        MarkdownTable.print(
-            "ms",
-            List.of("lock and unlock", "99th percentile", "to the next owner", "99th percentile"));
-    List<Library> libraries = new ArrayList<>();
-    for (Callable<Library> start : starts) {
-      Library library = start.call();
-      library.awaitServers();
-      library.turn(options.turn(6));
-      table.row(library.name() + ", young", library.takeFigures());
-      library.turn(options.warmUp(6));
-      library.takeFigures();
-      libraries.add(library);
-    }
-    Rounds.run(options.rounds(5), libraries, library -> library.turn(options.turn(6)));
-    libraries.forEach(library -> table.row(library.name() + ", warm", library.takeFigures()));
+    return new LockUsers(redis.cluster(), i -> LockClient.redisson(redis.port(0)));
   }
 }

@@ -1,5 +1,6 @@
 package synod.benchmarks.locks;
 
+import java.io.Closeable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ExecutorService;
@@ -12,6 +13,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryNTimes;
 import org.redisson.Redisson;
 import org.redisson.api.RLock;
+import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
 /**
@@ -21,15 +23,17 @@ import org.redisson.config.Config;
 final class LockClient {
   private final Step lock;
   private final Step unlock;
+  private final Step disconnect;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
   private interface Step {
     void run() throws Exception;
   }
 
-  private LockClient(Step lock, Step unlock) {
+  private LockClient(Step lock, Step unlock, Step disconnect) {
     this.lock = lock;
     this.unlock = unlock;
+    this.disconnect = disconnect;
   }
 
   /** {@code client} loads {@link SynodLock} with the version of the client to be measured. */
@@ -38,14 +42,18 @@ final class LockClient {
     Supplier<?> lock =
         (Supplier<?>) type.getConstructor(String.class).newInstance("127.0.0.1:" + port);
     Deque<Runnable> releases = new ArrayDeque<>();
-    return new LockClient(() -> releases.push((Runnable) lock.get()), () -> releases.pop().run());
+    return new LockClient(
+        () -> releases.push((Runnable) lock.get()),
+        () -> releases.pop().run(),
+        ((Closeable) lock)::close);
   }
 
   static LockClient redisson(int port) {
     Config config = new Config();
     config.useSingleServer().setAddress("redis://127.0.0.1:" + port);
-    RLock lock = Redisson.create(config).getLock("lock");
-    return new LockClient(lock::lock, lock::unlock);
+    RedissonClient redisson = Redisson.create(config);
+    RLock lock = redisson.getLock("lock");
+    return new LockClient(lock::lock, lock::unlock, redisson::shutdown);
   }
 
   static LockClient curator(int port) {
@@ -53,7 +61,7 @@ final class LockClient {
         CuratorFrameworkFactory.newClient("127.0.0.1:" + port, new RetryNTimes(100, 200));
     curator.start();
     InterProcessMutex lock = new InterProcessMutex(curator, "/lock");
-    return new LockClient(lock::acquire, lock::release);
+    return new LockClient(lock::acquire, lock::release, curator::close);
   }
 
   /** The result is the {@link System#nanoTime} at which the client had the lock. */
@@ -73,5 +81,10 @@ final class LockClient {
           unlock.run();
           return now;
         });
+  }
+
+  void close() throws Exception {
+    thread.shutdown();
+    disconnect.run();
   }
 }

@@ -1,5 +1,6 @@
 package synod.benchmarks.locks;
 
+import java.io.Closeable;
 import java.time.Duration;
 import java.util.function.Supplier;
 import synod.client.HeldLock;
@@ -10,16 +11,23 @@ import synod.client.SynodClient;
  * Acquires the lock with Synod's Java client, and returns the action that releases it. Its
  * signatures have only types of the JDK, so it can be loaded with the client of another version.
  */
-public final class SynodLock implements Supplier<Runnable> {
+public final class SynodLock implements Supplier<Runnable>, Closeable {
+  private final SynodClient client;
   private final Lock lock;
 
   public SynodLock(String address) {
-    lock = SynodClient.connect(address).lock("lock", Duration.ofSeconds(10));
+    client = SynodClient.connect(address);
+    lock = client.lock("lock", Duration.ofSeconds(10));
   }
 
   @Override
   public Runnable get() {
     HeldLock held = lock.acquire().join();
     return () -> held.release().join();
+  }
+
+  @Override
+  public void close() {
+    client.close();
   }
 }

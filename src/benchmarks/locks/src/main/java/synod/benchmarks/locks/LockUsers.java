@@ -1,0 +1,78 @@
+package synod.benchmarks.locks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import org.HdrHistogram.Histogram;
+import synod.benchmarks.Cluster;
+
+/** Five clients of one library that share a lock, and their servers. */
+final class LockUsers {
+  private final Cluster servers;
+  private final List<LockClient> clients = new ArrayList<>();
+
+  interface Connector {
+    LockClient connect(int server) throws Exception;
+  }
+
+  /** The times of one turn in ns. */
+  record Times(Histogram alone, Histogram handedOver) {}
+
+  /** Returns when each client has had the lock. Some libraries connect only at their first use. */
+  LockUsers(Cluster servers, Connector connector) throws Exception {
+    this.servers = servers;
+    while (clients.size() < Cluster.SIZE) {
+      clients.add(connector.connect(clients.size()));
+    }
+    for (LockClient client : clients) {
+      client.acquire().get();
+      client.release().get();
+    }
+  }
+
+  Times turn(Duration length) throws Exception {
+    return new Times(lockAlone(length.toNanos() / 2), handOver(length.toNanos() / 2));
+  }
+
+  /** Each client in turn, since one of them may be nearer to the leader. */
+  private Histogram lockAlone(long nanos) throws Exception {
+    Histogram times = new Histogram(3);
+    for (LockClient client : clients) {
+      long end = System.nanoTime() + nanos / clients.size();
+      for (long start = System.nanoTime(); start < end; start = System.nanoTime()) {
+        client.acquire().get();
+        client.release().get();
+        times.recordValue(System.nanoTime() - start);
+      }
+    }
+    return times;
+  }
+
+  /** From the call that releases the lock until the next client, which waits for it, has it. */
+  private Histogram handOver(long nanos) throws Exception {
+    Histogram times = new Histogram(3);
+    int owner = 0;
+    clients.get(owner).acquire().get();
+    long end = System.nanoTime() + nanos;
+    while (System.nanoTime() < end) {
+      int next = (owner + 1) % clients.size();
+      Future<Long> acquired = clients.get(next).acquire();
+      Thread.sleep(ThreadLocalRandom.current().nextInt(20, 80));
+      long released = clients.get(owner).release().get();
+      times.recordValue(acquired.get() - released);
+      owner = next;
+    }
+    clients.get(owner).release().get();
+    return times;
+  }
+
+  /** Closes the clients, and kills the servers. */
+  void end() throws Exception {
+    for (LockClient client : clients) {
+      client.close();
+    }
+    servers.kill();
+  }
+}
