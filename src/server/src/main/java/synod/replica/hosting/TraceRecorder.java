@@ -34,7 +34,11 @@ import synod.transport.Clock;
  * </ol>
  */
 public final class TraceRecorder {
-  private static final int INCARNATION_SHIFT = 40;
+  /**
+   * An incarnation has 40 bits, so the number stays positive. Incarnations rise by a random step of
+   * up to 2^20, which leaves a process about 2^42 entries.
+   */
+  private static final int INCARNATION_SHIFT = 23;
 
   private final ReplicaId self;
   private final Clock clock;

@@ -17,6 +17,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.store.log.SessionId;
 import synod.transport.Clock;
 
 class TraceRecorderTest {
@@ -116,6 +117,18 @@ class TraceRecorderTest {
     assertInstanceOf(Fact.Lost.class, recorded.get(1).fact());
     assertEquals(id(0), id(1));
     assertTrue(!id(1).equals(id(3)));
+  }
+
+  @Test
+  void entryNumbersArePositiveAndRiseOverTheWholeRangeOfIncarnations() {
+    for (long incarnation = 1; incarnation <= SessionId.LAST_INCARNATION; incarnation *= 2) {
+      TraceRecorder recorder = new TraceRecorder(ONE, 2 * incarnation - 1, Clock.MACHINE);
+      recorder.follow(recorded::add);
+      recorder.synced(RoleName.ACCEPTOR, 412_000);
+    }
+
+    List<Long> places = recorded.stream().map(Entry::place).toList();
+    assertEquals(places.stream().filter(place -> place > 0).sorted().distinct().toList(), places);
   }
 
   @Test
