@@ -30,8 +30,7 @@ public final class BackgroundTraining {
   private BackgroundTraining() {}
 
   /** Does nothing if one runs already. */
-  static void start(Installation installation, List<String> layout, Duration startLimit)
-      throws IOException {
+  static void start(Installation installation, List<String> layout) throws IOException {
     StartedProcesses processes = new StartedProcesses(installation.run());
     if (!processes.trainings().isEmpty()) {
       return;
@@ -43,20 +42,19 @@ public final class BackgroundTraining {
     line.addAll(List.of(Jvm.program(), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
     line.addAll(List.of(processes.trainingMark(), "-Dsynod.script=" + installation.script()));
     line.addAll(List.of("-cp", installation.classPath(), BackgroundTraining.class.getName()));
-    line.add(startLimit.toString());
     line.addAll(layout);
     Jvm.detach(installation, line, installation.run().resolve("logs/archives.out"));
     System.out.println("preparing quick starts in the background (once for each build and JDK)");
   }
 
-  /** Takes the timeout of a start, and then the options for the layout of objects. */
+  /** Takes the options for the layout of objects. */
   public static void main(String[] line) throws IOException {
     Installation installation = Installation.find();
     Thread watcher = new Thread(() -> endWithReplicas(installation), "end-with-the-replicas");
     watcher.setDaemon(true);
     watcher.start();
-    new ClassArchives(installation, List.of(line).subList(1, line.length))
-        .prepare(Duration.parse(line[0]));
+    // On a busy machine, replicas of low priority need far longer than the timeout of a start.
+    new ClassArchives(installation, List.of(line)).prepare(MAX_LIFE);
   }
 
   private static void endWithReplicas(Installation installation) {

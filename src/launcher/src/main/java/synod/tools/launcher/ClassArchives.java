@@ -98,9 +98,9 @@ final class ClassArchives {
   }
 
   /** As {@link #prepare}, beside replicas that have just been started. */
-  void prepareInBackground(Duration startLimit) throws IOException {
+  void prepareInBackground() throws IOException {
     if (areDue()) {
-      BackgroundTraining.start(installation, layout, startLimit);
+      BackgroundTraining.start(installation, layout);
     }
   }
 

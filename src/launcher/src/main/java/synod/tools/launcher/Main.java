@@ -205,7 +205,7 @@ public final class Main {
     Replicas replicas = new Replicas(installation, settings, startLimit);
     List<String> ids = wanted.isEmpty() ? replicas.ids() : wanted;
     replicas.start(ids, waits);
-    new ClassArchives(installation, replicas.share(ids.get(0))).prepareInBackground(startLimit);
+    new ClassArchives(installation, replicas.share(ids.get(0))).prepareInBackground();
   }
 
   /** Stops nothing if the configuration would not let it start again. */
