@@ -11,7 +11,9 @@ says "synod ${PWD##*/synod-}"
 
 cp conf/synod.conf five.conf
 sed -i '/{ id = [45],/d' conf/synod.conf
-typed {{installing.md#the-archive: start .. redis-cli}}
+typed {{installing.md#the-archive: start}}
+says 'starting 3 replicas, with the client ports 7001 7002 7003'
+typed {{installing.md#the-archive: redis-cli}}
 typed {{operating.md#whether-the-store-serves: `status}}
 typed {{operating.md#logs: `logs}}
 says 'leads at ballot'

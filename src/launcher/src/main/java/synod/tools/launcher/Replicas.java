@@ -93,9 +93,26 @@ final class Replicas {
       }
     }
     if (wait) {
+      tellStarting(fresh);
       await(started, began);
     } else if (!fresh.isEmpty()) {
       System.out.println("replica " + String.join(" ", fresh) + " starts");
+    }
+  }
+
+  /** Several replicas take ten seconds or more. */
+  private void tellStarting(List<String> ids) throws Refused {
+    if (ids.size() > 1) {
+      List<String> ports = new ArrayList<>();
+      for (String id : ids) {
+        ports.add(Integer.toString(member(id).listen().clientPort()));
+      }
+      System.out.println(
+          "starting "
+              + ids.size()
+              + " replicas, with the client ports "
+              + String.join(" ", ports)
+              + " ...");
     }
   }
 
