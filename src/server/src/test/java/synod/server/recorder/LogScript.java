@@ -76,6 +76,7 @@ final class LogScript {
       case "idle" -> log.send(List.of());
       case "acknowledge" -> log.acknowledge(rest.equals("on"));
       case "room" -> limits = withRoom(Command.Room.valueOf(rest));
+      case "grant" -> limits = limits.with(Requests.grant(words));
       case "announce" -> announce(words[0], Long.parseLong(words[1]));
       case "patterns" -> send(List.of(patterns(calls(rest).get(0))));
       case "open" -> open(Integer.parseInt(words[0]), Long.parseLong(words[1]));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import synod.store.legacy.OldEncoding;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.ScriptGrant;
 
 /** Makes commands of the log from the words of scripts and templates. */
 final class Requests {
@@ -100,6 +102,17 @@ final class Requests {
         Long.parseLong(words.get(0).utf8()),
         HeldPops.Orphans.valueOf(words.get(1).utf8().toUpperCase(Locale.ROOT)),
         new Command.Call(call, limits));
+  }
+
+  /** Takes the arguments of the line {@code grant}: see {@code recorder/README.txt}. */
+  static Optional<ScriptGrant> grant(String... words) {
+    return switch (words[0]) {
+      case "none" -> Optional.empty();
+      case "initial" -> Optional.of(ScriptGrant.initial(Long.parseLong(words[1])));
+      case "answer" ->
+          Optional.of(ScriptGrant.answered(new Answer.Replied(new Reply.Bulk(argument(words[1])))));
+      default -> Optional.of(ScriptGrant.of(Long.parseLong(words[0]), Long.parseLong(words[1])));
+    };
   }
 
   static List<Long> numbers(List<Bytes> words) {

@@ -37,8 +37,8 @@ class PinnedPricesTest {
         }
       }
     }
-    // A level that is not released yet may have added prices.
-    if (Level.NEWEST == RecordedLogsTest.NEWEST_RELEASED) {
+    // A level that is not recorded yet may have added prices.
+    if (Level.NEWEST == RecordedLogsTest.NEWEST_RECORDED) {
       prices.keySet().forEach(name -> wrong.add(name + " is missing in prices.txt"));
     }
 

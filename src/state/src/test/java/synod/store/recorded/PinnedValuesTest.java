@@ -50,7 +50,7 @@ class PinnedValuesTest {
     String nested = name.substring(0, dot).replaceAll("(?<=[A-Z]\\w{0,99})\\.", "\\$");
     Class<?> owner = Class.forName("synod." + nested);
     if (owner.getEnclosingClass() == Prices.class) {
-      Prices prices = Rules.of(RecordedLogsTest.NEWEST_RELEASED).prices();
+      Prices prices = Rules.of(RecordedLogsTest.NEWEST_RECORDED).prices();
       String group = owner.getSimpleName().toLowerCase(Locale.ROOT);
       return owner
           .getMethod(name.substring(dot + 1))

@@ -3,6 +3,7 @@ package synod.store.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,10 +35,12 @@ import synod.store.recorded.RecordedLog.Slot;
  * fails, the code is wrong: keep the old behaviour below the newest level.
  */
 class RecordedLogsTest {
-  static final int NEWEST_RELEASED = Release.last().level();
+  /** A level is recorded shortly before its release. */
+  static final int NEWEST_RECORDED =
+      Files.exists(RecordedLog.fileOf(Level.NEWEST)) ? Level.NEWEST : Release.last().level();
 
   static List<Integer> levels() {
-    return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RELEASED)
+    return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RECORDED)
         .filter(Level::isKnown)
         .boxed()
         .toList();
