@@ -185,7 +185,7 @@ public final class Metrics {
               now -> flag(now.isCatchingUp())),
           gauge(
               "synod_diverged",
-              "1 if this replica has stopped because its state differs from a majority, else 0",
+              "1 if this replica has stopped because its state differs from the majority's, else 0",
               now -> flag(!now.status.comparison().diverged().isEmpty())),
           gauge(
               "synod_differing_replicas",
@@ -246,7 +246,7 @@ public final class Metrics {
           gauge(
               "synod_request_memory_limit_bytes",
               "Current memory limit for requests and answers. Above it, the client that uses the"
-                  + " most is disconnected",
+                  + " most memory is disconnected",
               now -> now.of.memory.size()),
           gauge(
               "synod_data_memory_bytes",
@@ -297,7 +297,7 @@ public final class Metrics {
               (now, to) -> now.upkeep.diskFree().ifPresent(to::sample)),
           gauge(
               "synod_disk_reserve_bytes",
-              "Free disk space needed for the log and the next snapshot. With less, the replica"
+              "Free disk space needed for the log and the next snapshot. Below it, the replica"
                   + " refuses to store more",
               now -> now.upkeep.diskReserve()),
           new Metric(
