@@ -53,7 +53,7 @@ public final class BenchCommand {
   public ConsoleCommand command() {
     return ConsoleCommand.ofLauncher(
         "bench",
-        "measure what limits the store; takes up to two minutes",
+        "what limits the store; takes up to two minutes",
         arguments ->
             run(arguments.isEmpty() ? SECONDS : LoadCommand.parseSeconds(arguments.get(0))));
   }
