@@ -215,7 +215,8 @@ class CrashInAnElectionTest {
         holder.complete(from.number());
         then.accept(from.number());
       }
-      return id.equals(token) && holder.join() == from.number();
+      // If the acknowledgement is late, the initiator hands a copy to the next replica.
+      return id.equals(token) && (acknowledged || holder.join() == from.number());
     }
   }
 }
