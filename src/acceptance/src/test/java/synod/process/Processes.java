@@ -1,6 +1,7 @@
 package synod.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
@@ -361,6 +364,15 @@ public final class Processes implements ClientPorts, AutoCloseable {
   public Object call(int id, String name, String... arguments) {
     try (Jedis jedis = connect(id)) {
       return jedis.sendCommand(() -> name.getBytes(UTF_8), arguments);
+    }
+  }
+
+  /** A number in {@code INFO} of that replica. */
+  public long info(int id, String field) {
+    try (Jedis jedis = connect(id)) {
+      Matcher value = Pattern.compile("(?m)^" + field + ":(\\d+)").matcher(jedis.info());
+      assertTrue(value.find(), field);
+      return Long.parseLong(value.group(1));
     }
   }
 

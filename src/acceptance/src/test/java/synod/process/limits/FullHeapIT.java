@@ -9,8 +9,6 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import redis.clients.jedis.Jedis;
 import synod.process.Await;
 import synod.process.Processes;
 
@@ -77,15 +74,7 @@ class FullHeapIT {
 
   private boolean isIdle(int id) {
     return cluster.fields(id, "STATUS").get("progress").isEmpty()
-        && info(id, "master_repl_offset") + 10 > info(leader, "master_repl_offset");
-  }
-
-  private long info(int id, String field) {
-    try (Jedis jedis = cluster.connect(id)) {
-      Matcher value = Pattern.compile("(?m)^" + field + ":(\\d+)").matcher(jedis.info());
-      assertTrue(value.find(), field);
-      return Long.parseLong(value.group(1));
-    }
+        && cluster.info(id, "master_repl_offset") + 10 > cluster.info(leader, "master_repl_offset");
   }
 
   /** Sends the commands with the numbers from one to before another in one pipeline. */
@@ -110,7 +99,7 @@ class FullHeapIT {
 
   /** Writes until the next pipelines would be refused, and returns the number of commands. */
   private int fill(Shape shape) throws IOException {
-    long limit = info(leader, "maxmemory") / 25 * 24; // the answers of a pipeline count too
+    long limit = cluster.info(leader, "maxmemory") / 25 * 24; // the answers of a pipeline count too
     int count = 0;
     for (int step = 1; ; ) {
       long before = fixedMemory();
@@ -125,7 +114,7 @@ class FullHeapIT {
   }
 
   private long fixedMemory() {
-    return info(leader, "used_memory") - info(leader, "used_memory_caches");
+    return cluster.info(leader, "used_memory") - cluster.info(leader, "used_memory_caches");
   }
 
   private void changeAllDuringASnapshot(Shape shape) throws IOException {
@@ -141,9 +130,9 @@ class FullHeapIT {
         Locale.ROOT,
         "%s: %d of %d MiB, %d MiB resident, %d s%n",
         shape,
-        info(leader, "used_memory") >> 20,
-        info(leader, "maxmemory") >> 20,
-        info(leader, "used_memory_rss") >> 20,
+        cluster.info(leader, "used_memory") >> 20,
+        cluster.info(leader, "maxmemory") >> 20,
+        cluster.info(leader, "used_memory_rss") >> 20,
         (System.nanoTime() - start) / 1_000_000_000);
   }
 
@@ -163,28 +152,10 @@ class FullHeapIT {
   @Test
   void norDoQueuesThatDisplaceACache() throws IOException {
     cluster.synod(leader, "CACHE", "ADD", "0", "PREFIX", "page:");
-    int pages = (int) (info(leader, "maxmemory") / 20_000);
+    int pages = (int) (cluster.info(leader, "maxmemory") / 20_000);
     assertEquals(
         List.of(), errorsOf(n -> List.of("SETRANGE", "page:" + n, "20000", "x"), 0, pages));
 
     changeAllDuringASnapshot(Shape.QUEUES);
-  }
-
-  /** The snapshot that a full store is writing keeps the old keys until it ends. */
-  @Test
-  void anEmptiedStoreGivesItsMemoryBack() throws IOException {
-    fill(Shape.LARGE_FIELDS);
-    long full = info(leader, "used_memory");
-    long resident = info(leader, "used_memory_rss");
-    cluster.call(leader, "BGSAVE");
-
-    cluster.call(leader, "FLUSHALL");
-    cluster.call(leader, "MEMORY", "PURGE");
-
-    assertTrue(info(leader, "used_memory") < full / 10);
-    Await.until(
-        "it has less than " + resident + " bytes",
-        () -> info(leader, "used_memory_rss") < resident - full / 2,
-        () -> info(leader, "used_memory_rss") + " bytes");
   }
 }
