@@ -305,6 +305,16 @@ final class CommandsTest extends ConsoleFixture {
     }
   }
 
+  @Test
+  void aRedisAtTheClientPortIsNoProblemOfTheLogin() throws IOException {
+    try (FakeReplica redis = new FakeReplica(request -> "-ERR unknown command 'SYNOD'\r\n")) {
+      assertFalse(commands(redis.address(1)).run("status"));
+
+      assertTrue(output().contains("another program than Synod"), output());
+      assertFalse(output().contains("SYNOD_PASSWORD"), output());
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"get a", "status", "verify", "metrics", "leases", "lead 1", "config get"})
   void aWrongPasswordIsNoOutage(String line) throws IOException {

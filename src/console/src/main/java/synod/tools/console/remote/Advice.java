@@ -26,6 +26,10 @@ public final class Advice {
 
   /** Why a replica does not even tell its status. */
   static String onRefusal(RespReply.Failure failure) {
+    if (failure.message().startsWith("ERR unknown command")) {
+      return "another program than Synod, perhaps a Redis, answers at the client port. End that"
+          + " program, or correct the address";
+    }
     return switch (failure.code()) {
       case NOAUTH -> on(failure);
       case NOPERM -> failure.message() + ". SYNOD_USER and SYNOD_PASSWORD name another user";
