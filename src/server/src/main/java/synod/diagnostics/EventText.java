@@ -134,9 +134,8 @@ public final class EventText {
       case VOTING -> notice("its acceptor answers from now on").fill();
       case QUARANTINED ->
           warning(
-                  "its disk is not the one on which it has answered: it learns, and answers as no"
-                      + " acceptor; if that disk is lost for good, 'readmit' in the console brings"
-                      + " it back")
+                  "its data directory is new or an old copy, so it does not vote; if the right"
+                      + " directory is lost for good, type 'member replace N' in the console")
               .fill();
       case REPAIRING ->
           warning(

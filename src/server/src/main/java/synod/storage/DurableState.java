@@ -140,9 +140,8 @@ final class DurableState implements KvStateMachine.Storage {
       throw new StoreException(
           "cannot open the state: "
               + newest.path()
-              + " is damaged. Check the disk. Put the whole data directory back from where it was"
-              + " whole"
-              + DurableFiles.START_EMPTY,
+              + " is damaged"
+              + DurableFiles.REPLACE_DIRECTORY,
           e);
     }
   }

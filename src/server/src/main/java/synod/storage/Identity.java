@@ -281,11 +281,7 @@ public record Identity(
   }
 
   private static StoreException damaged(Path file) {
-    return new StoreException(
-        file
-            + " is damaged: check the disk, and put the whole data directory back from where it was"
-            + " whole"
-            + DurableFiles.START_EMPTY);
+    return new StoreException(file + " is damaged" + DurableFiles.REPLACE_DIRECTORY);
   }
 
   private static String checksum(String lines) {

@@ -30,8 +30,13 @@ import synod.base.StoreException;
 public final class DurableFiles {
   /** The end of a message about damage that names a better remedy first. */
   public static final String START_EMPTY =
-      "; or move the directory aside and start on an empty one: the replica then learns, and votes"
-          + " again after 'readmit'";
+      "; or move the directory aside and start on an empty one: the replica then copies the state,"
+          + " and votes again after 'member replace N' in the console";
+
+  /** The end of a message about a damaged file that cannot be replaced by itself. */
+  public static final String REPLACE_DIRECTORY =
+      ". Check the disk. Put back an exact copy of the whole data directory, never an older one"
+          + START_EMPTY;
 
   /** The message of a write to a full disk, in the language of this process. */
   private static final String NO_SPACE = writeToFullDevice();

@@ -262,11 +262,7 @@ public final class LogReader {
   }
 
   private static StoreException damaged(String reason) {
-    return new StoreException(
-        "cannot open the log: "
-            + reason
-            + ". Check the disk. Put the whole data directory back from where it was whole"
-            + DurableFiles.START_EMPTY);
+    return new StoreException("cannot open the log: " + reason + DurableFiles.REPLACE_DIRECTORY);
   }
 
   private void readGroup(Segment segment, ByteBuffer records) {

@@ -286,7 +286,7 @@ final class LeaderExplanation {
         .forEach(answer -> advice.add("look at the disk of replica " + answer.id()));
     for (ReplicaFields answer : answers) {
       if (answer.text("acceptor").equals("quarantined")) {
-        advice.add("'readmit " + answer.id() + "' if its disk is lost for good");
+        advice.add("'member replace " + answer.id() + "' if its disk is lost for good");
       }
       if (!unreachedPeers(answer).isEmpty()) {
         advice.add(
