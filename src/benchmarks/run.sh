@@ -14,7 +14,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
   disk                 bytes written, and waits during snapshots; needs redis-cli
   scale [PART...]      millions of keys; needs valkey-server and valkey-benchmark
-  shapes               typical pipelines beside five Valkeys; needs valkey-server
+  shapes [young|warm]  typical pipelines beside five Valkeys; needs valkey-server
   zones                the same with a delay between the servers; also needs root and ip
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server

@@ -10,6 +10,7 @@ import static synod.benchmarks.redis.Shape.SET;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import synod.benchmarks.Checkout;
 import synod.benchmarks.Cluster;
@@ -52,6 +53,8 @@ final class BesideValkey {
   private static final List<Pipelines> WHILE_YOUNG =
       List.of(new Pipelines(SET, 1, 1), new Pipelines(SET, 64, 1));
 
+  private static final Duration YOUNG_TURN = Duration.ofSeconds(5);
+
   /** How often the warm-up goes through all shapes. */
   private static final int PASSES = 3;
 
@@ -63,6 +66,29 @@ final class BesideValkey {
   private record Target(String title, Servers servers, int offset) {
     Turn run(Pipelines load, Duration length) throws Exception {
       return load.run(servers, (servers.leader() + offset) % Cluster.SIZE, length);
+    }
+  }
+
+  /** Rates and processor times. The last store is compared with each of the others. */
+  private static final class RateTable {
+    private final MarkdownTable table;
+
+    RateTable(List<String> stores) {
+      List<String> columns = new ArrayList<>(stores);
+      stores.subList(0, stores.size() - 1).forEach(other -> columns.add("Synod to " + other));
+      stores.forEach(store -> columns.add("µs of CPU: " + store));
+      stores.forEach(store -> columns.add("µs at the busiest: " + store));
+      table = MarkdownTable.print("operations a second; connections x depth", columns);
+    }
+
+    void row(String title, List<List<Turn>> turns) {
+      List<Double> rates = medians(turns, Turn::rate);
+      int last = rates.size() - 1;
+      List<Double> cells = new ArrayList<>(rates);
+      rates.subList(0, last).forEach(other -> cells.add(rates.get(last) / other));
+      cells.addAll(medians(turns, Turn::cpuMicros));
+      cells.addAll(medians(turns, Turn::busiestCpuMicros));
+      table.row(title, cells);
     }
   }
 
@@ -83,36 +109,56 @@ final class BesideValkey {
   }
 
   static void onOneHost(Workspace workspace, Options options) throws Exception {
-    new BesideValkey(workspace, options, Placement.LOOPBACK).printRates();
+    for (String age : options.names("young", "warm")) {
+      switch (age) {
+        case "young" -> printYoungRates(workspace, options);
+        case "warm" -> new BesideValkey(workspace, options, Placement.LOOPBACK).printWarmRates();
+        default -> throw new Options.Invalid(age + " is neither young nor warm");
+      }
+    }
   }
 
   static void inZones(Workspace workspace, Options options) throws Exception {
     new BesideValkey(workspace, options, new Zones(options.roundTrip())).printRoundTrips();
   }
 
-  private void printRates() throws Exception {
+  private static void printYoungRates(Workspace workspace, Options options) throws Exception {
+    List<String> titles = new ArrayList<>(List.of("Valkey"));
+    List<Callable<Servers>> stores = new ArrayList<>();
+    stores.add(() -> RedisServers.durableValkeys(workspace, Placement.LOOPBACK));
+    for (Checkout checkout : workspace.checkouts()) {
+      titles.add(checkout.title("Synod"));
+      stores.add(() -> new SynodStore(workspace, checkout));
+    }
+    RateTable table = new RateTable(titles);
+    List<List<List<Turn>>> starts =
+        Rounds.run(options.rounds(3), stores, store -> youngTurns(store.call()));
+    for (Pipelines load : WHILE_YOUNG) {
+      int index = WHILE_YOUNG.indexOf(load);
+      table.row(
+          load.title() + ", young",
+          starts.stream()
+              .map(ofStore -> ofStore.stream().map(one -> one.get(index)).toList())
+              .toList());
+    }
+  }
+
+  /** No other servers run meanwhile: they would go on compiling, and take the processor. */
+  private static List<Turn> youngTurns(Servers servers) throws Exception {
+    servers.start();
+    List<Turn> turns = new ArrayList<>();
+    for (Pipelines load : WHILE_YOUNG) {
+      turns.add(load.run(servers, servers.leader(), YOUNG_TURN));
+    }
+    servers.cluster().kill();
+    return turns;
+  }
+
+  private void printWarmRates() throws Exception {
     List<Target> targets = new ArrayList<>(List.of(new Target("Valkey", valkey, 0)));
     synods.forEach(synod -> targets.add(new Target(synod.title(), synod, 0)));
-    List<Target> others = targets.subList(0, targets.size() - 1);
-    List<String> columns = new ArrayList<>(titles("", targets));
-    columns.addAll(titles("Synod to ", others));
-    columns.addAll(titles("µs of CPU: ", targets));
-    columns.addAll(titles("µs at the busiest: ", targets));
-    MarkdownTable table = MarkdownTable.print("operations a second; connections x depth", columns);
-    Row row =
-        (title, load) -> {
-          List<List<Turn>> turns = takeTurns(targets, load);
-          List<Double> rates = medians(turns, Turn::rate);
-          List<Double> cells = new ArrayList<>(rates);
-          rates.subList(0, others.size()).forEach(r -> cells.add(rates.get(others.size()) / r));
-          cells.addAll(medians(turns, Turn::cpuMicros));
-          cells.addAll(medians(turns, Turn::busiestCpuMicros));
-          table.row(title, cells);
-        };
-    for (Pipelines load : WHILE_YOUNG) {
-      row.print(load.title() + ", young", load);
-    }
-    printRows(ON_ONE_HOST, row);
+    RateTable table = new RateTable(titles(targets));
+    printRows(ON_ONE_HOST, (title, load) -> table.row(title, takeTurns(targets, load)));
   }
 
   /** The median latency divided by the round-trip time is the number of round trips. */
@@ -122,15 +168,14 @@ final class BesideValkey {
       targets.add(new Target(synod.title() + ", leader", synod, 0));
       targets.add(new Target(synod.title() + ", follower", synod, 2));
     }
-    MarkdownTable table =
-        MarkdownTable.print("round trips; connections x depth", titles("", targets));
+    MarkdownTable table = MarkdownTable.print("round trips; connections x depth", titles(targets));
     ToDoubleFunction<Turn> trips = turn -> turn.latencyMs(50) / options.roundTrip().toMillis();
     printRows(
         IN_ZONES, (title, load) -> table.row(title, medians(takeTurns(targets, load), trips)));
   }
 
-  private static List<String> titles(String prefix, List<Target> targets) {
-    return targets.stream().map(target -> prefix + target.title()).toList();
+  private static List<String> titles(List<Target> targets) {
+    return targets.stream().map(Target::title).toList();
   }
 
   /** Prints all loads after the warm-up, and then those that only read again, with leases. */
