@@ -18,6 +18,7 @@ import synod.logging.ProcessLog;
 import synod.logging.StandardStreams;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
+import synod.server.monitoring.ProcessHeap;
 import synod.storage.DataDirectory;
 import synod.tls.CertificateFileException;
 import synod.transport.TcpNetwork;
@@ -58,6 +59,8 @@ public final class Main {
   }
 
   public static void main(String[] arguments) {
+    Optional.ofNullable(Long.getLong("synod.old-generation"))
+        .ifPresent(ProcessHeap::growOldGenerationTo);
     HostAddress.lookUpOften();
     if (arguments.length != 2) {
       end(Exit.BAD_SETTINGS, "usage: synod.Main CONFIGURATION-FILE REPLICA-ID");

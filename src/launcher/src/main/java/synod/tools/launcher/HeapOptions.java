@@ -35,6 +35,12 @@ record HeapOptions(String given, LongSupplier machine) {
 
   private static final long SMALL_START = 96 << 20;
   private static final long LEAST_ADVISED = 512 << 20;
+  private static final long YOUNG_BYTES = 64 << 20;
+  private static final String YOUNG_SIZE = "-Xmn" + (YOUNG_BYTES >> 20) + "m";
+  private static final String SERIAL = "-XX:+UseSerialGC";
+
+  /** By default the JVM begins with 1/64 of the machine's memory. */
+  private static final int USUAL_START_PART = 64;
 
   private static final Pattern LAYOUT =
       Pattern.compile("-XX:[+-]Use(CompressedOops|CompactObjectHeaders)\\b");
@@ -85,14 +91,23 @@ record HeapOptions(String given, LongSupplier machine) {
   List<String> options(Share share) {
     List<String> options = new ArrayList<>();
     long heap = size(HEAP).orElseGet(() -> addSize(share, options));
-    // A heap never shrinks below its initial size, which by default is 1/64 of the machine.
-    if (size(HEAP).isEmpty() || (heap >= SMALL_START && !START.matcher(given).find())) {
+    // A heap never shrinks below its initial size.
+    boolean replacesTheJvmsStart =
+        size(HEAP).isPresent() && heap >= SMALL_START && !START.matcher(given).find();
+    if (size(HEAP).isEmpty() || replacesTheJvmsStart) {
       options.add(0, "-Xms" + (SMALL_START >> 20) + "m");
     }
     if (!COLLECTOR.matcher(given).find()) {
       options.addAll(heap <= LARGEST_SERIAL ? serial() : garbageFirst());
     } else if (heap > LARGEST_SERIAL && hasLargeYoungGeneration()) {
-      options.add("-Xmn64m");
+      options.add(YOUNG_SIZE);
+    }
+    if (replacesTheJvmsStart && options.contains(SERIAL)) {
+      // The replica grows to the JVM's usual start at once, while a collection is still short.
+      long usual = Math.min(heap, memory() / USUAL_START_PART);
+      if (usual > SMALL_START) {
+        options.add("-Dsynod.old-generation=" + (usual - YOUNG_BYTES));
+      }
     }
     return options;
   }
@@ -138,7 +153,7 @@ record HeapOptions(String given, LongSupplier machine) {
    * a percentage it would look for the size of the machine again, and may find another.
    */
   private long addSize(Share share, List<String> options) {
-    long memory = size(MEMORY).orElseGet(machine::getAsLong);
+    long memory = memory();
     long part =
         last(PERCENT)
             .map(found -> (long) (memory * Double.parseDouble(found.group(1)) / 100))
@@ -148,19 +163,23 @@ record HeapOptions(String given, LongSupplier machine) {
     return heap;
   }
 
+  private long memory() {
+    return size(MEMORY).orElseGet(machine::getAsLong);
+  }
+
   /**
    * The young generation has room, since what a command leaves behind is garbage at once. One
    * collection gives back all that it can, for {@code MEMORY PURGE}.
    */
   private static List<String> serial() {
-    return List.of("-XX:+UseSerialGC", "-Xmn64m", "-XX:-ShrinkHeapInSteps");
+    return List.of(SERIAL, YOUNG_SIZE, "-XX:-ShrinkHeapInSteps");
   }
 
   private static List<String> garbageFirst() {
     return List.of(
         "-XX:+UseG1GC",
         // Left alone, it grows to more than half of the heap, and its pauses with it.
-        "-Xmn64m",
+        YOUNG_SIZE,
         "-XX:MaxGCPauseMillis=40",
         "-XX:G1HeapRegionSize=" + HeapPlan.REGION,
         // With the default of 45 %, G1 would search a full state for garbage without a break.

@@ -90,6 +90,22 @@ class HeapOptionsTest {
     assertEquals(beginsSmall, options.contains("-Xms96m"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx1g, -Dsynod.old-generation=469762048",
+    "-Xmx256m, -Dsynod.old-generation=201326592",
+    "-Xmx1g -XX:MaxRAM=4g, ''",
+    "-Xmx1g -Xms200m, ''",
+    "-Xmx8g, ''",
+    "-XX:MaxRAM=1g, ''"
+  })
+  void aSerialHeapOfAGivenSizeGrowsAtOnceToTheStartOfTheJvm(String given, String property) {
+    List<String> options = new HeapOptions(given, () -> 32L << 30).options(Share.ALONE);
+
+    assertEquals(
+        property, options.stream().filter(one -> one.startsWith("-D")).findAny().orElse(""));
+  }
+
   @Test
   void replicasOnOneHostShareIt(@TempDir Path directory) throws IOException, BadSettings {
     String ports = "artery-port = 255%1$d, link-port = 256%1$d, client-port = 700%1$d";

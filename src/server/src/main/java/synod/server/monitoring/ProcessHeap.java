@@ -2,9 +2,10 @@ package synod.server.monitoring;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 
 /** The Java heap of this process, with its garbage. */
-final class ProcessHeap {
+public final class ProcessHeap {
   /** A full collection stops the replica for an eighth of a second with such a state. */
   private static final long LARGEST_COLLECTED = 512L << 20;
 
@@ -22,24 +23,44 @@ final class ProcessHeap {
   }
 
   /**
+   * Has the serial collector enlarge the old generation of a new process. Under load it would get
+   * there by several full collections. {@code -Xms} would avoid those too, but {@link #shrinkTo}
+   * could not go below it.
+   */
+  public static void growOldGenerationTo(long bytes) {
+    System.gc();
+    // The collector takes the size as the part that is in use, in whole percents.
+    long percent = bytes / 100;
+    long inUse = used();
+    byte[] padding = new byte[Math.toIntExact(percent - inUse % percent)];
+    collectLeavingFree(Math.max(0, 99 - inUse / percent), 100);
+    Reference.reachabilityFence(padding);
+  }
+
+  /**
    * Has the collector return what a state of so many bytes does not need. Any client may ask for
    * that, so it happens only if the pause is short and the heap shrinks by it.
    */
   static void shrinkTo(long state) {
     long needed = BESIDE_THE_STATE + 2 * state;
     if (state <= LARGEST_COLLECTED && Runtime.getRuntime().totalMemory() > needed) {
-      collectTightly();
+      collectLeavingFree(0, 10);
     }
   }
 
-  /** By default a collection leaves up to 70 % of the heap free. */
-  private static synchronized void collectTightly() {
+  /** By default a collection leaves 40 to 70 % of the heap free. */
+  private static synchronized void collectLeavingFree(long leastPercent, long mostPercent) {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     String least = jvm.getVMOption(LEAST_FREE).getValue();
     String most = jvm.getVMOption(MOST_FREE).getValue();
-    jvm.setVMOption(LEAST_FREE, "0");
-    jvm.setVMOption(MOST_FREE, "10");
+    setFree(jvm, Long.toString(leastPercent), Long.toString(mostPercent));
     System.gc();
+    setFree(jvm, least, most);
+  }
+
+  /** The JVM refuses a lower bound above the upper one at each step. */
+  private static void setFree(HotSpotDiagnosticMXBean jvm, String least, String most) {
+    jvm.setVMOption(LEAST_FREE, "0");
     jvm.setVMOption(MOST_FREE, most);
     jvm.setVMOption(LEAST_FREE, least);
   }
