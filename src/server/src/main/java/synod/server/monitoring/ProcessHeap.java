@@ -33,8 +33,11 @@ public final class ProcessHeap {
     long percent = bytes / 100;
     long inUse = used();
     byte[] padding = new byte[Math.toIntExact(percent - inUse % percent)];
-    collectLeavingFree(Math.max(0, 99 - inUse / percent), 100);
-    Reference.reachabilityFence(padding);
+    try {
+      collectLeavingFree(Math.max(0, 99 - inUse / percent), 100);
+    } finally {
+      Reference.reachabilityFence(padding);
+    }
   }
 
   /**
