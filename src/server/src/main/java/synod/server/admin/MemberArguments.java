@@ -41,6 +41,8 @@ record MemberArguments(
   private static final int MAX_EPOCH = 999_999_999;
 
   private static final String DRY_RUN = "DRYRUN";
+  private static final Set<String> KEYWORDS =
+      Set.of("NON-VOTING", "LEARNER", "VOTER", "PRIORITY", "ANNOUNCE", "QUORUMS", "EPOCH", DRY_RUN);
 
   /** A member as the operator describes it. What is empty stays as it is. */
   record Named(
@@ -65,13 +67,6 @@ record MemberArguments(
 
   static MemberArguments parse(List<String> arguments) {
     return new Reader(arguments).read();
-  }
-
-  /** The arguments of {@code SYNOD QUORUMS}, which names no members. */
-  static MemberArguments parseQuorums(List<String> arguments) {
-    List<String> all = new ArrayList<>(List.of("QUORUMS"));
-    all.addAll(arguments);
-    return parse(all);
   }
 
   /** State: the position of the next argument. */
@@ -118,8 +113,7 @@ record MemberArguments(
       Optional<Boolean> votes = Optional.empty();
       Optional<Integer> priority = Optional.empty();
       Optional<Announced> announced = Optional.empty();
-      boolean isMore = true;
-      while (isMore) {
+      while (true) {
         if (skip("NON-VOTING") || skip("LEARNER")) {
           votes = Optional.of(false);
         } else if (skip("VOTER")) {
@@ -129,25 +123,15 @@ record MemberArguments(
         } else if (skip("ANNOUNCE")) {
           announced = Optional.of(announced(id));
         } else {
-          isMore = false;
+          return new Named(id, address, votes, priority, announced);
         }
       }
-      return new Named(id, address, votes, priority, announced);
     }
 
     private boolean hasHost() {
       return at < arguments.size()
           && !isNumber()
-          && !Set.of(
-                  "NON-VOTING",
-                  "LEARNER",
-                  "VOTER",
-                  "PRIORITY",
-                  "ANNOUNCE",
-                  "QUORUMS",
-                  "EPOCH",
-                  DRY_RUN)
-              .contains(arguments.get(at).toUpperCase(Locale.ROOT));
+          && !KEYWORDS.contains(arguments.get(at).toUpperCase(Locale.ROOT));
     }
 
     private Announced announced(ReplicaId id) {

@@ -3,6 +3,7 @@ package synod.server.admin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +87,7 @@ public final class MemberCommands {
     }
     replica.newcomers().forEach((id, at) -> fields.put("newcomer." + id, address(at)));
     if (replica.clusterId() != 0) {
-      fields.put("cluster_id", String.format(Locale.ROOT, "%016x", replica.clusterId()));
+      fields.put("cluster_id", HexFormat.of().toHexDigits(replica.clusterId()));
     }
     call.answer(Reply.fields(fields));
   }
@@ -116,10 +117,7 @@ public final class MemberCommands {
         address(member.address()),
         member.priority(),
         member.votes() ? "voter" : "learner",
-        member
-            .disk()
-            .map(disk -> String.format(Locale.ROOT, "%016x", disk.directory()))
-            .orElse("unknown"),
+        member.disk().map(disk -> HexFormat.of().toHexDigits(disk.directory())).orElse("unknown"),
         status.reaches(member.id()) ? "yes" : "no",
         status.leader().filter(member.id()::equals).isPresent() ? "yes" : "no",
         member.votes() ? "yes" : "no");
@@ -178,8 +176,9 @@ public final class MemberCommands {
     }
   }
 
+  /** The name of the subcommand is also the keyword before the quorums. */
   private void quorums(Call call) {
-    change(call, "QUORUMS", MemberArguments.parseQuorums(call.textsFrom(2)));
+    change(call, "QUORUMS", MemberArguments.parse(call.textsFrom(1)));
   }
 
   private void change(Call call, String what, MemberArguments arguments) {

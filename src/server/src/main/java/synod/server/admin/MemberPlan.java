@@ -68,17 +68,7 @@ record MemberPlan(Epoch next, List<String> text) {
   }
 
   /** Puts one change together. */
-  private static final class Maker {
-    private final Epoch now;
-    private final Asked here;
-    private final MemberArguments arguments;
-
-    private Maker(Epoch now, Asked here, MemberArguments arguments) {
-      this.now = now;
-      this.here = here;
-      this.arguments = arguments;
-    }
-
+  private record Maker(Epoch now, Asked here, MemberArguments arguments) {
     private MemberPlan plan(String change) {
       if (arguments.members().isEmpty() && !change.equals("QUORUMS")) {
         throw CommandError.of("SYNOD MEMBER " + change + " names at least one replica");
@@ -146,14 +136,14 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     private List<Member> move() {
+      Map<ReplicaId, Member> moved = new TreeMap<>();
       for (Named named : arguments.members()) {
         known(named.id());
         if (named.address().isEmpty() && named.announced().isEmpty()) {
           throw withoutAddress(named.id());
         }
+        moved.put(named.id(), member(named));
       }
-      Map<ReplicaId, Member> moved = new TreeMap<>();
-      arguments.members().forEach(named -> moved.put(named.id(), member(named)));
       return now.members().stream().map(member -> moved.getOrDefault(member.id(), member)).toList();
     }
 

@@ -50,9 +50,7 @@ public final class MemberPlanTest {
         now,
         new MemberPlan.Asked(new ReplicaId(1), id -> id.number() != DOWN, level),
         change,
-        change.equals("QUORUMS")
-            ? MemberArguments.parseQuorums(rest)
-            : MemberArguments.parse(rest));
+        MemberArguments.parse(change.equals("QUORUMS") ? arguments : rest));
   }
 
   private static String refusal(Epoch now, String line) {
