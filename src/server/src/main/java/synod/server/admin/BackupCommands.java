@@ -6,7 +6,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,22 +107,19 @@ public final class BackupCommands {
 
   /** Answers when the backup is durable. */
   private void write(Call call) {
-    Path file =
-        path(call.text(2))
-            .filter(Path::isAbsolute)
-            .orElseThrow(
-                () ->
-                    CommandError.of(
-                        "SYNOD BACKUP takes an absolute path on the machine of replica "
-                            + replica.self()));
+    if (!isAbsolutePath(call.text(2))) {
+      throw CommandError.of(
+          "SYNOD BACKUP takes an absolute path on the machine of replica " + replica.self());
+    }
+    Path file = Path.of(call.text(2));
     confirm(warning -> replica.backup(file, result -> call.postAnswer(written(result, warning))));
   }
 
-  private static Optional<Path> path(String text) {
+  private static boolean isAbsolutePath(String text) {
     try {
-      return Optional.of(Path.of(text));
+      return Path.of(text).isAbsolute();
     } catch (InvalidPathException invalid) {
-      return Optional.empty();
+      return false;
     }
   }
 
