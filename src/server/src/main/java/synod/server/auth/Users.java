@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.acl.User;
@@ -28,6 +27,9 @@ public final class Users implements StoreEvents.Listener {
    * may do everything, and is the way back after all other passwords are lost.
    */
   static final String RESCUE = "rescue";
+
+  /** The user default, as long as the state has no record of it. */
+  private static final User INITIAL_DEFAULT = User.unlimited(User.DEFAULT, Optional.empty());
 
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
@@ -80,7 +82,8 @@ public final class Users implements StoreEvents.Listener {
     Map<String, Bytes> rules = replica.state().users();
     Map<String, User> next = new TreeMap<>();
     rules.forEach((name, text) -> next.put(name, parse(name, text)));
-    next.put(User.DEFAULT, withConfiguredPassword(ofDefault(next.get(User.DEFAULT))));
+    User ofDefault = next.getOrDefault(User.DEFAULT, INITIAL_DEFAULT);
+    next.put(User.DEFAULT, withConfiguredPassword(ofDefault));
     stored = rules;
     users = next;
     version++;
@@ -98,10 +101,6 @@ public final class Users implements StoreEvents.Listener {
       LOG.warn("the user {} is off here: {}", UserText.show(name), UserText.inLine(unknown.text()));
       return User.create(name);
     }
-  }
-
-  private static User ofDefault(@Nullable User found) {
-    return found == null ? User.unlimited(User.DEFAULT, Optional.empty()) : found;
   }
 
   /** The configured password holds until there is one in the state. */
@@ -149,7 +148,7 @@ public final class Users implements StoreEvents.Listener {
   User toChange(String name) {
     return stored(name)
         .map(rules -> User.parse(name, rules.utf8()))
-        .orElseGet(() -> name.equals(User.DEFAULT) ? ofDefault(null) : User.create(name));
+        .orElseGet(() -> name.equals(User.DEFAULT) ? INITIAL_DEFAULT : User.create(name));
   }
 
   /** The rules in the state; empty if it has no such user. */
