@@ -12,7 +12,6 @@ import synod.acl.User;
 import synod.acl.UserRules;
 import synod.base.Bytes;
 import synod.base.Level;
-import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -295,13 +294,10 @@ public final class AclCommands {
             .find(arguments.get(0))
             .filter(
                 found -> arguments.size() == 1 || found.resolve(arguments).subcommands().isEmpty())
-            .orElseThrow(
-                () ->
-                    CommandError.of(
-                        "Command '" + Arguments.quoted(arguments.get(0)) + "' not found"));
-    if (!spec.resolve(arguments).usage().accepts(arguments.size())) {
-      throw CommandError.of(
-          "wrong number of arguments for '" + spec.resolve(arguments).name() + "' command");
+            .orElseThrow(() -> CommandError.of("Command '" + call.quoted(3) + "' not found"));
+    CommandSpec resolved = spec.resolve(arguments);
+    if (!resolved.usage().accepts(arguments.size())) {
+      throw CommandError.of("wrong number of arguments for '" + resolved.name() + "' command");
     }
     call.answer(
         access
