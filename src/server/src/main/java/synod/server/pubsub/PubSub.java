@@ -77,17 +77,6 @@ public final class PubSub implements StoreEvents.Listener {
     return history;
   }
 
-  /** A client that receives messages. */
-  interface Subscriber {
-    void deliver(Message message);
-
-    /** Whether the client may know of this key. */
-    boolean mayRead(int database, Bytes key);
-
-    /** Messages for the client may have been dropped. */
-    void hasMissedMessages(String why);
-  }
-
   // ---------------------------------------------------------------- subscriptions
 
   /** The memory of all subscriptions. */
@@ -95,11 +84,11 @@ public final class PubSub implements StoreEvents.Listener {
     return topics.bytes();
   }
 
-  void subscribe(Topic topic, Subscriber client) {
+  void subscribe(Topic topic, Subscriptions client) {
     changed(topic, topics.add(topic, client));
   }
 
-  void unsubscribe(Topic topic, Subscriber client) {
+  void unsubscribe(Topic topic, Subscriptions client) {
     changed(topic, topics.remove(topic, client));
   }
 
@@ -212,7 +201,7 @@ public final class PubSub implements StoreEvents.Listener {
     Bytes key = notification.key();
     String database = notification.database() + "__:";
     Bytes event = Bytes.utf8(notification.event());
-    Predicate<Subscriber> mayKnow = client -> client.mayRead(notification.database(), key);
+    Predicate<Subscriptions> mayKnow = client -> client.mayRead(notification.database(), key);
     if (classes.include(notification)) {
       if (classes.hasKeyspaceChannels()) {
         publish(join(KEY_SPACE + database, key), event, set.isPresent(), mayKnow);
@@ -234,9 +223,9 @@ public final class PubSub implements StoreEvents.Listener {
 
   /** Returns the memory of the message, for further subscribers. */
   private SharedBytes publishWithoutPatterns(
-      Topic channel, Bytes message, Predicate<Subscriber> mayKnow) {
+      Topic channel, Bytes message, Predicate<Subscriptions> mayKnow) {
     var bytes = new SharedBytes((long) channel.name().size() + message.size());
-    Collection<Subscriber> clients = topics.of(channel);
+    Collection<Subscriptions> clients = topics.of(channel);
     if (!clients.isEmpty()) {
       String kind = channel.kind() == Topic.Kind.SHARD ? "smessage" : "message";
       Message reply = message(bytes, kind, channel.name(), message);
@@ -246,7 +235,7 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   private void publish(
-      Topic channel, Bytes message, boolean toAllPatterns, Predicate<Subscriber> mayKnow) {
+      Topic channel, Bytes message, boolean toAllPatterns, Predicate<Subscriptions> mayKnow) {
     SharedBytes bytes = publishWithoutPatterns(channel, message, mayKnow);
     topics.forEachPattern(
         channel.name(),

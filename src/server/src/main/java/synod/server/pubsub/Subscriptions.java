@@ -24,7 +24,7 @@ import synod.server.pubsub.MessageQueue.Message;
  * client that reads messages of channels too slowly is disconnected: it must know that it has
  * missed something. Changes of watched keys wait in the history instead.
  */
-public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Subscriber {
+public final class Subscriptions implements ClientSubscriptions, Feed {
   private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
 
   private final PubSub pubSub;
@@ -49,15 +49,14 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     this.watches = new WatchStream(pubSub.history(), connection);
   }
 
-  @Override
-  public boolean mayRead(int database, Bytes key) {
+  /** Whether the client may know of this key. */
+  boolean mayRead(int database, Bytes key) {
     return connection.client().has(rights -> rights.allowRead(database, key));
   }
 
   // ---------------------------------------------------------------- messages
 
-  @Override
-  public void deliver(Message message) {
+  void deliver(Message message) {
     if (messages.isFull()) {
       disconnect("it reads too slowly, and its messages take more than clients.max-memory");
     } else if (!isClosed) {
@@ -66,8 +65,8 @@ public final class Subscriptions implements ClientSubscriptions, Feed, PubSub.Su
     }
   }
 
-  @Override
-  public void hasMissedMessages(String why) {
+  /** Messages for the client may have been dropped. */
+  void hasMissedMessages(String why) {
     boolean needsNoLog = topics.stream().allMatch(SentinelEvent::isChannel);
     if (!needsNoLog) {
       disconnect(why);

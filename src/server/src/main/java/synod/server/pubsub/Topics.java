@@ -12,7 +12,6 @@ import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.commands.Topic;
-import synod.server.pubsub.PubSub.Subscriber;
 
 /** The subscribers of each topic at this replica. */
 final class Topics implements Topic.Subscribers {
@@ -25,7 +24,7 @@ final class Topics implements Topic.Subscribers {
   /** As in {@code __key*__:*}, {@code *keyspace*} and {@code *__:expired}. */
   private static final Pattern NAMES_NOTIFICATIONS = Pattern.compile("^__|__:|keyspace|keyevent");
 
-  private final Map<Topic.Kind, Map<Bytes, Set<Subscriber>>> byKind =
+  private final Map<Topic.Kind, Map<Bytes, Set<Subscriptions>>> byKind =
       new EnumMap<>(Topic.Kind.class);
 
   /** The patterns that name keyspace notifications, and all others. */
@@ -38,16 +37,16 @@ final class Topics implements Topic.Subscribers {
 
   private long bytes;
 
-  Map<Bytes, Set<Subscriber>> of(Topic.Kind kind) {
+  Map<Bytes, Set<Subscriptions>> of(Topic.Kind kind) {
     return byKind.computeIfAbsent(kind, unseen -> new LinkedHashMap<>());
   }
 
-  Collection<Subscriber> of(Topic topic) {
+  Collection<Subscriptions> of(Topic topic) {
     return of(topic.kind()).getOrDefault(topic.name(), Set.of());
   }
 
   /** Adds a client that has not subscribed yet. Returns the number of subscribers. */
-  int add(Topic topic, Subscriber client) {
+  int add(Topic topic, Subscriptions client) {
     of(topic.kind()).computeIfAbsent(topic.name(), unseen -> new LinkedHashSet<>()).add(client);
     bytes += memoryOf(topic.name());
     int subscribers = of(topic).size();
@@ -59,8 +58,8 @@ final class Topics implements Topic.Subscribers {
   }
 
   /** Removes a client that has subscribed. Returns the number of subscribers. */
-  int remove(Topic topic, Subscriber client) {
-    Collection<Subscriber> clients = of(topic);
+  int remove(Topic topic, Subscriptions client) {
+    Collection<Subscriptions> clients = of(topic);
     clients.remove(client);
     bytes -= memoryOf(topic.name());
     if (clients.isEmpty()) {
@@ -89,7 +88,7 @@ final class Topics implements Topic.Subscribers {
   }
 
   /** Visits the patterns that match: all, or only those that name keyspace notifications. */
-  void forEachPattern(Bytes channel, boolean all, BiConsumer<Bytes, Set<Subscriber>> visitor) {
+  void forEachPattern(Bytes channel, boolean all, BiConsumer<Bytes, Set<Subscriptions>> visitor) {
     Consumer<Bytes> visit =
         pattern -> visitor.accept(pattern, of(Topic.Kind.PATTERN).getOrDefault(pattern, Set.of()));
     ofNotifications.forEachMatch(channel, visit);
@@ -107,8 +106,8 @@ final class Topics implements Topic.Subscribers {
     return (long) OVERHEAD + name.size();
   }
 
-  Set<Subscriber> all() {
-    Set<Subscriber> all = new LinkedHashSet<>();
+  Set<Subscriptions> all() {
+    Set<Subscriptions> all = new LinkedHashSet<>();
     byKind.values().forEach(topics -> topics.values().forEach(all::addAll));
     return all;
   }
