@@ -11,7 +11,6 @@ import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Connection;
-import synod.server.call.Feed;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
 import synod.store.keys.ChangeHistory;
@@ -36,7 +35,7 @@ import synod.store.keys.SlotEvents.KeyChange;
  *       above all versions that were sent, also after a new watch has gone back in the history.
  * </ol>
  */
-final class WatchStream implements Feed {
+final class WatchStream {
   /** A client for which more than this is ready reads the rest from the history. */
   private static final int MAX_READY_BYTES = 256 << 10;
 
@@ -237,8 +236,7 @@ final class WatchStream implements Feed {
   // ---------------------------------------------------------------- messages
 
   /** While the memory for all clients is full, those that are behind wait. */
-  @Override
-  public boolean hasNext() {
+  boolean hasNext() {
     while (ready.isEmpty()
         && behind.isPresent()
         && memory.admitOrQueue(Account.MESSAGES, MAX_READY_BYTES)) {
@@ -253,21 +251,18 @@ final class WatchStream implements Feed {
             || message.version() >= unconfirmed.firstKey());
   }
 
-  @Override
-  public Reply next() {
+  Reply next() {
     lastSent = ready.first().version();
     highestSent = Math.max(highestSent, lastSent);
     return ready.take();
   }
 
-  @Override
-  public void written() {
+  void written() {
     ready.written();
   }
 
-  @Override
-  public void close() {
-    all().forEach(this::end);
+  /** Call it after all watches have ended. */
+  void close() {
     behind = Optional.empty();
     ready.clear();
   }
