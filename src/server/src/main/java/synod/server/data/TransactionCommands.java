@@ -65,11 +65,9 @@ public final class TransactionCommands {
         CommandSpec.exclusive("multi", 1, "Begins a transaction", TransactionCommands::multi)
             .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
             .in(Category.FAST, Category.TRANSACTION),
-        new CommandSpec(
-            new Usage("exec", 1, Kind.EXCLUSIVE, Keys.NONE, "Runs the queued commands, atomically")
-                .with(Trait.NOT_QUEUED, Trait.RUNS_QUEUED)
-                .in(Category.TRANSACTION),
-            this::exec),
+        CommandSpec.exclusive("exec", 1, "Runs the queued commands, atomically", this::exec)
+            .with(Trait.NOT_QUEUED, Trait.RUNS_QUEUED)
+            .in(Category.TRANSACTION),
         CommandSpec.exclusive(
                 "discard", 1, "Ends a transaction without a change", TransactionCommands::discard)
             .with(Trait.NOT_QUEUED, Trait.PREPARES_TRANSACTION)
