@@ -163,7 +163,7 @@ public final class Pipeline {
 
   /** Answers the piggybacked reads up to this one. Runs inside apply. */
   void answer(long last, InterimState state) {
-    for (Read read = nextPiggybacked(last); read != null; read = nextPiggybacked(last)) {
+    for (Read read = poll(piggybacked, last); read != null; read = poll(piggybacked, last)) {
       Optional<Reply> reply =
           frozen == null ? state.read(read.query, read.limits) : Optional.empty();
       long bytes = reply.isPresent() ? ReplyCodec.size(reply.get()) : 0;
@@ -186,22 +186,16 @@ public final class Pipeline {
       memory.add(Account.RIDING, frozen.bytes());
       result = new Later(kept.get().state());
     }
-    for (Read read = first; read != null; read = nextPiggybacked(last)) {
+    for (Read read = first; read != null; read = poll(piggybacked, last)) {
       arrive(read, result, 0);
     }
   }
 
   /** Refuses the piggybacked reads up to this one. */
   void skip(long last) {
-    for (Read read = nextPiggybacked(last); read != null; read = nextPiggybacked(last)) {
+    for (Read read = poll(piggybacked, last); read != null; read = poll(piggybacked, last)) {
       arrive(read, SKIPPED, 0);
     }
-  }
-
-  private @Nullable Read nextPiggybacked(long last) {
-    return !piggybacked.isEmpty() && piggybacked.element().number <= last
-        ? piggybacked.remove()
-        : null;
   }
 
   private void arrive(Read read, Result result, long bytes) {
@@ -212,13 +206,14 @@ public final class Pipeline {
 
   /** Gives the reads up to this one their outcome, if they have a reply. Runs in the gateway. */
   void report(long last) {
-    for (Read read = nextArrived(last); read != null; read = nextArrived(last)) {
+    for (Read read = poll(arrived, last); read != null; read = poll(arrived, last)) {
       read.accept(Confirmation.BY_SLOT);
     }
   }
 
-  private @Nullable Read nextArrived(long last) {
-    return !arrived.isEmpty() && arrived.element().number <= last ? arrived.remove() : null;
+  /** Removes the first of these reads, unless its number is above {@code last}. */
+  private static @Nullable Read poll(Deque<Read> reads, long last) {
+    return !reads.isEmpty() && reads.element().number <= last ? reads.remove() : null;
   }
 
   /** One read, from its start until its reply is written. It takes its confirmation. */
