@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -22,11 +21,6 @@ import synod.server.call.Subcommands;
 
 /** {@code LATENCY} and {@code MONITOR}. */
 public final class MonitoringCommands {
-  /** Latency events: a slow command, and a slow sync of the log on this replica's disk. */
-  private static final String COMMAND = "command";
-
-  private static final String FSYNC = "fsync";
-
   /** The last bucket of LATENCY HISTOGRAM ends at 2^27 microseconds, about two minutes. */
   private static final int MAX_EXPONENT = 27;
 
@@ -43,11 +37,16 @@ public final class MonitoringCommands {
   private final LatencySpikes syncs;
   private final CommandTable commands;
 
+  /** Latency events: a slow command, and a slow sync of the log on this replica's disk. */
+  private final Map<String, LatencySpikes> events = new LinkedHashMap<>();
+
   /** {@code syncs}: the slow syncs of this replica's disk. */
   public MonitoringCommands(CommandMonitor monitor, LatencySpikes syncs, CommandTable commands) {
     this.monitor = monitor;
     this.syncs = syncs;
     this.commands = commands;
+    events.put("command", monitor.spikes());
+    events.put("fsync", syncs);
   }
 
   public List<CommandSpec> specs() {
@@ -89,35 +88,25 @@ public final class MonitoringCommands {
 
   // ---------------------------------------------------------------- LATENCY: spikes
 
-  private Map<String, LatencySpikes> events() {
-    Map<String, LatencySpikes> events = new LinkedHashMap<>();
-    events.put(COMMAND, monitor.spikes());
-    events.put(FSYNC, syncs);
-    return events;
-  }
-
   private void latest(Call call) {
     List<Reply> latest = new ArrayList<>();
-    events().forEach((event, spikes) -> latest(event, spikes).ifPresent(latest::add));
+    for (var event : events.entrySet()) {
+      List<LatencySpikes.Spike> all = event.getValue().all();
+      if (!all.isEmpty()) {
+        LatencySpikes.Spike last = all.get(all.size() - 1);
+        latest.add(
+            Reply.array(
+                Reply.text(event.getKey()),
+                new Reply.Int(last.unixSeconds()),
+                new Reply.Int(last.ms()),
+                new Reply.Int(event.getValue().worst())));
+      }
+    }
     call.answer(new Reply.Array(latest));
   }
 
-  private static Optional<Reply> latest(String event, LatencySpikes spikes) {
-    List<LatencySpikes.Spike> all = spikes.all();
-    if (all.isEmpty()) {
-      return Optional.empty();
-    }
-    LatencySpikes.Spike last = all.get(all.size() - 1);
-    return Optional.of(
-        Reply.array(
-            Reply.text(event),
-            new Reply.Int(last.unixSeconds()),
-            new Reply.Int(last.ms()),
-            new Reply.Int(spikes.worst())));
-  }
-
   private List<LatencySpikes.Spike> spikes(Call call) {
-    LatencySpikes named = events().get(call.text(2).toLowerCase(Locale.ROOT));
+    LatencySpikes named = events.get(call.text(2).toLowerCase(Locale.ROOT));
     return named == null ? List.of() : named.all();
   }
 
@@ -148,7 +137,7 @@ public final class MonitoringCommands {
   private void resetSpikes(Call call) {
     List<String> names = call.textsFrom(2);
     long reset =
-        events().entrySet().stream()
+        events.entrySet().stream()
             .filter(
                 event ->
                     names.isEmpty() || names.stream().anyMatch(event.getKey()::equalsIgnoreCase))
