@@ -68,7 +68,7 @@ public final class LockHolders {
     Optional<Bytes> owner =
         claim.waits()
             ? Optional.of(claim.owners().get(0)).filter(name -> name.size() <= MAX_BYTES)
-            : owner(database, claim);
+            : owner(key, claim.owners());
     if (owner.isEmpty()) {
       return;
     }
@@ -89,9 +89,9 @@ public final class LockHolders {
     }
   }
 
-  /** The name that the lock has now, if the claim has it. Each script asks, so this reads once. */
-  private Optional<Bytes> owner(int database, LockClaim claim) {
-    return replica.state().inspect(database, keys -> owner(keys.key(claim.key()), claim.owners()));
+  /** The name that the lock has now, if it is among these. Each script asks, so this reads once. */
+  private Optional<Bytes> owner(DatabaseKey lock, List<Bytes> names) {
+    return replica.state().inspect(lock.database(), keys -> owner(keys.key(lock.name()), names));
   }
 
   private static Optional<Bytes> owner(Database.Key lock, List<Bytes> names) {
@@ -114,21 +114,15 @@ public final class LockHolders {
   /** The client that has this lock now, if it took, renewed or awaited it through this server. */
   Optional<Holder> find(DatabaseKey key) {
     return Optional.ofNullable(holders.get(key))
-        .filter(
-            one ->
-                owner(key.database(), new LockClaim(key.name(), List.of(one.owner()))).isPresent())
+        .filter(one -> owner(key, List.of(one.owner())).isPresent())
         .or(() -> value(key).map(owner -> waiters.get(new Waiter(key, owner))));
   }
 
   private Optional<Bytes> value(DatabaseKey key) {
-    return replica
-        .state()
-        .inspect(
-            key.database(),
-            keys ->
-                keys.key(key.name())
-                    .type()
-                    .filter(DataType.STRING::equals)
-                    .flatMap(string -> keys.key(key.name()).string()));
+    return replica.state().inspect(key.database(), keys -> value(keys.key(key.name())));
+  }
+
+  private static Optional<Bytes> value(Database.Key lock) {
+    return lock.type().filter(DataType.STRING::equals).flatMap(string -> lock.string());
   }
 }
