@@ -34,14 +34,11 @@ public final class CommandInfo {
 
   Map<String, Object> latencies() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    commands
-        .stats()
-        .forEach(
-            (name, stats) -> {
-              if (stats.calls() > 0) {
-                lines.put("latency_percentiles_usec_" + name, percentiles(stats));
-              }
-            });
+    for (var each : commands.stats().entrySet()) {
+      if (each.getValue().calls() > 0) {
+        lines.put("latency_percentiles_usec_" + each.getKey(), percentiles(each.getValue()));
+      }
+    }
     return lines;
   }
 

@@ -153,11 +153,8 @@ public final class ExplainCommands {
     if (cache != null) {
       fields.put("cache.policy", cache.policy().text());
       fields.put("cache.evicted", Long.toString(cache.evicted()));
-      fields.put(
-          "cache.evictable",
-          data.state().cacheEntry(CacheEntry.placeOf(cache, key.name())).isPresent()
-              ? "yes"
-              : "no");
+      var entry = data.state().cacheEntry(CacheEntry.placeOf(cache, key.name()));
+      fields.put("cache.evictable", entry.isPresent() ? "yes" : "no");
     }
     return fields;
   }

@@ -306,7 +306,7 @@ public final class Metrics {
               "Duration of log syncs on this replica's disk",
               (now, to) -> {
                 Durations syncs = now.replica().flightRecorder().syncs();
-                to.histogram(n -> syncs.below((int) n), SYNCS, syncs.count(), syncs.micros());
+                to.histogram(syncs::below, SYNCS, syncs.count(), syncs.micros());
               }),
           gauge(
               "synod_disk_wait_seconds",
@@ -410,7 +410,7 @@ public final class Metrics {
     kinds.forEach(
         (kind, all) ->
             to.histogram(
-                exponent -> sum(all, one -> one.callsBelow((int) exponent)),
+                exponent -> sum(all, one -> one.callsBelow(exponent)),
                 COMMANDS,
                 sum(all, CommandStats::calls),
                 sum(all, CommandStats::micros),

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
+import java.util.function.IntToLongFunction;
 
 /**
  * Writes metrics in the text format of Prometheus, version 0.0.4. All samples of one metric stand
@@ -61,7 +61,7 @@ final class MetricsText {
    * @param exponents the bounds are 2^n microseconds for all n from the first to the second
    */
   void histogram(
-      LongUnaryOperator below, int[] exponents, long count, long micros, String... labels) {
+      IntToLongFunction below, int[] exponents, long count, long micros, String... labels) {
     List<String> given = List.of(labels);
     long most = 0;
     for (int exponent = exponents[0]; exponent <= exponents[1]; exponent++) {

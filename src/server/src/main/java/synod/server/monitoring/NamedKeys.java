@@ -1,7 +1,6 @@
 package synod.server.monitoring;
 
 import java.util.List;
-import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Arguments;
@@ -81,8 +80,7 @@ final class NamedKeys {
 
   /** The selected one if there is no such database, since the command then fails. */
   private int database(Bytes argument) {
-    OptionalLong number = Decimal.parse(argument);
-    boolean exists = number.orElse(-1) >= 0 && number.getAsLong() < databases;
-    return exists ? (int) number.getAsLong() : selected;
+    long number = Decimal.parse(argument).orElse(-1);
+    return number >= 0 && number < databases ? (int) number : selected;
   }
 }

@@ -147,13 +147,12 @@ public final class ReplicaInfo {
   Map<String, Object> elector() {
     Status status = replica.status();
     Map<String, Object> lines = new LinkedHashMap<>();
-    status.roles().stream()
-        .filter(role -> role.name() == RoleName.ELECTOR)
-        .forEach(
-            role -> {
-              lines.put("elector_state", role.state());
-              lines.put("elector_restarts", role.restarts());
-            });
+    for (var role : status.roles()) {
+      if (role.name() == RoleName.ELECTOR) {
+        lines.put("elector_state", role.state());
+        lines.put("elector_restarts", role.restarts());
+      }
+    }
     lines.put("elector_reachable", status.ring().stream().filter(Status.Peer::reachable).count());
     return lines;
   }
