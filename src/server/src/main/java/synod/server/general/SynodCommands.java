@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.CommandError;
@@ -154,27 +154,21 @@ public final class SynodCommands {
   }
 
   private void events(Call call) {
-    boolean fields = wantsFields(call);
-    follow(call, () -> EventFeed.ofEvents(replica, fields, dropped, call.connection()));
-  }
-
-  private static void follow(Call call, Supplier<Feed> source) {
-    call.afterAnswer(() -> call.connection().follow(source.get()));
-    call.answer(Reply.OK);
+    follow(call, fields -> EventFeed.ofEvents(replica, fields, dropped, call.connection()));
   }
 
   private void trace(Call call) {
-    boolean fields = wantsFields(call);
-    follow(call, () -> EventFeed.ofTrace(replica, fields, dropped, call.connection()));
+    follow(call, fields -> EventFeed.ofTrace(replica, fields, dropped, call.connection()));
   }
 
   /** Without {@code FIELDS}, a client gets the sentences that earlier versions sent. */
-  private static boolean wantsFields(Call call) {
+  private static void follow(Call call, Function<Boolean, Feed> source) {
     boolean fields = call.size() == 3 && call.is(2, "fields");
     if (call.size() > 2 && !fields) {
       throw CommandError.of("SYNOD " + call.text(1) + " takes FIELDS or nothing");
     }
-    return fields;
+    call.afterAnswer(() -> call.connection().follow(source.apply(fields)));
+    call.answer(Reply.OK);
   }
 
   // ---------------------------------------------------------------- LOG, HASH and AUDIT
