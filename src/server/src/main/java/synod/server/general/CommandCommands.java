@@ -28,37 +28,33 @@ public final class CommandCommands {
   private static final Reply NONE = Reply.array();
 
   private final CommandTable table;
-  private final Subcommands command;
 
   public CommandCommands(CommandTable table) {
     this.table = table;
-    this.command =
-        new Subcommands(
-            "command",
-            Category.CONNECTION,
-            List.of(
-                CommandSpec.basic("count", 2, "The number of commands", this::commandCount),
-                CommandSpec.basic(
-                    "list",
-                    -2,
-                    "[FILTERBY MODULE name|ACLCAT category|PATTERN pattern]: names of commands",
-                    this::commandList),
-                CommandSpec.basic("getkeys", -3, "command...: its keys", this::commandKeys),
-                CommandSpec.basic(
-                    "getkeysandflags",
-                    -3,
-                    "command...: its keys, and its use of each",
-                    this::keysAndFlags),
-                CommandSpec.basic("info", -2, "The usage of commands", this::commandInfo),
-                CommandSpec.basic("docs", -2, "Summaries of commands", this::commandDocs)));
   }
 
   public CommandSpec spec() {
+    List<CommandSpec> below =
+        List.of(
+            CommandSpec.basic("count", 2, "The number of commands", this::commandCount),
+            CommandSpec.basic(
+                "list",
+                -2,
+                "[FILTERBY MODULE name|ACLCAT category|PATTERN pattern]: names of commands",
+                this::commandList),
+            CommandSpec.basic("getkeys", -3, "command...: its keys", this::commandKeys),
+            CommandSpec.basic(
+                "getkeysandflags",
+                -3,
+                "command...: its keys, and its use of each",
+                this::keysAndFlags),
+            CommandSpec.basic("info", -2, "The usage of commands", this::commandInfo),
+            CommandSpec.basic("docs", -2, "Summaries of commands", this::commandDocs));
     return new CommandSpec(
         new Usage("command", -1, Kind.LOCAL, Keys.NONE, "The commands of this server")
             .in(Category.CONNECTION),
         this::commandInfo,
-        Optional.of(command));
+        Optional.of(new Subcommands("command", Category.CONNECTION, below)));
   }
 
   private void commandCount(Call call) {
