@@ -1,7 +1,5 @@
 package synod.server.general;
 
-import static synod.server.call.CommandSpec.basic;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,18 +41,16 @@ public final class ClientCommands {
     List<CommandSpec> all =
         new ArrayList<>(
             List.of(
-                basic("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
-                    .with(Trait.OF_CONNECTION, Trait.NOT_IN_TRANSACTION),
+                own("reply", 3, "ON, OFF or SKIP: which requests get a reply", this::reply)
+                    .with(Trait.NOT_IN_TRANSACTION),
                 ofAll("no-evict", 3, "ON or OFF: is closed last if memory runs out", this::noEvict)
                     .with(Trait.OF_CONNECTION),
-                basic("no-touch", 3, "ON or OFF: its reads keep no key in a cache", this::noTouch)
-                    .with(Trait.OF_CONNECTION),
-                basic(
-                        "capa",
-                        -3,
-                        "redirect: no client is ever redirected",
-                        call -> call.answer(Reply.OK))
-                    .with(Trait.OF_CONNECTION),
+                own("no-touch", 3, "ON or OFF: its reads keep no key in a cache", this::noTouch),
+                own(
+                    "capa",
+                    -3,
+                    "redirect: no client is ever redirected",
+                    call -> call.answer(Reply.OK)),
                 ofAll("list", -2, "[filters]: connections", this::list),
                 ofAll("kill", -3, "address, or filters: closes connections", this::kill)
                     .with(Trait.AUDITED),
@@ -72,15 +68,15 @@ public final class ClientCommands {
   /** Those that describe the connection itself. */
   static List<CommandSpec> ownSpecs() {
     return List.of(
-        basic("id", 2, "The id of this connection", ClientCommands::id).with(Trait.OF_CONNECTION),
-        basic("info", 2, "Describes this connection", ClientCommands::info)
-            .with(Trait.OF_CONNECTION),
-        basic("getname", 2, "The name of this connection", ClientCommands::getName)
-            .with(Trait.OF_CONNECTION),
-        basic("setname", 3, "Names this connection", ClientCommands::setName)
-            .with(Trait.OF_CONNECTION),
-        basic("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo)
-            .with(Trait.OF_CONNECTION));
+        own("id", 2, "The id of this connection", ClientCommands::id),
+        own("info", 2, "Describes this connection", ClientCommands::info),
+        own("getname", 2, "The name of this connection", ClientCommands::getName),
+        own("setname", 3, "Names this connection", ClientCommands::setName),
+        own("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo));
+  }
+
+  private static CommandSpec own(String name, int arity, String summary, Consumer<Call> handler) {
+    return CommandSpec.basic(name, arity, summary, handler).with(Trait.OF_CONNECTION);
   }
 
   private static CommandSpec ofAll(String name, int arity, String summary, Consumer<Call> handler) {
@@ -212,7 +208,10 @@ public final class ClientCommands {
     if (call.size() > 4 || (call.size() == 4 && !onlyWrites && !call.is(3, "ALL"))) {
       throw CommandError.of("CLIENT PAUSE mode must be WRITE or ALL");
     }
-    long ms = Decimal.parse(call.argument(2)).orElseThrow(Pause::badTimeout);
+    long ms = Decimal.parse(call.argument(2)).orElse(Long.MAX_VALUE);
+    if (ms > Pause.MAX_MS) {
+      throw CommandError.of("timeout is not an integer or out of range");
+    }
     if (ms < 0) {
       throw CommandError.of("timeout is negative");
     }

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
-import synod.commands.CommandError;
 import synod.commands.script.ReadOnlyScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
@@ -23,7 +22,7 @@ import synod.transport.EventLoop;
  * later pause neither shortens nor loosens an earlier one.
  */
 public final class Pause implements Hold {
-  private static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
+  static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
 
   private final Holds holds;
   private final ReplicatedStore store;
@@ -66,10 +65,6 @@ public final class Pause implements Hold {
     this.ended = ended;
   }
 
-  static CommandError badTimeout() {
-    return CommandError.of("timeout is not an integer or out of range");
-  }
-
   /** What it takes to see a pause and to end it may always start. */
   @Override
   public boolean admits(Call call) {
@@ -102,10 +97,8 @@ public final class Pause implements Hold {
     return end - loop.now();
   }
 
+  /** {@code ms}: from 0 to {@link #MAX_MS}. */
   void begin(long ms, boolean onlyWrites) {
-    if (ms > MAX_MS) {
-      throw badTimeout();
-    }
     isOfWrites = onlyWrites && (isOfWrites || remainingNanos() <= 0);
     end += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - remainingNanos());
     holds.add(this);
