@@ -30,7 +30,6 @@ import redis.clients.jedis.args.ClientType;
 import redis.clients.jedis.exceptions.JedisDataException;
 import synod.fixtures.RedisServer;
 import synod.fixtures.Relay;
-import synod.server.call.ServerSettings;
 import synod.testing.TestStore;
 import synod.tools.console.remote.RespReply;
 import synod.tools.transfer.copy.ImportSource;
@@ -318,7 +317,7 @@ final class FollowingTest {
     follow("").await("caught up").close();
     link.cut();
     run(redis, "MULTI; INCR n; SET " + "k".repeat(5000) + " 1; INCR n; EXEC");
-    redis.set("huge", "x".repeat(ServerSettings.Limits.DEFAULTS.maxValueBytes() + 1));
+    redis.set("huge", "x".repeat(ExampleSettings.DEFAULTS.limits().maxValueBytes() + 1));
     run(redis, "SELECT 17; INCR n; SELECT 0; INCR n");
     link.heal();
 

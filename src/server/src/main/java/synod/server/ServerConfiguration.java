@@ -33,10 +33,7 @@ public final class ServerConfiguration {
             maxClients(live.maxConnections(), discovery.sentinelPortOffset() == 0 ? 1 : 2),
             live.idleTimeout(),
             Math.toIntExact(settings.links().maxMessage())),
-        new ServerSettings.Monitoring(
-            live.slowerThan(),
-            live.monitor(),
-            new ServerSettings.MetricsTarget(settings.cluster(), server.metrics())),
+        new ServerSettings.Monitoring(live.slowerThan(), live.monitor(), server.metrics()),
         access(settings, self),
         server.keepAlive(),
         new ServerSettings.Discovery(

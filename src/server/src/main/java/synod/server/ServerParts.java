@@ -139,14 +139,7 @@ final class ServerParts implements AutoCloseable {
     holds.add(startupHold);
     this.pause = new Pause(holds, replica, loop, this::wakeAll);
     this.metrics =
-        new Metrics(
-            settings.monitoring().metrics().cluster(),
-            replica,
-            stats,
-            connections,
-            memory,
-            commands,
-            loop);
+        new Metrics(settings.cluster(), replica, stats, connections, memory, commands, loop);
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
     this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
@@ -308,11 +301,7 @@ final class ServerParts implements AutoCloseable {
 
   /** Starts to write the metrics to a file, if the settings have a directory for it. */
   Optional<MetricsFile> writeMetrics() {
-    return settings
-        .monitoring()
-        .metrics()
-        .directory()
-        .map(directory -> new MetricsFile(directory, metrics, loop));
+    return settings.monitoring().metrics().map(directory -> new MetricsFile(directory, metrics, loop));
   }
 
   ConnectionHandler.Shared shared() {

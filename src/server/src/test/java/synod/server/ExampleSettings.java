@@ -19,7 +19,7 @@ public final class ExampleSettings {
   public static final Access OPEN =
       new Access(false, Optional.empty(), Optional.empty(), Optional.empty());
 
-  private static final ServerSettings DEFAULTS = at("127.0.0.1", 0);
+  public static final ServerSettings DEFAULTS = at("127.0.0.1", 0);
 
   private ExampleSettings() {}
 
@@ -29,11 +29,11 @@ public final class ExampleSettings {
         "synod",
         host,
         port,
-        Limits.DEFAULTS,
-        Monitoring.DEFAULTS,
-        Access.DEFAULTS,
-        ServerSettings.DEFAULT_KEEP_ALIVE,
-        Discovery.DEFAULTS,
+        new Limits(4 << 10, 16 << 20, 4 << 20, 48 << 20, 1 << 20, 1024, Duration.ZERO, 64 << 20),
+        monitoring(Duration.ofMillis(100), false),
+        new Access(true, Optional.empty(), Optional.empty(), Optional.empty()),
+        Duration.ofMinutes(1),
+        new Discovery(0, false, true, false),
         Databases.DEFAULT_COUNT,
         Orphans.RETURN);
   }
@@ -75,7 +75,7 @@ public final class ExampleSettings {
 
   /** Writes no metrics. */
   public static Monitoring monitoring(Duration slow, boolean allowMonitor) {
-    return new Monitoring(slow, allowMonitor, DEFAULTS.monitoring().metrics());
+    return new Monitoring(slow, allowMonitor, Optional.empty());
   }
 
   /** No request is larger than the pipeline, and a client may be idle for ever. */

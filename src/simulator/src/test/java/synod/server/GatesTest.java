@@ -26,7 +26,7 @@ public final class GatesTest extends SimulatedFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   private List<TestClient> connect(int clients) {

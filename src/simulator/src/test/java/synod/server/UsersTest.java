@@ -118,7 +118,7 @@ final class UsersTest extends SimulatedFixture {
 
   @Test
   void withoutAPasswordOnlyThisMachineIsServed() {
-    restart(Access.DEFAULTS);
+    restart(ExampleSettings.DEFAULTS.access());
     assertTrue(connect().reply().startsWith("-DENIED "));
 
     assertEquals("+OK", connectLocally().ask("ACL SETUSER default >secret"));

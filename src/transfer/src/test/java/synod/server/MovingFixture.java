@@ -15,7 +15,7 @@ abstract class MovingFixture extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   void connect(RedisServer started) {

@@ -25,7 +25,7 @@ final class MovingTokensTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   @BeforeEach

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import synod.fixtures.Awkward;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.ServerFixture;
 import synod.server.call.ServerSettings;
@@ -33,7 +34,7 @@ final class AwkwardNamesTest extends ServerFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   /** The output of a command, which has been checked for control characters. */

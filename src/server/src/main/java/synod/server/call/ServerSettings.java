@@ -31,8 +31,6 @@ public record ServerSettings(
     Discovery discovery,
     int databases,
     Orphans orphans) {
-  public static final Duration DEFAULT_KEEP_ALIVE = Duration.ofMinutes(1);
-
   private static final int KIB = 1024;
 
   /**
@@ -59,17 +57,6 @@ public record ServerSettings(
       int maxConnections,
       Duration idleLimit,
       int maxRequestBytes) {
-    public static final Limits DEFAULTS =
-        new Limits(
-            4 * KIB,
-            16 * KIB * KIB,
-            4 * KIB * KIB,
-            48L * KIB * KIB,
-            KIB * KIB,
-            KIB,
-            Duration.ZERO,
-            64 * KIB * KIB);
-
     public Limits {
       check("max key bytes", maxKeyBytes, 1, 512 * KIB * KIB);
       check("max value bytes", maxValueBytes, maxKeyBytes, 512 * KIB * KIB);
@@ -94,20 +81,10 @@ public record ServerSettings(
    * @param slow slower commands appear in {@code SLOWLOG} and {@code LATENCY}
    * @param allowMonitor whether clients may use {@code MONITOR}, which shows them the commands of
    *     all others
-   * @param metrics where the server writes its metrics
+   * @param metrics the directory for the file of metrics; empty if the server only answers {@code
+   *     SYNOD METRICS}
    */
-  public record Monitoring(Duration slow, boolean allowMonitor, MetricsTarget metrics) {
-    public static final Monitoring DEFAULTS =
-        new Monitoring(Duration.ofMillis(100), false, new MetricsTarget("synod", Optional.empty()));
-  }
-
-  /**
-   * Where the server writes its metrics.
-   *
-   * @param cluster its name, which all metrics have as a label
-   * @param directory empty if it only answers {@code SYNOD METRICS}
-   */
-  public record MetricsTarget(String cluster, Optional<Path> directory) {}
+  public record Monitoring(Duration slow, boolean allowMonitor, Optional<Path> metrics) {}
 
   /**
    * The authentication and TLS settings. ACL users are in the replicated state instead.
@@ -123,9 +100,6 @@ public record ServerSettings(
       Optional<String> password,
       Optional<String> rescue,
       Optional<Encryption> encryption) {
-    public static final Access DEFAULTS =
-        new Access(true, Optional.empty(), Optional.empty(), Optional.empty());
-
     /** Shows no password. */
     @Override
     public String toString() {
@@ -154,8 +128,6 @@ public record ServerSettings(
       boolean followersAreReplicas,
       boolean cluster,
       boolean hidesNonVoting) {
-    public static final Discovery DEFAULTS = new Discovery(0, false, true, false);
-
     /** Whether only clients that were given its address should use this member. */
     public boolean hides(Epoch.Member member) {
       return hidesNonVoting && !member.votes();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import synod.server.ExampleSettings;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
@@ -12,14 +13,14 @@ final class RequestLimitsTest {
 
   @Test
   void theLimitsOfTheVersionBeforeHoldUntilTheUpgradeIsFinished() {
-    RequestLimits old = RequestLimits.beforeUpgrade(ServerSettings.Limits.DEFAULTS);
+    RequestLimits old = RequestLimits.beforeUpgrade(ExampleSettings.DEFAULTS.limits());
 
     assertEquals(new RequestLimits(MIB, 16_384, 4 * MIB, 4 * MIB, old.heap(), true), old);
   }
 
   @Test
   void aRequestTakesATenthOfTheSmallestHeapAtMost() {
-    RequestLimits limits = RequestLimits.of(ServerSettings.Limits.DEFAULTS, () -> 200 * MIB);
+    RequestLimits limits = RequestLimits.of(ExampleSettings.DEFAULTS.limits(), () -> 200 * MIB);
 
     assertEquals(Optional.empty(), limits.refusalOfSize(3, 17 * MIB));
     assertEquals(

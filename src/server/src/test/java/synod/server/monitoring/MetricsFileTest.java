@@ -80,12 +80,20 @@ final class MetricsFileTest extends ServerFixture {
 
   private void restartWith(Path directory) {
     server.close();
-    var monitoring =
-        new ServerSettings.Monitoring(
-            Duration.ofSeconds(9),
-            false,
-            new ServerSettings.MetricsTarget("shop", Optional.of(directory)));
-    server = Server.open(ExampleSettings.of(limits(), monitoring), loop, replica);
+    ServerSettings usual = ExampleSettings.of(limits());
+    var shop =
+        new ServerSettings(
+            "shop",
+            usual.host(),
+            usual.port(),
+            usual.limits(),
+            new ServerSettings.Monitoring(Duration.ofSeconds(9), false, Optional.of(directory)),
+            usual.access(),
+            usual.keepAlive(),
+            usual.discovery(),
+            usual.databases(),
+            usual.orphans());
+    server = Server.open(shop, loop, replica);
   }
 
   private static List<String> files(Path directory) throws IOException {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.commands.HeldPops.Orphans;
 import synod.fixtures.Tools;
+import synod.server.ExampleSettings;
 import synod.server.RawClient;
 import synod.server.Server;
 import synod.server.SoleReplica;
@@ -87,10 +88,10 @@ final class VanishingClientsIT {
 
     public static void main(String[] arguments) throws Exception {
       try (EventLoopThread loop = EventLoopThread.start("server");
-          Server patient = open(loop, ServerSettings.DEFAULT_KEEP_ALIVE);
+          Server patient = open(loop, ExampleSettings.DEFAULTS.keepAlive());
           Server strict = open(loop, Duration.ofSeconds(1));
           EventLoopThread javaLoop = EventLoopThread.start("java", Sockets.ofJava("a test"));
-          Server withoutEpoll = open(javaLoop, ServerSettings.DEFAULT_KEEP_ALIVE);
+          Server withoutEpoll = open(javaLoop, ExampleSettings.DEFAULTS.keepAlive());
           RawClient near = new RawClient(patient)) {
         Process worker = far(patient, "BRPOP", "jobs", "0");
         awaitUntil("the far worker waits", () -> count(patient, " flags=b ") == 1);
@@ -130,12 +131,12 @@ final class VanishingClientsIT {
               "synod",
               "0.0.0.0",
               0,
-              ServerSettings.Limits.DEFAULTS,
-              ServerSettings.Monitoring.DEFAULTS,
+              ExampleSettings.DEFAULTS.limits(),
+              ExampleSettings.DEFAULTS.monitoring(),
               new ServerSettings.Access(
                   false, Optional.empty(), Optional.empty(), Optional.empty()),
               keepAlive,
-              ServerSettings.Discovery.DEFAULTS,
+              ExampleSettings.DEFAULTS.discovery(),
               16,
               Orphans.RETURN);
       return Server.open(settings, loop, new SoleReplica(loop).service());

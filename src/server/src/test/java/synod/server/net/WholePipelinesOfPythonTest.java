@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import synod.server.ExampleSettings;
 import synod.server.ServerFixture;
 import synod.server.call.ServerSettings;
 
@@ -18,7 +19,7 @@ import synod.server.call.ServerSettings;
 final class WholePipelinesOfPythonTest extends ServerFixture {
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   @Test

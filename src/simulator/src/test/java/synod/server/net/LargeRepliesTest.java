@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.server.call.ServerSettings;
@@ -18,7 +19,7 @@ final class LargeRepliesTest extends SimulatedFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   private static String[] request(String command, String key, Stream<String> rest) {

@@ -6,6 +6,7 @@ import static synod.server.RawClient.frame;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.server.call.ServerSettings;
@@ -16,7 +17,7 @@ final class WholePipelinesTest extends SimulatedFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ServerSettings.Limits.DEFAULTS;
+    return ExampleSettings.DEFAULTS.limits();
   }
 
   @Test
