@@ -1,10 +1,10 @@
 package synod.server;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -99,9 +99,8 @@ public final class ClientService {
   }
 
   private static void refuse(Channel channel, String error) {
-    byte[] line = ("-" + error + "\r\n").getBytes(StandardCharsets.US_ASCII);
     channel
-        .writeAndFlush(channel.alloc().buffer(line.length).writeBytes(line))
+        .writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), "-" + error + "\r\n"))
         .addListener(ChannelFutureListener.CLOSE);
   }
 

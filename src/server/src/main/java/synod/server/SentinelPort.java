@@ -53,7 +53,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     var holds = new Holds();
-    var commands = new CommandTable(List.of(sentinel.spec()));
+    var commands = new CommandTable();
+    commands.add(List.of(sentinel.spec()));
     commands.add(PubSubCommands.subscriptionSpecs());
     commands.add(
         new SentinelPortCommands(replica, settings, sentinel, connections, events.loop()).specs());

@@ -97,7 +97,7 @@ final class ServerParts implements AutoCloseable {
   private final Holds holds = new Holds();
   private final StartupHold startupHold;
   private final Pause pause;
-  private final CommandTable commands = new CommandTable(List.of());
+  private final CommandTable commands = new CommandTable();
   private final AuditLog audit;
   private final RunningSettings running;
   private final AccessControl access;
@@ -193,7 +193,7 @@ final class ServerParts implements AutoCloseable {
     var afterPauses = new WakeupHold(replica.wakeup(), connections, loop);
     holds.addPermanent(afterPauses);
     followers.add(afterPauses.follow());
-    followers.add(replica.followCuts(() -> giveUpScriptsIf(replica.contact() == Contact.CUT_OFF)));
+    followers.add(replica.followCuts(() -> giveUpScriptsIfCutOff(replica)));
     access.users().skipped();
     startupHold.tryAgain();
   }
@@ -205,8 +205,8 @@ final class ServerParts implements AutoCloseable {
     wakeAll();
   }
 
-  private void giveUpScriptsIf(boolean wasAway) {
-    if (wasAway) {
+  private void giveUpScriptsIfCutOff(Replica replica) {
+    if (replica.contact() == Contact.CUT_OFF) {
       writes.giveUpAbandoned();
     }
   }

@@ -27,10 +27,6 @@ public final class CommandTable {
   /** An index of the lower-case and upper-case names, for the lookup of each request. */
   private final Map<Bytes, CommandSpec> byName = new HashMap<>();
 
-  public CommandTable(List<CommandSpec> specs) {
-    add(specs);
-  }
-
   public void add(List<CommandSpec> more) {
     for (CommandSpec spec : more) {
       specs.put(spec.usage().name(), spec);

@@ -3,7 +3,6 @@ package synod.server.call;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 import synod.base.UserText;
 import synod.transport.Clock;
@@ -32,9 +31,9 @@ public final class ServerStats {
   public final LongScript longScript;
   public final ScriptLimits scriptLimits =
       new ScriptLimits(LoggerFactory.getLogger(ScriptLimits.class)::warn);
-  public final Rate commandRate = new Rate(commands::sum);
-  public final Rate inputRate = new Rate(bytesIn::sum);
-  public final Rate outputRate = new Rate(bytesOut::sum);
+  public final Rate commandRate = new Rate(commands);
+  public final Rate inputRate = new Rate(bytesIn);
+  public final Rate outputRate = new Rate(bytesOut);
 
   /** As in Redis, an error counts as ERR if its first word has at least this length. */
   private static final int MAX_CODE = 32;
@@ -64,10 +63,7 @@ public final class ServerStats {
         .forEach(Count::reset);
     List.of(eventsDropped, monitorDropped, bytesIn, bytesOut, hits, misses, expiredKeys)
         .forEach(Count::reset);
-    evictedClients.reset();
-    evictedKeys.reset();
-    orphansReturned.reset();
-    orphansDropped.reset();
+    List.of(evictedClients, evictedKeys, orphansReturned, orphansDropped).forEach(Count::reset);
     scriptLimits.reset();
     errors.clear();
     peakMemory = 0;
@@ -101,20 +97,20 @@ public final class ServerStats {
     /** The server takes one every half second. */
     private static final int SAMPLES = 4;
 
-    private final LongSupplier counter;
+    private final Count counter;
     private final long[] counts = new long[SAMPLES];
     private final long[] times = new long[SAMPLES];
     private int taken;
     private long perSecond;
 
-    private Rate(LongSupplier counter) {
+    private Rate(Count counter) {
       this.counter = counter;
     }
 
     private void sample(long now) {
       int next = taken % SAMPLES;
       int oldest = taken < SAMPLES ? 0 : next;
-      long count = counter.getAsLong();
+      long count = counter.sum();
       if (taken > 0 && now - times[oldest] > 0) {
         double growth = Math.max(0, count - counts[oldest]);
         perSecond = Math.round(growth * 1e9 / (now - times[oldest]));

@@ -16,7 +16,7 @@ import synod.commands.usage.Usage.Kind;
  */
 public final class Subcommands {
   private final String parent;
-  private final CommandTable table = new CommandTable(List.of());
+  private final CommandTable table = new CommandTable();
 
   /** {@code ofHelp} is the category of {@code HELP}. */
   public Subcommands(String parent, Category ofHelp, List<CommandSpec> specs) {
