@@ -116,8 +116,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.input = new ConnectionReader(this, shared);
     this.pipeline = new Pipeline(memory);
     this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
-    this.requests = new RequestQueue(input::next, admission, shared.commands(), shared.executor());
-    this.keepAlive = KeepAlive.start(channel, shared.settings().keepAlive());
+    this.requests = new RequestQueue(input, admission, shared.commands(), shared.executor());
+    this.keepAlive = new KeepAlive(channel, shared.settings().keepAlive());
     this.timeouts = new ConnectionTimeouts(channel, client, requests, writer);
   }
 

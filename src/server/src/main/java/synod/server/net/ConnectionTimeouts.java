@@ -20,7 +20,6 @@ final class ConnectionTimeouts {
   private final Client client;
   private final RequestQueue requests;
   private final ConnectionWriter writer;
-  private final long openedAt;
   private long lastReadAt;
   private long lastWaitedAt;
 
@@ -36,9 +35,8 @@ final class ConnectionTimeouts {
     this.client = client;
     this.requests = requests;
     this.writer = writer;
-    this.openedAt = client.connectedAt();
-    this.lastReadAt = openedAt;
-    this.lastWaitedAt = openedAt;
+    this.lastReadAt = client.connectedAt();
+    this.lastWaitedAt = client.connectedAt();
   }
 
   void hasRead(long at) {
@@ -62,7 +60,7 @@ final class ConnectionTimeouts {
     if (idleLimit > 0 && Math.min(now - lastReadAt, now - lastWaitedAt) > idleLimit) {
       return Optional.of(Timeout.IDLE);
     }
-    boolean isLate = isStranger() && now - openedAt > LOGIN_NANOS;
+    boolean isLate = isStranger() && now - client.connectedAt() > LOGIN_NANOS;
     return isLate ? Optional.of(Timeout.LOGIN) : Optional.empty();
   }
 

@@ -40,19 +40,14 @@ final class KeepAlive {
   private final int idleSeconds;
   private boolean isWorker;
 
-  private KeepAlive(Channel channel, int idleSeconds) {
-    this.channel = channel;
-    this.idleSeconds = idleSeconds;
-  }
-
   /** Sets the options of a new connection. A time of zero leaves them to the system. */
-  static KeepAlive start(Channel channel, Duration idle) {
-    int seconds = (int) idle.plusMillis(999).toSeconds();
+  KeepAlive(Channel channel, Duration idle) {
+    this.channel = channel;
+    this.idleSeconds = (int) idle.plusMillis(999).toSeconds();
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    if (seconds > 0) {
-      configure(channel, seconds, Math.max(1, seconds / PROBES));
+    if (idleSeconds > 0) {
+      configure(channel, idleSeconds, Math.max(1, idleSeconds / PROBES));
     }
-    return new KeepAlive(channel, seconds);
   }
 
   private static void configure(Channel channel, int idle, int interval) {

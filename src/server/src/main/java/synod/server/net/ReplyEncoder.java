@@ -27,7 +27,7 @@ final class ReplyEncoder {
         line(out, '+', simple.text());
       }
     } else if (reply instanceof Reply.Bulk bulk) {
-      string(out, '$', bulk.bytes());
+      string(out, bulk.bytes());
     } else if (reply instanceof Reply.Verbatim verbatim) {
       verbatim(out, verbatim, protocol);
     } else if (reply instanceof Reply.Nil) {
@@ -62,7 +62,7 @@ final class ReplyEncoder {
     if (protocol == 3) {
       out.writeByte(type).writeBytes(digits.array()).writeShort(CRLF);
     } else {
-      string(out, '$', digits);
+      string(out, digits);
     }
   }
 
@@ -115,12 +115,12 @@ final class ReplyEncoder {
       out.writeBytes(reply.format().array()).writeByte(':');
       out.writeBytes(text.array()).writeShort(CRLF);
     } else {
-      string(out, '$', text);
+      string(out, text);
     }
   }
 
-  private static void string(ByteBuf out, char type, Bytes bytes) {
-    line(out, type, bytes.size());
+  private static void string(ByteBuf out, Bytes bytes) {
+    line(out, '$', bytes.size());
     out.writeBytes(bytes.array()).writeShort(CRLF);
   }
 

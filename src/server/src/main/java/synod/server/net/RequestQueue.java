@@ -3,7 +3,6 @@ package synod.server.net;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
@@ -22,7 +21,7 @@ import synod.server.net.Admission.Ticket;
  * </pre>
  */
 final class RequestQueue {
-  private final Supplier<@Nullable Call> source;
+  private final ConnectionReader source;
   private final Admission admission;
   private final CommandTable commands;
   private final Dispatcher executor;
@@ -38,10 +37,7 @@ final class RequestQueue {
   private @Nullable Demand demand;
 
   RequestQueue(
-      Supplier<@Nullable Call> source,
-      Admission admission,
-      CommandTable commands,
-      Dispatcher executor) {
+      ConnectionReader source, Admission admission, CommandTable commands, Dispatcher executor) {
     this.source = source;
     this.admission = admission;
     this.commands = commands;
@@ -72,7 +68,7 @@ final class RequestQueue {
   }
 
   private @Nullable Call peek() {
-    waiting = waiting == null ? source.get() : waiting;
+    waiting = waiting == null ? source.next() : waiting;
     return waiting;
   }
 
