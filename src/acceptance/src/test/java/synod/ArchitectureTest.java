@@ -414,9 +414,7 @@ class ArchitectureTest {
           // Whether a trial is cancelled, with the thread that runs it.
           "server/scripts/Trials",
           // The queue of tasks for its thread.
-          "server/monitoring/MetricsFile",
-          // The options of the collector, with other replicas in the process.
-          "server/monitoring/ProcessHeap");
+          "server/monitoring/MetricsFile");
 
   @Test
   void onlyTheListedClassesOfTheServerKnowOfOtherThreads() throws IOException {

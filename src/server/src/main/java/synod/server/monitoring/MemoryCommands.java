@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.diagnostics.ProcessHeap;
 import synod.diagnostics.Status;
 import synod.heap.Accounts;
 import synod.replica.api.Diagnostics;

@@ -10,6 +10,7 @@ import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Sha1;
 import synod.commands.legacy.ByLevel;
+import synod.diagnostics.ProcessHeap;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
 import synod.diagnostics.Version;

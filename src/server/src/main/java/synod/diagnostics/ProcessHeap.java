@@ -1,4 +1,4 @@
-package synod.server.monitoring;
+package synod.diagnostics;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
@@ -17,7 +17,7 @@ public final class ProcessHeap {
 
   private ProcessHeap() {}
 
-  static long used() {
+  public static long used() {
     Runtime runtime = Runtime.getRuntime();
     return runtime.totalMemory() - runtime.freeMemory();
   }
@@ -44,7 +44,7 @@ public final class ProcessHeap {
    * Has the collector return what a state of so many bytes does not need. Any client may ask for
    * that, so it happens only if the pause is short and the heap shrinks by it.
    */
-  static void shrinkTo(long state) {
+  public static void shrinkTo(long state) {
     long needed = BESIDE_THE_STATE + 2 * state;
     if (state <= LARGEST_COLLECTED && Runtime.getRuntime().totalMemory() > needed) {
       collectLeavingFree(0, 10);
