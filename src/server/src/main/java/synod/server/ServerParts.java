@@ -301,7 +301,10 @@ final class ServerParts implements AutoCloseable {
 
   /** Starts to write the metrics to a file, if the settings have a directory for it. */
   Optional<MetricsFile> writeMetrics() {
-    return settings.monitoring().metrics().map(directory -> new MetricsFile(directory, metrics, loop));
+    return settings
+        .monitoring()
+        .metrics()
+        .map(directory -> new MetricsFile(directory, metrics, loop));
   }
 
   ConnectionHandler.Shared shared() {
