@@ -182,7 +182,14 @@ public final class Level {
   /** A script has a small budget in the log, until a trial has shown that it ends. */
   public static final int SCRIPT_TRIALS = 11;
 
-  /** The highest level that this version knows. It stamps its batches with this one. */
+  /**
+   * The highest level that this version knows. It stamps its batches with this one.
+   *
+   * <p>To add a level, raise this number. Keep {@link #OLDEST_SPOKEN}, the oldest level accepted
+   * from peers, at or below the level of the last release. {@code storage.Identity} and {@code
+   * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
+   * reached the new level.
+   */
   public static final int NEWEST = 11;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */

@@ -28,6 +28,11 @@ import synod.store.recorded.Mutation.Change;
  * more and one less, and expects the replay to differ both times. There are two kinds of exception.
  * {@link PinnedValuesTest} compares some with their values. The ones of {@code unpinned.txt} decide
  * no result, so the replay must not notice them. {@code -Dconstants.only=REGEX} tries some.
+ *
+ * <p>If no log covers a constant, record two inputs: one just below its value and one just above.
+ * If a log that reaches the value would take too long to replay, add the constant to {@code
+ * recorded/values.txt}. If the constant affects no result of a recorded level, add it to {@code
+ * recorded/unpinned.txt} with the reason. The test ignores unnamed literals.
  */
 @Tag("soak")
 class PinnedConstantsTest {
