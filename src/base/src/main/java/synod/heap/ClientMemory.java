@@ -191,6 +191,9 @@ public final class ClientMemory {
    * For memory that cannot wait: whether the client may have it, or has to be refused. A client
    * that holds far less than another one may, and the other one is disconnected if that becomes
    * necessary.
+   *
+   * <p>Even a full account grants the memory if the client would then hold at most {@link #SMALL}
+   * bytes, or at most half as much as the largest client.
    */
   public boolean mayTake(Account account, long bytes) {
     return accounts.hasCapacity(account, bytes) || accounts.grantsAtExpense(claim() + bytes, bytes);

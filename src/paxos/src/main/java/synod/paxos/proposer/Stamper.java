@@ -24,6 +24,12 @@ import synod.paxos.time.TimeOfDay;
  *   <li>A batch is stamped after all of its commands have arrived, by the clock. The last tick may
  *       lie before a stall, and a key would then end before its time to live is over.
  * </ol>
+ *
+ * <p>If downtime counts, an opening adds max(M, W - 4 s). M is the time since the last slot by the
+ * monotonic clock, and W is that time by the wall clocks.
+ *
+ * <p>A leader change pauses the time of the log. The pause begins at the last stamp that set the
+ * time, and ends when the new leader has applied the slot with that stamp.
  */
 final class Stamper {
   /** Two readings in whole ms can differ by almost one more than has passed between them. */
