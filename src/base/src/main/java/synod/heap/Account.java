@@ -16,7 +16,7 @@ public enum Account {
   RIDING(
       1,
       "replies of piggybacked reads, and the old versions of data that these reads need",
-      "the write waits; a piggybacked read that needs more memory gets `BUSY`"),
+      "writes wait for earlier reads; a piggybacked read that needs more memory gets `BUSY`"),
   RESULTS(
       2,
       "replies and notifications that wait for the event loop to deliver them",
@@ -26,7 +26,7 @@ public enum Account {
       1,
       "large replies of writes, until their clients read them",
       "writes with large replies are queued; as a last resort, replies become `ANSWERLOST`"),
-  REPLIES(2, "large replies of reads, while they are sent", "the read waits in a queue"),
+  REPLIES(2, "large replies of reads, while they are sent", "reads with large replies are queued"),
   OUTPUT(
       1,
       "encoded bytes not yet written to a socket",

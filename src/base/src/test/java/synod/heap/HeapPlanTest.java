@@ -81,7 +81,7 @@ final class HeapPlanTest {
       rows.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
-    assertTable("| account | holds | own part | while it is full |\n", rows.toString());
+    assertTable("| account | holds | quota | while it is full |\n", rows.toString());
   }
 
   private static void assertTable(String head, String rows) throws IOException {
