@@ -14,7 +14,12 @@ import synod.client.ClientSettings;
 import synod.client.Endpoint;
 import synod.client.SynodClient;
 
-/** The connections of an actor system to the clusters that keep its leases, one for each. */
+/**
+ * The connections of an actor system to the clusters that keep its leases, one for each.
+ *
+ * <p>When the first lease creates a client, that client tests its settings by taking and releasing
+ * a lock, and logs any failure. If the Split Brain Resolver uses a lease, this happens at startup.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
 public final class LeaseClients {
   private static final Duration PROBE = Duration.ofSeconds(10);

@@ -7,6 +7,10 @@ import synod.base.DatabaseKey;
 /**
  * The owners that wait for locks, in the order of their first requests. They are in no key. When a
  * command or an expiry has removed the key of a lock, the slot gives it to the first waiter.
+ *
+ * <p>{@code SWAPDB} swaps the queues along with the keys, and {@code FLUSHDB} deletes them. After
+ * {@code RENAME} or {@code MOVE}, the queue stays at the old key, and its first waiter gets the
+ * lock there.
  */
 public interface LockQueues {
   /** An entry of a queue. It expires as a key does, and its lock inherits that expiry. */

@@ -33,6 +33,9 @@ import synod.transport.Clock;
  *   applied slot -> Tracking -> Tracker --------------------> Invalidations -> ConnectionWriter
  *                                  +-> TrackedWrite, until its reply -^
  * </pre>
+ *
+ * <p>{@code CLIENT TRACKING} fails if the {@code BCAST} prefixes of all clients would need more
+ * memory than {@code clients.max-memory} / 16.
  */
 public final class Tracking implements StoreEvents.Listener {
   /** The client with the most keys loses one in so many when the table is full. */

@@ -11,7 +11,12 @@ import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TextTable;
 
-/** Shows the caches, and names the databases and prefixes whose keys may be evicted. */
+/**
+ * Shows the caches, and names the databases and prefixes whose keys may be evicted.
+ *
+ * <p>The store counts the existing keys of a new cache in the background. Meanwhile, the list marks
+ * the incomplete figures with {@code +}.
+ */
 public final class CacheCommand {
 
   private static final String OF_TAGS =
