@@ -24,6 +24,8 @@ import synod.store.log.Outcome;
  * {@code SYNOD DO ... EXEC} and {@code SYNOD DO ... SYNOD CALL}. Both put one numbered transaction
  * into the log, and follow the rules of {@link DoCommand} for refusals. A call that only reads is a
  * {@link StoreRead} instead, and leaves its number unused.
+ *
+ * <p>Version 0.4.0 refuses both requests, but applies those that newer replicas put into the log.
  */
 public final class NumberedTransactions {
   private static final Reply INCOMPLETE =

@@ -243,6 +243,8 @@ public final class StoredValue {
   /**
    * Marks the header of a long string as hashed by its {@link WordSum}. Each record tells how it is
    * hashed, so an upgrade need not stop all replicas to hash their long strings again.
+   *
+   * <p>The first change of a string that was written before level 11 hashes the whole string.
    */
   public static Bytes summed(Bytes header) {
     int marks = MARK_OF_SUM + (isLock(header) ? MARK_OF_LOCK : 0);
