@@ -44,7 +44,7 @@ public enum Account {
       "old versions of data that a slow read still needs",
       "the slow reads continue, and use memory of other accounts");
 
-  /** The own parts of all accounts add up to this number. */
+  /** The quotas of all accounts add up to this number. */
   public static final int PARTS = 16;
 
   private final int parts;

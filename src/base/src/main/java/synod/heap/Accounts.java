@@ -19,7 +19,7 @@ import synod.base.Bytes;
  *
  * <ol>
  *   <li>An {@link Account} may borrow what the others do not use, until seven eighths of the memory
- *       are taken. The next sixteenth is for accounts within their own parts, and the last one for
+ *       are taken. The next sixteenth is for accounts within their quotas, and the last one for
  *       what can neither wait nor be refused. So clients that can wait never cause a disconnection.
  *   <li>Clients that wait for an account are resumed in the order in which they asked.
  *   <li>If more than all memory is in use, the clients that hold the most are disconnected.

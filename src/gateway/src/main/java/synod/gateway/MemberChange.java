@@ -83,7 +83,7 @@ final class MemberChange {
   /** An operator wants this epoch after the present one, if all of {@code needed} are ready. */
   void begin(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then, Outbox out) {
     if (request.isPresent()) {
-      then.accept(new NotDone(Cause.CONFLICT, "another change of the members is under way here"));
+      then.accept(new NotDone(Cause.CONFLICT, "another change of the members is in progress"));
     } else if (wanted.number() != view.epoch().number() + 1) {
       then.accept(
           new NotDone(Cause.CONFLICT, "the members have changed meanwhile: look at them again"));

@@ -8,8 +8,8 @@
  *
  * <p><b>Answers that are larger than expected.</b> Once the answers of a slot exceed 2 MiB, the
  * slot defers the further commands of each gateway that has got a large one. If unexpected answers
- * alone exceed the own part of the account {@code answers}, and less than a quarter of the memory
- * for clients is free, the gateway pauses. It sends its commands in order, so all writes at that
+ * alone exceed the quota of the account {@code answers}, and less than a quarter of the memory for
+ * clients is free, the gateway pauses. It sends its commands in order, so all writes at that
  * replica then wait, each for at most half of {@code gateway.command-timeout}. After that, the
  * large answers of the clients that hold the most are dropped.
  *

@@ -148,7 +148,7 @@ final class SettingsValidator {
         settings.quorums().meet(Math.max(1, replicas)) || problems.has("replicas"),
         "quorums.phase1",
         "quorums.phase2",
-        "together more than the " + replicas + " replicas, so that every two quorums meet");
+        "together more than the " + replicas + " replicas, so that the two quorums overlap");
   }
 
   private void times() {
@@ -172,7 +172,7 @@ final class SettingsValidator {
         atMost(live.suspect(), live.leaderTimeout()),
         "liveness.leader-timeout",
         "liveness.suspect",
-        "no less than suspect, or a leader would resign that no replica suspects");
+        "no less than suspect, or a leader would step down before it is suspected");
     rule(
         atMost(settings.proposing().retransmit().multipliedBy(2), live.leaderTimeout()),
         "liveness.leader-timeout",
@@ -182,17 +182,17 @@ final class SettingsValidator {
         atMost(settings.proposing().patience(), settings.proposing().retransmit()),
         "proposer.patience",
         "proposer.retransmit",
-        "no more than retransmit, after which all are pressed anyway");
+        "no more than retransmit, after which the leader asks all replicas anyway");
     rule(
         atMost(settings.ring().pingInterval().multipliedBy(2), live.suspect()),
         "ring.ping-interval",
         "liveness.suspect",
-        "at most half of suspect, or a living replica would seem out of reach");
+        "at most half of suspect, or a running replica would seem unreachable");
     rule(
         atMost(settings.ring().hopTimeout(), live.suspect()),
         "ring.hop-timeout",
         "liveness.suspect",
-        "no more than suspect, or a token would be slower than the suspicion");
+        "no more than suspect, or one hop would outlast the election timeout");
     rule(
         atMost(settings.gateway().retry(), settings.gateway().commandTimeout()),
         "gateway.retry",
@@ -220,11 +220,11 @@ final class SettingsValidator {
   }
 
   private void roomForARequest(String key, boolean fits) {
-    rule(fits, key, "clients.max-in-flight", "room for the requests of one connection");
+    rule(fits, key, "clients.max-in-flight", "enough for the requests of one connection");
   }
 
   private void room(String key, boolean fits) {
-    rule(fits, key, "clients.max-value", "room for a key and a value of that size, or of 1 MiB");
+    rule(fits, key, "clients.max-value", "enough for a key and a value of that size, or of 1 MiB");
   }
 
   private void rule(boolean holds, String key, String other, String allowed) {

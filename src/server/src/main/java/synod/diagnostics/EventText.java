@@ -75,7 +75,7 @@ public final class EventText {
               e -> List.of(e.round(), e.ballot(), e.reads())),
           row(
               Event.ReadsRide.class,
-              debug("{reads} reads ride on slot {slot} at ballot {ballot}"),
+              debug("{reads} reads are piggybacked on slot {slot} at ballot {ballot}"),
               e -> List.of(e.reads(), e.slot(), e.ballot())));
 
   private static Sentence recovered(Event.Recovered e) {
@@ -116,7 +116,7 @@ public final class EventText {
           row(Event.Stands.class, e -> disk(e.status()).with("disk", e.status().kind())),
           row(
               Event.Listens.class,
-              notice("its replica is no voter: it only learns"),
+              notice("its replica is not a voter: it only learns"),
               e -> List.of()),
           row(
               Event.Distrusted.class,
@@ -128,10 +128,9 @@ public final class EventText {
   private static Sentence disk(DiskStatus status) {
     return switch (status.kind()) {
       case FRESH ->
-          notice("its data directory is new: asks the others whether it has been here before")
-              .fill();
-      case RETURNING -> notice("asks the others whether they know of a later life of it").fill();
-      case VOTING -> notice("its acceptor answers from now on").fill();
+          notice("its data directory is new: asks its peers whether it has run before").fill();
+      case RETURNING -> notice("asks its peers whether its data directory is up to date").fill();
+      case VOTING -> notice("its acceptor votes from now on").fill();
       case QUARANTINED ->
           warning(
                   "its data directory is new or an old copy, so it does not vote; if the right"
@@ -139,7 +138,7 @@ public final class EventText {
               .fill();
       case REPAIRING ->
           warning(
-                  "its journal has lost what was synced to it: its acceptor answers again when slot"
+                  "its log has lost synced records: its acceptor votes again when slot"
                       + " {until} is safe in its state")
               .fill(status.slot());
     };
@@ -187,11 +186,11 @@ public final class EventText {
               e -> List.of(e.snapshot().slot(), e.received(), e.snapshot().bytes())),
           row(
               Event.SnapshotAbandoned.class,
-              notice("does without the state at slot {slot}"),
+              notice("abandons the snapshot of slot {slot}"),
               e -> List.of(e.snapshot().slot())),
           row(
               Event.SnapshotDamaged.class,
-              warning("the state at slot {slot} arrived damaged: takes another"),
+              warning("the state at slot {slot} arrived damaged: requests another snapshot"),
               e -> List.of(e.snapshot().slot())),
           row(
               Event.SnapshotInstalled.class,

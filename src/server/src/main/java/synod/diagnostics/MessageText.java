@@ -180,7 +180,8 @@ public final class MessageText {
   private static Said admission(Message.ToAcceptor message) {
     Route route = new Route(message, "acceptor", "acceptor");
     if (message instanceof Message.Hello m) {
-      return route.says("does this life follow the one you met? " + m.history().latest());
+      return route.says(
+          "does this incarnation follow the last one that you met? " + m.history().latest());
     }
     Message.Met m = (Message.Met) message;
     return route.says(opinion(m.opinion()) + " " + m.incarnation());
@@ -303,7 +304,7 @@ public final class MessageText {
     }
     if (message instanceof Message.Voting m) {
       return new Route(message, "acceptor", "elector")
-          .says(m.voting() ? "this disk may answer" : "this disk may not answer");
+          .says(m.voting() ? "this disk is allowed to vote" : "this disk is not allowed to vote");
     }
     if (message instanceof Message.Progress m) {
       return new Route(message, "learner", "elector")
@@ -314,7 +315,7 @@ public final class MessageText {
 
   private static Said proposerToElector(Message.ToElector message) {
     if (message instanceof Message.ProposerStarted) {
-      return new Route(message, "proposer", "elector").says("lives anew: should it lead?");
+      return new Route(message, "proposer", "elector").says("restarted: should it lead?");
     }
     if (message instanceof Message.Leading m) {
       return new Route(message, "proposer", "elector").says(m.ballot(), "leads and serves");
@@ -362,7 +363,7 @@ public final class MessageText {
     }
     if (message instanceof Message.Busy m) {
       return new Route(message, "proposer", "gateway")
-          .says(m.ballot(), "too much waits here: try again later");
+          .says(m.ballot(), "the queue is full: retry later");
     }
     if (message instanceof Message.DiskIs m) {
       return new Route(message, "acceptor", "gateway")

@@ -18,7 +18,7 @@ public final class ReasonText {
       case OUTBID -> "a higher ballot was promised";
       case OTHER_LEADER -> "another replica leads";
       case OLD_COPY -> "the disk of an acceptor that promised it was an old copy";
-      case NOT_VOTING -> "its disk may not answer";
+      case NOT_VOTING -> "it is not allowed to vote";
       case NOTHING_CHOSEN -> "nothing was chosen in time";
     };
   }

@@ -471,7 +471,8 @@ final class ReplicaService implements Replica, AutoCloseable {
               parts
                   .platform()
                   .fatal()
-                  .accept("ends for its repair: start it again, and it takes a new state");
+                  .accept(
+                      "exits for its repair: start it again, and it copies the state from a peer");
             });
   }
 

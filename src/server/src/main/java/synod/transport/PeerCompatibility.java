@@ -101,7 +101,7 @@ final class PeerCompatibility {
     return self().epoch() == 0 && greeting.sender().epoch() > 0
         ? "its cluster had other initial members than the configuration here lists: stop this"
             + " replica, and start it with 'join'"
-        : "it has no room for another replica that is no member";
+        : "it has reached its limit of non-member peers";
   }
 
   private Optional<String> difference(Greeting greeting) {

@@ -265,7 +265,7 @@ public final class Tls implements AutoCloseable {
       warn(files);
     } catch (CertificateFileException e) {
       if (!now.equals(refused)) {
-        LOG.error("goes on with the old certificates, since {}", e.getMessage());
+        LOG.error("keeps the old certificates, since {}", e.getMessage());
       }
       refused = now;
     }

@@ -116,7 +116,7 @@ class FullDiskTest {
       data.backups().snapshot(results::add);
       data.backups().await();
 
-      assertTrue(results.get(0).toString().contains("has no room for a snapshot"));
+      assertTrue(results.get(0).toString().contains("has too little space for a snapshot"));
       Directories.fill(data, 200);
       data.journal().sync();
       assertEquals(200, data.machine().applied());
@@ -135,7 +135,9 @@ class FullDiskTest {
                     path, Directories.OWNER, new DataDirectory.Options(true, 4, why -> {})));
 
     assertEquals(
-        "only 1 MiB are free on the disk of " + path + ", and a start needs 2: make room",
+        "only 1 MiB are free on the disk of "
+            + path
+            + ", and a start needs 2: free some disk space",
         refused.getMessage());
   }
 

@@ -265,7 +265,7 @@ class LauncherIT {
         String said = launch(0, List.of("restart", "--rolling"), environment);
         isEnding.set(true);
 
-        assertTrue(said.endsWith("ok: all 3 replicas run anew, and vote\n"), said);
+        assertTrue(said.endsWith("ok: all 3 replicas have restarted, and vote\n"), said);
         assertTrue(said.contains(" leads in the place of replica "), said);
         assertTrue(writer.join() > 0);
       }
@@ -407,7 +407,7 @@ class LauncherIT {
       }
     }
     assertEquals("nothing runs\n", launch(0, List.of("stop")));
-    assertTrue(launch(2, List.of("clean", "2")).contains("an argument too many"));
+    assertTrue(launch(2, List.of("clean", "2")).contains("unexpected argument"));
     assertTrue(Files.exists(lock));
   }
 

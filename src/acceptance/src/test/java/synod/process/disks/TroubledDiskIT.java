@@ -112,7 +112,7 @@ class TroubledDiskIT {
 
       disk(one).fill();
       processes.start(one);
-      assertEnds(CANNOT_START, one, "make room");
+      assertEnds(CANNOT_START, one, "free some disk space");
 
       disk(one).makeRoom();
       comesBack(one, bursts);

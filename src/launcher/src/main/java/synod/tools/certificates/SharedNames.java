@@ -41,8 +41,7 @@ final class SharedNames {
       }
       if (hosts.stream().anyMatch(host -> isSame(host, name))) {
         throw new BadSettings(
-            List.of(
-                name + " is the host of a replica: with it, the others could speak for that one"));
+            List.of(name + " is the host of a replica: with it, the others could impersonate it"));
       }
     }
     return names;

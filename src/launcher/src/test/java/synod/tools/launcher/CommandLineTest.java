@@ -58,7 +58,7 @@ final class CommandLineTest {
           exec db:7001 flushall,    follows --url
           export file -n 3,         there is no option '-n'
           environment,              there is no command
-          kill 1 2,                 an argument too many: '2'
+          kill 1 2,                 unexpected argument: '2'
           restart 1 --rolling,      --rolling does not go with
           clean --yes=no,           --yes takes no value
           stop -h db.example,       there is no option '-h'

@@ -71,7 +71,7 @@ public final class Membership {
     }
     if (!settings.firstEpoch().members().equals(configured.firstEpoch().members())) {
       LOG.info(
-          "the configuration lists other replicas than the log, and the log counts: {}",
+          "the configuration lists other replicas than the log, and the log takes precedence: {}",
           epoch.describe());
     }
   }
@@ -82,8 +82,8 @@ public final class Membership {
     boolean isSet = own.filter(at -> !at.equals(Epoch.Announced.at(address()))).isPresent();
     if (isSet && told.isPresent() && !told.equals(own)) {
       LOG.warn(
-          "clients are told {}, since the log counts: 'member move {} announce {}' in the console"
-              + " tells them the address of the configuration",
+          "clients are told {}, since the log takes precedence: 'member move {} announce {}'"
+              + " in the console tells them the address of the configuration",
           told.get(),
           self,
           own.orElseThrow());

@@ -296,7 +296,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     if (!apart.isEmpty() && !toldApart) {
       LOG.warn("{}", ClockRateText.of(apart));
     } else if (apart.isEmpty() && toldApart) {
-      LOG.info("the monotonic clocks of the replicas no longer run apart");
+      LOG.info("the monotonic clocks of the replicas no longer differ in rate");
     }
     toldApart = !apart.isEmpty();
   }

@@ -133,7 +133,7 @@ public final class AuditLog implements AutoCloseable {
   private static void write(LineQuota.Omitted omitted) {
     withFields(omitted.last())
         .addKeyValue("count", omitted.count())
-        .log("{} more acts like this last one: {}", omitted.count(), omitted.last().line());
+        .log("{} more commands like this last one: {}", omitted.count(), omitted.last().line());
   }
 
   private static LoggingEventBuilder withFields(Act act) {

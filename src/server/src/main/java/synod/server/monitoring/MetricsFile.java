@@ -66,7 +66,7 @@ public final class MetricsFile implements AutoCloseable {
       isFailing = false;
     } catch (IOException | RuntimeException e) {
       if (!isFailing) {
-        LOG.warn("cannot write its metrics (metrics.directory), and tries on: {}", e.toString());
+        LOG.warn("cannot write its metrics (metrics.directory), and will retry: {}", e.toString());
       }
       isFailing = true;
     }

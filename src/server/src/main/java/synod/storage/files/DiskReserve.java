@@ -46,7 +46,7 @@ public final class DiskReserve {
       throw new StoreException(
           String.format(
               Locale.ROOT,
-              "only %d MiB are free on the disk of %s, and a start needs %d: make room",
+              "only %d MiB are free on the disk of %s, and a start needs %d: free some disk space",
               free / BLOCK,
               file.getParent(),
               blocks / 2));
@@ -81,7 +81,8 @@ public final class DiskReserve {
         return Optional.of(
             String.format(
                 Locale.ROOT,
-                "only %d MiB are free on the disk of %s, too little to keep %d in reserve: make room",
+                "only %d MiB are free on the disk of %s, too little to keep %d in reserve:"
+                    + " free some disk space",
                 free() / BLOCK,
                 file,
                 blocks));

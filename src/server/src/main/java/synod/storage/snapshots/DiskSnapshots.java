@@ -243,7 +243,9 @@ public final class DiskSnapshots implements Snapshots {
     } else if (DiskReserve.free(directory) < needed) {
       refused.accept(
           String.format(
-              Locale.ROOT, "the disk has no room for a snapshot: it needs %d MiB", needed >> 20));
+              Locale.ROOT,
+              "the disk has too little space for a snapshot: it needs %d MiB",
+              needed >> 20));
     } else {
       write(state, done, refused);
     }

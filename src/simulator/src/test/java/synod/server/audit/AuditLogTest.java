@@ -15,7 +15,7 @@ class AuditLogTest extends SimulatedFixture {
 
   private List<String> audited() {
     return takeLog().stream()
-        .filter(line -> line.matches("(?s)(user |\\d+ more acts ).*"))
+        .filter(line -> line.matches("(?s)(user |\\d+ more commands ).*"))
         .toList();
   }
 
@@ -160,6 +160,6 @@ class AuditLogTest extends SimulatedFixture {
     assertEquals(LineQuota.BURST + 1, lines.size());
     assertEquals("FLUSHALL: done", lines.get(LineQuota.BURST));
     assertEquals(
-        List.of("7 more acts like this last one: " + DEFAULT + "FLUSHDB: done"), audited());
+        List.of("7 more commands like this last one: " + DEFAULT + "FLUSHDB: done"), audited());
   }
 }

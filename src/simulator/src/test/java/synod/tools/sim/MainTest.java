@@ -142,7 +142,7 @@ class MainTest {
       delimiter = '|',
       value = {
         "--fly            | there is no option '--fly'",
-        "fly              | there is an argument too many: 'fly'",
+        "fly              | unexpected argument: 'fly'",
         "--seed           | --seed needs a value",
         "--seed x         | --seed needs a number from 1 to 60000, not 'x'",
         "--crash-ms 0     | --crash-ms needs a number from 1 to 60000, not '0'",

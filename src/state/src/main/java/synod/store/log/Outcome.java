@@ -92,7 +92,7 @@ public sealed interface Outcome {
     DIVERGED(Code.BUSY, "the state of this replica differs from the others: ask another one"),
     /** Amount: the bytes that all requests and replies may take. */
     CLIENT_MEMORY(Code.BUSY, "requests and replies take all %d bytes that the heap has for them"),
-    DISK_FULL(Code.BUSY, "the disk of this replica is full: it makes room, try again"),
+    DISK_FULL(Code.BUSY, "the disk of this replica is full: it is freeing space, try again"),
     /** Amounts: the free and the needed MiB. */
     DISK_SHORT(Code.MISCONF, "the disk of this replica is almost full: " + Cause.SPACE_LEFT),
     NO_MEMORY(Code.OOM, "command not allowed when used memory > 'maxmemory'."),

@@ -71,7 +71,7 @@ public final class RollingRestart {
     screen.print(
         order.isEmpty()
             ? "ok: the replica runs anew"
-            : "ok: all " + client.replicas().size() + " replicas run anew, and vote");
+            : "ok: all " + client.replicas().size() + " replicas have restarted, and vote");
   }
 
   /** Empty if the leader is the only voter. */

@@ -37,7 +37,7 @@ public final class SettingsCommands {
         new ConsoleCommand(
             "reload",
             List.of("[REPLICA]"),
-            "the replicas read their files of settings again",
+            "the replicas reload their configuration files",
             this::reload));
   }
 

@@ -162,7 +162,7 @@ public final class ExplainCommands {
     }
     String time = Screen.time(TimeUnit.MILLISECONDS.toMicros(answer.number("named.time")));
     lines.add("  sent      " + time + " " + SlotExplanation.command(answer.text("named.command")));
-    lines.add("  more      'explain " + slot + "' tells the life of that slot");
+    lines.add("  more      'explain " + slot + "' shows the history of that slot");
     return lines;
   }
 

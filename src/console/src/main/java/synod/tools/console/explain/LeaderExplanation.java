@@ -303,7 +303,7 @@ final class LeaderExplanation {
               + " their state to elect a leader (docs/operate/data-directory.md)");
     }
     if (!hasLeader && advice.isEmpty()) {
-      advice.add("wait a second and ask again; 'elect' starts an election by hand");
+      advice.add("wait a second and retry; 'elect' starts an election by hand");
     }
     advice.forEach(line -> lines.add("  do        " + line));
   }

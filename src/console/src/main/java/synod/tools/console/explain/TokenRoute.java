@@ -23,7 +23,7 @@ final class TokenRoute {
           "earlier rounds had failed, so replica " + closer.id() + " asked all others directly");
     }
     if (closed > elected || !closer.text("closed.round").equals(closer.text("elected.round"))) {
-      return List.of("replica " + closer.id() + " no longer remembers its way");
+      return List.of("replica " + closer.id() + " no longer remembers the token's route");
     }
     return hops(closer.ids("closed.path"), closer.id(), ring(closer, leader));
   }

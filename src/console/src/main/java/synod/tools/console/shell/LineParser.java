@@ -77,7 +77,7 @@ final class LineParser {
     return mayBeSplit
         ? new WrongUse(
             "usage: " + usage + "; an argument with blanks needs quotes, such as 'two words'")
-        : wrong("there is an argument too many: '" + word + "'");
+        : wrong("unexpected argument: '" + word + "'");
   }
 
   private void readOption(String word, Deque<String> rest) throws WrongUse {

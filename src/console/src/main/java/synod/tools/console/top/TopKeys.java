@@ -160,7 +160,7 @@ final class TopKeys implements AutoCloseable {
     if (key == 'y') {
       launch("replica " + replica + " is killed", "kill", String.valueOf(replica));
     } else {
-      view.showMessage("replica " + replica + " lives on");
+      view.showMessage("replica " + replica + " is not killed");
     }
   }
 

@@ -78,7 +78,7 @@ class LeadershipOriginTest {
           closed.path=2,3,4     | 4.4   | replica 4 passed it to replica 3, skipping replicas 5 1
           closed.path=2,3,4     | 1.1.4 | replica 4 passed it to replica 3
           last.peersasked.at=8  | 4.4   | earlier rounds had failed, so replica 3 asked all others directly
-          last.ringclosed.at=10 | 4.4   | replica 3 no longer remembers its way
+          last.ringclosed.at=10 | 4.4   | replica 3 no longer remembers the token's route
           """)
   void inventsNoHop(String fields, String ballot, String step) {
     List<String> steps = route(fields, ballot);

@@ -49,7 +49,7 @@ final class SyntaxTest {
           FILE,                -x,        there is no option '-x'; usage: U
           [--yes],             --yes=no,  --yes takes no value; usage: U
           [--to DIR] [--dry],  --to --dry, --to needs a value; usage: U
-          [N],                 1 2,       there is an argument too many: '2'; usage: U
+          [N],                 1 2,       unexpected argument: '2'; usage: U
           [finish],            finsh,     'finsh' is unknown here (did you mean 'finish'?); usage: U
           [A B],               1,         usage: U
           (NAME VALUE)...,     a 1 b,     usage: U

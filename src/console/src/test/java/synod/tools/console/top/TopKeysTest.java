@@ -39,7 +39,7 @@ class TopKeysTest {
     keys.press('k');
     assertEquals("kill -9 the process of replica 1? y or n", message());
     keys.press('k');
-    assertEquals("replica 1 lives on", message());
+    assertEquals("replica 1 is not killed", message());
     assertFalse(Files.exists(killed));
 
     keys.press('k');

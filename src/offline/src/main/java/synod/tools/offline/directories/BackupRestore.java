@@ -90,7 +90,7 @@ public final class BackupRestore {
       if (token.bitLength() >= Long.SIZE
           || RestoreOffset.farAbove(StoredValue.slotOf(token.longValue())).isEmpty()) {
         throw new IllegalArgumentException(
-            "--above " + UserText.show(text) + " leaves no room for tokens, which have 63 bits");
+            "--above " + UserText.show(text) + " is too large: tokens have 63 bits");
       }
       return token.longValue();
     }

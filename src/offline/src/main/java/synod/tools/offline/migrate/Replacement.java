@@ -85,8 +85,8 @@ final class Replacement {
           throw new StoreException(
               String.format(
                   Locale.ROOT,
-                  "%d MiB are free in %s, and the new directories need %d MiB: make room, and"
-                      + " repeat the command",
+                  "%d MiB are free in %s, and the new directories need %d MiB: free some disk"
+                      + " space, and repeat the command",
                   disk.getUsableSpace() / MIB,
                   parent,
                   sum / MIB + 1));

@@ -117,6 +117,6 @@ class ReplacementTest {
     StoreException refusal =
         assertThrows(StoreException.class, () -> replacement().requireRoom(1L << 55));
 
-    assertTrue(String.valueOf(refusal.getMessage()).contains("make room"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("free some disk space"));
   }
 }

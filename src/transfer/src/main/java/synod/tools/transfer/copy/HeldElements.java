@@ -44,7 +44,7 @@ final class HeldElements {
     RespReply page = store.callOne("SYNOD", "HELD");
     if (page.is(ErrorCode.NOPERM)) {
       System.err.println(
-          "warning: no jobs that are on their way to workers: SYNOD HELD is refused");
+          "warning: jobs in flight to workers are not copied, since SYNOD HELD is refused");
     } else if (!page.is(ErrorCode.ERR)) {
       while (!page.array().isEmpty()) {
         List<RespReply> pop = List.of();

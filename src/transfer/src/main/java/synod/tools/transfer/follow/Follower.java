@@ -130,7 +130,7 @@ final class Follower {
     if (++copies > MOST_COPIES * source.masters().all().size()) {
       throw new ConsoleCommand.Failed(
           MOST_COPIES
-              + " full copies in a row were too old to go on from. Raise repl-backlog-size at the"
+              + " full copies in a row were too old to resume from. Raise repl-backlog-size at the"
               + " source, or import when it has fewer writes");
     }
     if (old.isPresent() && !target.consent().allowsCopyOf(server)) {

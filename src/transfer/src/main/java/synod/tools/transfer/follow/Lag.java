@@ -49,7 +49,7 @@ final class Lag {
 
   String describe(long now) {
     if (ahead.isEmpty()) {
-      return isSmall(now) ? "up to date" : "the source does not tell how far it is";
+      return isSmall(now) ? "up to date" : "the source does not report its offset";
     }
     return ImportReport.bytes(ahead.getLast().offset() - applied)
         + " and "
