@@ -157,7 +157,7 @@ public final class Metrics {
           new Metric(
               "synod_quorum_voters",
               GAUGE,
-              "The size of the quorum for an election (phase 1) and for a write (phase 2)",
+              "Voters needed for an election (label phase=1) or for a write (phase=2)",
               (now, to) -> {
                 to.sample(now.status.quorums().phase1(), "phase", "1");
                 to.sample(now.status.quorums().phase2(), "phase", "2");
@@ -266,7 +266,7 @@ public final class Metrics {
               now -> now.of.stats.evictedKeys.sum()),
           gauge(
               "synod_held_pops",
-              "Blocking pops in the cluster whose delivery to the client is not confirmed yet",
+              "Blocking pops whose delivery is not confirmed yet, across all replicas",
               now -> now.replica().state().heldPops()),
           gauge(
               "synod_sessions",
@@ -274,12 +274,12 @@ public final class Metrics {
               now -> now.replica().state().clientSessions()),
           counter(
               "synod_orphans_returned_total",
-              "Elements of blocking pops that were requeued because their delivery was never"
+              "Popped elements that were requeued because their delivery was never"
                   + " confirmed",
               now -> now.of.stats.orphansReturned.sum()),
           counter(
               "synod_orphans_dropped_total",
-              "Elements of blocking pops that were dropped because their delivery was never"
+              "Popped elements that were dropped because their delivery was never"
                   + " confirmed",
               now -> now.of.stats.orphansDropped.sum()),
           gauge(
