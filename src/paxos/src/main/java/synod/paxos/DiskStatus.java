@@ -16,6 +16,9 @@ import java.util.Locale;
  *   any --(the next epoch lists the disk)-----------------------> VOTING, RETURNING
  * </pre>
  *
+ * <p>A repairing replica learns all slots up to {@code slot}, and promises at least {@code
+ * promised}. It then votes again if its peers trust it.
+ *
  * @param promised if it is bounded: no earlier incarnation has promised a higher ballot
  * @param slot if it is bounded: no earlier incarnation has accepted anything above this slot
  */
