@@ -2,9 +2,9 @@
  * The role that owns the commands and reads of a replica's clients until they have an outcome.
  *
  * <p>Only {@code replica} runs it. {@link synod.gateway.Gateway} shows the flow of messages. Each
- * connection has a {@link synod.gateway.Pipeline}, whose reads are piggybacked on its writes. The package has
- * no threads, clocks, disks or random numbers of its own. It has no locks either: the gateway, the
- * connections and the learner of a replica run on one thread.
+ * connection has a {@link synod.gateway.Pipeline}, whose reads are piggybacked on its writes. The
+ * package has no threads, clocks, disks or random numbers of its own. It has no locks either: the
+ * gateway, the connections and the learner of a replica run on one thread.
  *
  * <p><b>Answers that are larger than expected.</b> Once the answers of a slot exceed 2 MiB, the
  * slot defers the further commands of each gateway that has got a large one. If unexpected answers
@@ -24,9 +24,9 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
- *   <li>The keys of reads that are piggybacked on a write, without elements ({@code Pipeline}). Bound: half of
- *       what the account {@code riding} can have, and an eighth of it a connection. At the bound:
- *       the write waits.
+ *   <li>The keys of reads that are piggybacked on a write, without elements ({@code Pipeline}).
+ *       Bound: half of what the account {@code riding} can have, and an eighth of it a connection.
+ *       At the bound: the write waits.
  *   <li>Commands and reads without an answer ({@code Gateway}). Bound: 32 MiB of keys and values; a
  *       read counts 256 bytes ({@code gateway.max-pending}). At the bound: {@code BUSY}; after
  *       {@code gateway.command-timeout} {@code BUSY} or {@code UNKNOWN}.

@@ -274,13 +274,11 @@ public final class Metrics {
               now -> now.replica().state().clientSessions()),
           counter(
               "synod_orphans_returned_total",
-              "Popped elements that were requeued because their delivery was never"
-                  + " confirmed",
+              "Popped elements that were requeued because their delivery was never" + " confirmed",
               now -> now.of.stats.orphansReturned.sum()),
           counter(
               "synod_orphans_dropped_total",
-              "Popped elements that were dropped because their delivery was never"
-                  + " confirmed",
+              "Popped elements that were dropped because their delivery was never" + " confirmed",
               now -> now.of.stats.orphansDropped.sum()),
           gauge(
               "synod_heap_bytes",

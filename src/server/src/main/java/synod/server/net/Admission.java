@@ -19,13 +19,22 @@ import synod.server.net.Demand.Order;
  * <p>After these gates, a write passes the following ones, in order:
  *
  * <ol>
- *   <li>{@code server.scripts.Probation} delays a script that may run long while another is in flight. Otherwise many endless scripts could delay all writes.
- *   <li>{@code waiting.AttemptWindow} delays a blocking pop while too many are in flight. Otherwise pops of large elements could time out.
- *   <li>{@code replica.resources.LargeWriteQuota} answers {@code OOM} if the store is full and large writes come too fast. Otherwise the log could fill with writes that will be refused.
- *   <li>{@code gateway.Gateway} answers {@code BUSY} beyond {@code gateway.max-pending}, or if too many commands above 2 MiB are unanswered. Writes stay pending after their clients disconnect, and could fill the heap. It delays writes while clients have not read earlier large answers, so that no answer is lost.
- *   <li>{@code gateway.PendingCommands} limits the bytes in flight to the leader, so that one replica's writes do not delay those of the others.
- *   <li>{@code gateway.CongestionWindow} delays writes if the leader has not answered in time, so that retries cause no congestion.
- *   <li>{@code paxos.proposer.CommandQueue} limits the bytes that wait for a slot ({@code proposer.max-waiting}), so that retries cannot fill the leader's heap. The gateway retries.
+ *   <li>{@code server.scripts.Probation} delays a script that may run long while another is in
+ *       flight. Otherwise many endless scripts could delay all writes.
+ *   <li>{@code waiting.AttemptWindow} delays a blocking pop while too many are in flight. Otherwise
+ *       pops of large elements could time out.
+ *   <li>{@code replica.resources.LargeWriteQuota} answers {@code OOM} if the store is full and
+ *       large writes come too fast. Otherwise the log could fill with writes that will be refused.
+ *   <li>{@code gateway.Gateway} answers {@code BUSY} beyond {@code gateway.max-pending}, or if too
+ *       many commands above 2 MiB are unanswered. Writes stay pending after their clients
+ *       disconnect, and could fill the heap. It delays writes while clients have not read earlier
+ *       large answers, so that no answer is lost.
+ *   <li>{@code gateway.PendingCommands} limits the bytes in flight to the leader, so that one
+ *       replica's writes do not delay those of the others.
+ *   <li>{@code gateway.CongestionWindow} delays writes if the leader has not answered in time, so
+ *       that retries cause no congestion.
+ *   <li>{@code paxos.proposer.CommandQueue} limits the bytes that wait for a slot ({@code
+ *       proposer.max-waiting}), so that retries cannot fill the leader's heap. The gateway retries.
  *   <li>{@code paxos.proposer.Window} limits the open slots ({@code proposer.window}).
  * </ol>
  */
