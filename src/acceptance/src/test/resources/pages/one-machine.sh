@@ -15,6 +15,10 @@ typed {{installing.md#the-archive: start}}
 says 'starting 3 replicas, with the client ports 7001 7002 7003'
 typed {{installing.md#the-archive: redis-cli}}
 typed {{operating.md#whether-the-store-serves: `status}}
+typed {{operating.md#whether-the-store-serves: `help status}}
+says 'The exit code is'
+typed {{operating.md#operating: `exec help}}
+says 'Any other line goes to the store'
 typed {{operating.md#logs: `logs}}
 says 'leads at ballot'
 typed {{monitoring.md#collect-the-metrics: `metrics}}
