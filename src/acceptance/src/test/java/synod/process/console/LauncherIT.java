@@ -424,6 +424,17 @@ class LauncherIT {
     assertFalse(said.contains("earlier life"), said);
   }
 
+  /** The other replicas may serve, and an operator who reads of an outage may turn to recover. */
+  @Test
+  void aReplicaThatCannotStartIsNotReportedAsAnOutage() throws IOException, InterruptedException {
+    String[] environment = {"SYNOD_JAVA_OPTS", "--dry-run", "SYNOD_NO_ARCHIVE", "1"};
+
+    String said = launch(1, List.of("start", "1"), environment);
+
+    assertTrue(said.contains("replica 1 has ended"), said);
+    assertFalse(said.contains("the store does not serve"), said);
+  }
+
   @Test
   void theSimulatorRunsFromAJarThatNoReplicaHas() throws IOException, InterruptedException {
     Path simulator = copy.resolve("target/lib/sim/synod-sim.jar");

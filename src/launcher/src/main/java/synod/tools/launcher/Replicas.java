@@ -184,7 +184,10 @@ final class Replicas {
           open.remove(id);
         } else if (answer == Serving.Answer.LEARNS) {
           System.out.println(
-              "replica " + id + " runs, and only learns: 'member add' in the console adds it");
+              "replica "
+                  + id
+                  + " runs, and only learns: 'member add' in the console adds it,"
+                  + " or 'member replace' if it is a member with a new disk");
           open.remove(id);
           nonVoters.add(id);
         } else if (answer == Serving.Answer.DIVERGED) {
@@ -209,7 +212,7 @@ final class Replicas {
     for (Map.Entry<String, Started> entry : open.entrySet()) {
       tellSlow(entry.getKey(), entry.getValue().log());
     }
-    if (served.isEmpty() && hasDiverged) {
+    if (served.isEmpty() && (hasDiverged || open.isEmpty())) {
       throw new Refused(Refused.FAILED, "'" + installation.name() + " status' tells more");
     }
     if (served.isEmpty()) {
