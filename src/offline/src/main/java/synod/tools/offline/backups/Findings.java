@@ -118,7 +118,11 @@ final class Findings {
         keys.isEmpty()
             ? "  to put keys back while the store serves, search with --key, --prefix or --database"
             : "  to put the keys back while the store serves, load this file with 'redis-cli --pipe':");
-    keys.ifPresent(which -> out.println("    " + program + " export lost.resp " + moment + which));
+    if (keys.isPresent()) {
+      out.println("    " + program + " export lost.resp " + moment + keys.get());
+      out.println(
+          "  warning: loading it undoes later writes to every exported key, deleted or not");
+    }
     out.println("  to take the whole store back, and lose all later writes:");
     out.println("    " + program + " restore " + moment);
   }

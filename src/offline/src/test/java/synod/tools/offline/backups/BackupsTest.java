@@ -165,6 +165,7 @@ final class BackupsTest {
           it shares the slot with 3 other writes (1 before it), which the slot before lacks too
           to put the keys back while the store serves, load this file with 'redis-cli --pipe':
             synod export lost.resp HISTORY --until-slot 1 --prefix job
+          warning: loading it undoes later writes to every exported key, deleted or not
           to take the whole store back, and lose all later writes:
             synod restore HISTORY --until-slot 1
 
