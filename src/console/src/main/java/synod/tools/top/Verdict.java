@@ -256,7 +256,9 @@ public final class Verdict {
         switch (state) {
           case "diverged" -> "type 'repair " + id + "'";
           case "quarantined", "learning" ->
-              "when its lag is small, type 'member replace " + id + "'";
+              "if its original directory is lost, let it catch up and type 'member replace "
+                  + id
+                  + "'";
           case "repairing" -> "it votes again when it has caught up";
           default -> "it waits for the others to admit its disk; see 'explain leader'";
         };
@@ -285,7 +287,8 @@ public final class Verdict {
       }
     } else {
       voters.with(Standing.DOWN).forEach(id -> remedies.add("start " + id));
-      voters.with(Standing.SILENT).forEach(id -> remedies.add("resume " + id));
+      // 'heal' fails while a replica is paused, and 'start' waits for a quorum.
+      remedies.addAll(0, voters.with(Standing.SILENT).stream().map(id -> "resume " + id).toList());
     }
     if (!remedies.isEmpty()) {
       lines.add("  type in the console: " + String.join(", ", remedies));

@@ -45,6 +45,15 @@ class VerdictTest {
   }
 
   @Test
+  void resumesAPausedReplicaBeforeItHealsTheLinks() {
+    reports(1, "cut", "2", "peer.2", "reachable=no", "peer.3", "reachable=no");
+    reports(2, "cut", "1", "peer.1", "reachable=no", "peer.3", "reachable=no");
+    are(Presence.SILENT, 3);
+
+    assertTrue(said().contains("type in the console: resume 3, heal"), said());
+  }
+
+  @Test
   void aWholeClusterSaysHowManyMayFail() {
     assertEquals(Service.WHOLE, verdict().service());
     assertEquals("the store serves, and survives the failure of 1 voter", said());
@@ -58,7 +67,8 @@ class VerdictTest {
     assertEquals(Service.DEGRADED, verdict().service());
     assertEquals(
         "the store serves, and does not survive the failure of a voter\n"
-            + "  replica 3 does not vote (learning): when its lag is small, type 'member replace 3'",
+            + "  replica 3 does not vote (learning): if its original directory is lost, let it"
+            + " catch up and type 'member replace 3'",
         said());
   }
 
