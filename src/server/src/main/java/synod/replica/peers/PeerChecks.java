@@ -264,9 +264,10 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   private static String withoutLeader(ClusterId.Stranger stranger) {
     return String.format(
         Locale.ROOT,
-        "it has the data of the cluster %s, which has no leader, and this replica has none. If that"
-            + " was a trial: stop replica %s, move its data directory aside, and start it again."
-            + " If disks were lost: start the other members, or see 'recover'",
+        "it has the data of the cluster %s, which has no leader, and this replica has none. If"
+            + " disks were lost, that may be the last copy: start the other members, or see"
+            + " 'recover'. If that was a trial: stop replica %s, move its data directory aside, and"
+            + " start it again",
         text(stranger.cluster()),
         stranger.replica());
   }

@@ -261,7 +261,7 @@ final class LeaderExplanation {
     List<Integer> reached = answer.ids("reached");
     return replicas.stream()
         .filter(id -> hasAnswered(id) && !reached.contains(id))
-        .filter(id -> !ReplicaFields.Refusals.refuses(answer, id))
+        .filter(id -> !refusals.separate(answer.id(), id))
         .filter(id -> !answer.ids("cut").contains(id))
         .toList();
   }
@@ -279,7 +279,7 @@ final class LeaderExplanation {
               + (hasLeader ? "" : "; if a process is up, it hangs or its port cannot be reached"));
     }
     if (!refusals.lines().isEmpty()) {
-      advice.add("stop the replicas with other settings, and start them with those of the rest");
+      advice.add("remove the cause that 'refused' names (docs/operate/troubleshooting.md)");
     }
     answers.stream()
         .filter(LeaderExplanation::hasHungDisk)

@@ -58,8 +58,8 @@ public record ReplicaFields(int id, Map<String, String> fields) {
   }
 
   /**
-   * The replicas that refuse to talk to each other because their settings differ, taken from the
-   * fields {@code refused.ID}.
+   * The replicas that refuse to talk to each other because their settings or data differ, taken
+   * from the fields {@code refused.ID}.
    */
   public static final class Refusals {
     private static final String REFUSED = "refused.";
@@ -83,8 +83,14 @@ public record ReplicaFields(int id, Map<String, String> fields) {
       }
     }
 
-    public static boolean refuses(ReplicaFields replica, int peer) {
-      return replica.fields().containsKey(REFUSED + peer);
+    /** Whether either replica refuses the other. The refused one may not know of it. */
+    public boolean separate(int one, int other) {
+      return refuses(one, other) || refuses(other, one);
+    }
+
+    private boolean refuses(int replica, int peer) {
+      return byReason.values().stream()
+          .anyMatch(refusal -> refusal.by().contains(replica) && refusal.refused().contains(peer));
     }
 
     /** The number of replicas that refuse this one. */

@@ -243,6 +243,24 @@ class ExplanationsTest {
         LeaderExplanation.lines(List.of(1, 2, 3, 4, 5), answers));
   }
 
+  /** Replicas 1 and 3 have lost their disks. Only they report the refusal. */
+  @Test
+  void blamesNeitherTheNetworkNorTheSettingsForARefusal() {
+    List<ReplicaFields> answers =
+        List.of(
+            follower(1, "1 3", "acceptor", "fresh", "refused.2", "it has other data"),
+            follower(2, "2"),
+            follower(3, "1 3", "acceptor", "fresh", "refused.2", "it has other data"));
+
+    List<String> story = LeaderExplanation.lines(THREE, answers);
+
+    assertTrue(story.contains("  refused   2 by 1 3: it has other data"), story::toString);
+    assertEquals(
+        List.of(
+            "  do        remove the cause that 'refused' names (docs/operate/troubleshooting.md)"),
+        story.stream().filter(line -> line.matches("  (do|link) .*")).toList());
+  }
+
   @Test
   void saysWhatToDoIfTooManyReplicasRepairTheirState() {
     ReplicaFields one = follower(1, "1 2 3", "acceptor", "repairing");
