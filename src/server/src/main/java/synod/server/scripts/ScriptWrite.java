@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import synod.acl.User;
 import synod.commands.Reply;
 import synod.gateway.PiggybackedReads;
 import synod.server.call.Call;
+import synod.server.scripts.UnusedGrants.Measured;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -32,6 +34,7 @@ final class ScriptWrite extends ScriptRequest {
 
   private final Command command;
   private final PiggybackedReads piggybacked;
+  private final Optional<User> user;
   private final WriteOrder order;
   private final ScriptWrites shared;
   private final Consumer<Outcome> then;
@@ -46,6 +49,7 @@ final class ScriptWrite extends ScriptRequest {
     this.command = write.command();
     this.then = write.then();
     this.piggybacked = call.connection().pipeline().piggybacked();
+    this.user = call.client().user();
     this.number = number;
     this.order = order;
     this.shared = shared;
@@ -92,6 +96,17 @@ final class ScriptWrite extends ScriptRequest {
     return outcome instanceof Outcome.Done done ? done.answer() : null;
   }
 
+  /** Sends it with a grant that an earlier attempt has not used, or else queues its trial. */
+  void obtainGrant() {
+    Optional<Measured> unused =
+        hasClientLeft() ? Optional.empty() : shared.unusedGrants.take(owner());
+    unused.ifPresentOrElse(this::runWith, () -> shared.trials.add(this));
+  }
+
+  private UnusedGrants.Owner owner() {
+    return new UnusedGrants.Owner(kind, user, call.database());
+  }
+
   @Override
   Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
     Optional<ScriptTrial> trial = shared.trials.state().trial(grant.addTo(command));
@@ -104,10 +119,23 @@ final class ScriptWrite extends ScriptRequest {
   @Override
   void endTrial(ScriptTrial.Result result) {
     if (result.end() == ScriptTrial.End.WROTE) {
-      send(result.grant(), this::ranWithGrant);
+      runWith(new Measured(result.grant(), result.work(), call.connection().loop().now()));
     } else {
       answer(result.answer(), result.steps());
     }
+  }
+
+  private void runWith(Measured measured) {
+    send(
+        measured.grant(),
+        outcome -> {
+          if (outcome instanceof Outcome.Done done
+              && !(done.answer() instanceof Answer.Postponed)
+              && done.cost() < measured.work()) {
+            shared.unusedGrants.keep(owner(), measured);
+          }
+          ranWithGrant(outcome);
+        });
   }
 
   private void ranWithGrant(Outcome outcome) {

@@ -19,6 +19,7 @@ import synod.transport.EventLoop;
 public final class ScriptWrites {
   final Trials trials;
   final Probation probation;
+  final UnusedGrants unusedGrants;
 
   private final ReplicatedStore replica;
   private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
@@ -30,6 +31,7 @@ public final class ScriptWrites {
     this.replica = replica;
     this.trials = trials;
     this.probation = new Probation(trials, loop);
+    this.unusedGrants = new UnusedGrants(loop::now);
   }
 
   /**

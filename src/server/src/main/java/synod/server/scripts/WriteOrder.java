@@ -82,7 +82,7 @@ final class WriteOrder {
     generation = active++ == 0 ? shared.generation() : generation;
     isHeld = runsAlone(write);
     if (write.needsTrial()) {
-      shared.trials.add(write);
+      write.obtainGrant();
     } else if (isAbandoned || !connection.isOpen()) {
       write.refuse(Cause.SCRIPT_DROPPED);
     } else if (isHeld) {

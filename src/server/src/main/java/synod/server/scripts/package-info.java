@@ -14,6 +14,8 @@
  *       flight behind a postponed script, and {@code WriteOrder} sends them again.
  *   <li>A postponed command has had no effect. Only this answer lets a command be sent again.
  *   <li>Scripts that may be long enter the log one at a time ({@code Probation}).
+ *   <li>If a script does not use its measured budget, its next attempt gets that budget without a
+ *       trial ({@code UnusedGrants}).
  * </ol>
  *
  * <p><b>Bounded queues.</b>

@@ -28,6 +28,7 @@ final class TrialsTest extends SimulatedFixture {
   private static final String ENDLESS = "repeat local c = redis.call('scan', 0)[1] until c == 0";
   private static final String WORK = "for i = 1, 10000 do end ";
   private static final String APPEND = "return redis.call('append', 'k', ARGV[1])";
+  private static final String SELECT_0 = frame("SELECT", "0");
   private static final String KILLED = "-ERR Script killed by user";
   private static final String TOO_LONG = "-ERR the script ran too many steps";
 
@@ -258,6 +259,97 @@ final class TrialsTest extends SimulatedFixture {
 
     assertEquals(":0", client.reply());
     assertEquals(":1", ask("EVALSHA", Sha1.hex(Bytes.utf8(script)).utf8(), "0"));
+  }
+
+  // ---------------------------------------------------------------- locks that end in a trial
+
+  /** Like a worker of BullMQ, it takes a lock and sends a script that needs the lock. */
+  private TestClient underLock(String before, String rounds) {
+    String script =
+        "if redis.call('del', 'lock') == 0 then return -1 end "
+            + "for i = 1, ARGV[1] + 0 do end return redis.call('incr', 'done')";
+    TestClient client =
+        inTrial(
+            before + frame("SET", "lock", "1", "PX", "1000") + frame("EVAL", script, "0", rounds));
+    assertEquals("+OK +OK", replies(client, 2));
+    return client;
+  }
+
+  private String attemptWithSlowTrial(String before) {
+    TestClient client = underLock(before, "50000");
+    pass(1500);
+    releaseTrials();
+    return client.reply();
+  }
+
+  @Test
+  void onlyTheNextAttemptSkipsATrialThatHasOutlastedItsLock() {
+    assertEquals(
+        List.of(":-1", ":1", ":-1", ":2"),
+        Stream.generate(() -> attemptWithSlowTrial(SELECT_0)).limit(4).toList());
+  }
+
+  @Test
+  void aSmallerCallOfTheScriptLeavesTheGrantToTheRetry() {
+    attemptWithSlowTrial(SELECT_0);
+
+    assertEquals(":1", underLock(SELECT_0, "10000").reply());
+    assertEquals(":2", attemptWithSlowTrial(SELECT_0));
+  }
+
+  @Test
+  void aScriptThatChecksItsLockLastSkipsTheNextTrialToo() {
+    String script =
+        WORK.repeat(5) + "if not redis.call('get', 'lock') then return -1 end " + APPEND;
+    for (String expected : List.of("+OK :-1", "+OK :1")) {
+      TestClient client =
+          inTrial(frame("SET", "lock", "1", "PX", "1000") + frame("EVAL", script, "0", "a"));
+      pass(1500);
+      releaseTrials();
+
+      assertEquals(expected, replies(client, 2));
+    }
+  }
+
+  @Test
+  void aUserWhoseRightsHaveChangedNeedsANewTrial() {
+    ask("ACL", "SETUSER", "worker", "on", "nopass", "~*", "+@all");
+    String login = frame("AUTH", "worker", "x");
+    attemptWithSlowTrial(login);
+    ask("ACL", "SETUSER", "worker", "-append");
+
+    assertEquals(":-1", attemptWithSlowTrial(login));
+    assertEquals(":1", attemptWithSlowTrial(login));
+  }
+
+  @Test
+  void aScriptThatHasUsedItsGrantNeedsANewTrial() {
+    TestClient client = underLock(SELECT_0, "50000");
+    releaseTrials();
+
+    assertEquals(":1", client.reply());
+    assertEquals(":-1", attemptWithSlowTrial(SELECT_0));
+  }
+
+  @Test
+  void anUnusedGrantIsKeptForItsScriptUserAndDatabase() {
+    ask("ACL", "SETUSER", "other", "on", "nopass", "~*", "+@all");
+    attemptWithSlowTrial(SELECT_0);
+
+    assertEquals(":1", ask("EVAL", WORK + APPEND, "0", "a"));
+    assertEquals(":-1", attemptWithSlowTrial(frame("AUTH", "other", "x")));
+    assertEquals(":-1", attemptWithSlowTrial(frame("SELECT", "1")));
+    assertEquals(":1", attemptWithSlowTrial(SELECT_0));
+  }
+
+  @Test
+  void anEndlessRetryExceedsTheUnusedGrantAndCanBeKilledInItsTrial() {
+    attemptWithSlowTrial(SELECT_0);
+    TestClient client = underLock(SELECT_0, "1e15");
+
+    assertEquals("+OK", ask("SCRIPT", "KILL"));
+    assertStarts(KILLED, client.reply());
+    assertEquals(":-1", attemptWithSlowTrial(SELECT_0));
   }
 
   // ---------------------------------------------------------------- numbered commands

@@ -61,10 +61,17 @@ public final class ScriptTrial {
     WROTE
   }
 
-  /** {@code heap}: the bytes that a slot needs for the same run. */
-  public record Result(End end, Answer answer, long steps, long heap, CalledCommands called) {
+  /**
+   * The end and the cost of a trial.
+   *
+   * @param steps of its scripts
+   * @param work of the whole request, as a slot counts it
+   * @param heap the bytes that a slot needs for the same run
+   */
+  public record Result(
+      End end, Answer answer, long steps, long work, long heap, CalledCommands called) {
     public static Result of(End end, Answer answer) {
-      return new Result(end, answer, 0, 0, new CalledCommands());
+      return new Result(end, answer, 0, 0, 0, new CalledCommands());
     }
 
     /** Has a margin, since the state changes until the command is applied. */
@@ -153,7 +160,7 @@ public final class ScriptTrial {
   private Result result(End end, Answer answer) {
     long steps = keys.side().granted().map(GrantedCredit::extraSteps).orElse(0L);
     long needed = Math.max(memoryOfValues(), keys.budget().mostNeeded());
-    return new Result(end, answer, steps, needed, keys.side().called());
+    return new Result(end, answer, steps, keys.work(), needed, keys.side().called());
   }
 
   /** Without loans, which the slot counts. */
