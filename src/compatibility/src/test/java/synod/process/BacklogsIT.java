@@ -22,7 +22,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /**
  * Libraries clear a backlog in one script, with the default settings and without an election. A
  * script of the test writes each backlog: the libraries would take minutes for it. {@code
- * -Dbacklog.entries=1000000} gives all backlogs that size.
+ * -Dbacklog.entries=1000000} gives all backlogs that size. Laravel's jobs are then shortened,
+ * unless {@code -Dbacklog.heap=GIB} gives each replica more than 2 GiB.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -30,8 +31,9 @@ final class BacklogsIT {
   private static final int PATIENCE_MS = 180_000;
   private static final int FIRST = 1_000_000;
   private static final int PART = 50_000;
+  private static final int HEAP_GIB = Integer.getInteger("backlog.heap", 2);
 
-  private final Processes processes = new Processes("-Xms2g", "-Xmx2g");
+  private final Processes processes = new Processes("-Xms" + HEAP_GIB + "g", "-Xmx" + HEAP_GIB + "g");
   private Path directory;
   private int leader;
   private List<String> ballots;
@@ -116,7 +118,7 @@ final class BacklogsIT {
   @Test
   void laravelQueuesAllJobsThatAreDue() {
     int jobs = entries(100_000);
-    boolean haveAllFields = jobs <= 100_000; // a million of these need a larger heap
+    boolean haveAllFields = jobs <= 100_000 || HEAP_GIB > 2;
     Programs.needPhp("Illuminate/Redis", "php-illuminate-redis");
     String program = Programs.SOURCES.resolve("queues/backlog.php").toString();
     Programs.run(directory, "php", program, "" + port, "later");
