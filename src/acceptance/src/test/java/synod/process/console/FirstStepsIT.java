@@ -141,13 +141,10 @@ class FirstStepsIT {
 
   private String runTheJavaExample(Tmux shell) throws IOException {
     String program =
-        """
-        import java.time.Duration;
-        import synod.client.*;
-        class Example { public static void main(String[] args) { %s } }
-        """;
-    String lines = readme.replaceAll("(?s).*```java\n(.*?)```.*", "$1");
-    write("Example.java", withFreePorts(program.replace("%s", lines)));
+        readme.replaceAll(
+            "(?s).*```java\n(?<imports>.*?)\n\n(?<body>.*?)```.*",
+            "${imports} class Example { public static void main(String[] args) { ${body} } }");
+    write("Example.java", withFreePorts(program));
     return type(shell, "\"$JAVA_HOME/bin/java\" -cp target/synod.jar Example.java");
   }
 
