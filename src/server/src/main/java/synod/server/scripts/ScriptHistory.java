@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.Sha1;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
 import synod.server.call.Call;
@@ -51,6 +52,24 @@ final class ScriptHistory {
 
   static int kindOf(Call call) {
     return call.has(Trait.RUNS_SCRIPT) ? add(0, call.argument(1)) : 0;
+  }
+
+  /**
+   * Like {@link #kindOf}, but equal for {@code EVAL} and {@code EVALSHA} of a script. It computes
+   * SHA-1, so it is only for requests that need a trial.
+   */
+  static int identityOf(Call call, Command command) {
+    List<List<Bytes>> calls =
+        command instanceof Command.Transaction all ? all.calls() : List.of(call.arguments());
+    int identity = 0;
+    for (List<Bytes> each : calls) {
+      if (each.size() > 1 && runsScript(each)) {
+        boolean hasText = each.get(0).utf8().matches("(?i)eval(_ro)?");
+        Bytes name = hasText ? Sha1.hex(each.get(1)) : each.get(1);
+        identity = add(identity, name);
+      }
+    }
+    return identity;
   }
 
   private static boolean runsScript(List<Bytes> call) {

@@ -104,7 +104,7 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   private UnusedGrants.Owner owner() {
-    return new UnusedGrants.Owner(kind, user, call.database());
+    return new UnusedGrants.Owner(ScriptHistory.identityOf(call, command), user, call.database());
   }
 
   @Override

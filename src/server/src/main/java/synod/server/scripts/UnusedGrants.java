@@ -27,7 +27,7 @@ final class UnusedGrants {
   private final LongSupplier nanos;
 
   /** Omits the script's arguments, since a retry has a new lock token or timestamp. */
-  record Owner(int kind, Optional<User> user, int database) {}
+  record Owner(int scripts, Optional<User> user, int database) {}
 
   /** The grant from a trial that did {@code work}, and ended at {@code since} (nanoseconds). */
   record Measured(ScriptGrant grant, long work, long since) {}

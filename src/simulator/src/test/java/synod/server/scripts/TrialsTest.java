@@ -311,6 +311,23 @@ final class TrialsTest extends SimulatedFixture {
     }
   }
 
+  /** ioredis sends the text of a script only once on each connection. */
+  @ParameterizedTest
+  @CsvSource({"PING, PING", "MULTI, EXEC"})
+  void aRetryByHashGetsTheGrantOfTheText(String before, String after) {
+    String script = "if not redis.call('get', 'lock') then return end " + WORK.repeat(5) + APPEND;
+    String hash = Sha1.hex(Bytes.utf8(script)).utf8();
+    for (String call :
+        List.of(frame("eval", script, "0", "a"), frame("EVALSHA", hash, "0", "bb"))) {
+      inTrial(frame("SET", "lock", "1", "PX", "1000") + frame(before) + call + frame(after));
+      pass(1500);
+      releaseTrials();
+      pass(300);
+    }
+
+    assertEquals(":2", ask("STRLEN", "k"));
+  }
+
   @Test
   void aUserWhoseRightsHaveChangedNeedsANewTrial() {
     ask("ACL", "SETUSER", "worker", "on", "nopass", "~*", "+@all");
