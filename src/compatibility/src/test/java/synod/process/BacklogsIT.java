@@ -33,7 +33,8 @@ final class BacklogsIT {
   private static final int PART = 50_000;
   private static final int HEAP_GIB = Integer.getInteger("backlog.heap", 2);
 
-  private final Processes processes = new Processes("-Xms" + HEAP_GIB + "g", "-Xmx" + HEAP_GIB + "g");
+  private final Processes processes =
+      new Processes("-Xms" + HEAP_GIB + "g", "-Xmx" + HEAP_GIB + "g");
   private Path directory;
   private int leader;
   private List<String> ballots;
