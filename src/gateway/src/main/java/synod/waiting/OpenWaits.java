@@ -1,9 +1,9 @@
 package synod.waiting;
 
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import synod.commands.Reply;
 import synod.waiting.WaitingClient.Denied;
@@ -24,7 +24,7 @@ final class OpenWaits {
 
   private final WaitingLines lines;
   private final Timers timers;
-  private final Set<Waiter> all = new LinkedHashSet<>();
+  private final Map<WaitingClient, Waiter> all = new LinkedHashMap<>();
   private boolean isStopping;
 
   OpenWaits(WaitingLines lines, Timers timers) {
@@ -37,13 +37,13 @@ final class OpenWaits {
   }
 
   void add(Waiter waiter) {
-    all.add(waiter);
+    all.put(waiter.client(), waiter);
     lines.add(waiter);
   }
 
   /** Whether the client waits, and has no attempt on its way. */
   boolean isIdle(Waiter waiter) {
-    return all.contains(waiter) && !waiter.isTrying;
+    return all.containsKey(waiter.client()) && !waiter.isTrying;
   }
 
   /** A recent state had nothing for the client. {@code logTime}: of the local state. */
@@ -57,11 +57,20 @@ final class OpenWaits {
       long left = waiter.until() - logTime + 1;
       waiter.timeout = Optional.of(timers.after(left, () -> stop(waiter, Reply.NO_ARRAY)));
     }
+    stopIfLeft(waiter.client());
+  }
+
+  /** Ends the wait of a client that has left, unless the wait is ending for another reason. */
+  void stopIfLeft(WaitingClient client) {
+    Waiter waiter = all.get(client);
+    if (waiter != null && waiter.end.isEmpty() && waiter.hasLeft()) {
+      stop(waiter, Reply.NO_ARRAY);
+    }
   }
 
   /** Answers a client that has no attempt on its way, unless it has its reply. */
   void end(Waiter waiter, Reply reply) {
-    if (all.remove(waiter)) {
+    if (all.remove(waiter.client(), waiter)) {
       lines.remove(waiter);
       waiter.timeout.ifPresent(timers::cancel);
       waiter.client().answer(reply);
@@ -85,14 +94,14 @@ final class OpenWaits {
 
   /** Returns whether there was such a client. */
   boolean stopAll(Predicate<Waiter> which, Reply reply) {
-    List<Waiter> stopped = all.stream().filter(which).toList();
+    List<Waiter> stopped = all.values().stream().filter(which).toList();
     stopped.forEach(waiter -> stop(waiter, reply));
     return !stopped.isEmpty();
   }
 
   /** Ends the waits whose users may no longer run them. */
   void stopDenied() {
-    for (Waiter waiter : List.copyOf(all)) {
+    for (Waiter waiter : List.copyOf(all.values())) {
       if (waiter.denial.isEmpty() && waiter.client().permission() instanceof Denied denied) {
         waiter.denial = Optional.of(denied.error());
         stop(waiter, denied.error());

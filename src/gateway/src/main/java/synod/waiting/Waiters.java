@@ -236,6 +236,11 @@ public final class Waiters {
         .anyMatch(each -> each.pops() > 0 && each.holder().replica().equals(host.self()));
   }
 
+  /** The client has closed its connection, or its side of it. */
+  public void inputEnded(WaitingClient client) {
+    open.stopIfLeft(client);
+  }
+
   /** Ends the waits whose users may no longer run them. */
   public void rightsChanged() {
     open.stopDenied();

@@ -59,6 +59,7 @@ public final class Call {
   private int database;
   private @Nullable Runnable afterAnswer;
   private @Nullable Consumer<Boolean> afterSending;
+  private @Nullable Runnable whenInputEnds;
   private @Nullable Reply reply;
   private @Nullable Continuation continuation;
   private List<Call> carried = List.of();
@@ -282,6 +283,18 @@ public final class Call {
 
   public Optional<Consumer<Boolean>> afterSending() {
     return Optional.ofNullable(afterSending);
+  }
+
+  /** Sets the only listener that is told if the client's input ends before the answer. */
+  public void whenInputEnds(Runnable action) {
+    whole.whenInputEnds = action;
+  }
+
+  /** The client has closed the connection, or its side of it. */
+  public void inputEnded() {
+    if (whenInputEnds != null && !answered()) {
+      whenInputEnds.run();
+    }
   }
 
   /** Answers a command whose handler did not run. */

@@ -56,6 +56,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     if (request.removes()) {
       call.afterSending(isDelivered -> run(() -> role.sent(client, isDelivered)));
     }
+    call.whenInputEnds(() -> run(() -> role.inputEnded(client)));
     run(() -> call.run(() -> role.begin(client, request)));
   }
 

@@ -236,6 +236,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent && !input.hasEnded()) {
       input.endAfter(Reply.NOTHING);
+      unanswered().toList().forEach(Call::inputEnded);
     }
     context.fireUserEventTriggered(event);
   }
@@ -253,6 +254,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   public void channelInactive(ChannelHandlerContext context) {
     input.clear();
     writer.end();
+    unanswered().toList().forEach(Call::inputEnded);
     requests.clear();
     pipeline.close();
     client.transaction().end();

@@ -144,6 +144,30 @@ final class WaitingTest extends SimulatedFixture {
     assertEquals("[a, b]", ask("LRANGE", "jobs", "0", "-1"));
   }
 
+  @Test
+  void aWaitEndsAsSoonAsItsClientCloses() {
+    TestClient half = waiting("BLPOP", "jobs", "0");
+    half.closeItsSide();
+    waiting("BLPOP", "jobs", "0").reset();
+    pass(1);
+
+    assertTrue(half.hasReply());
+    assertEquals("nil array", half.reply());
+    assertTrue(ask("INFO", "clients").contains("total_blocking_keys:0"));
+  }
+
+  @Test
+  void aClientThatHasClosedItsSideGetsNilAsSoonAsItsKeysAreKnownToBeEmpty() {
+    TestClient half = connect();
+    tap.hold();
+    half.call("BLPOP", "jobs", "0").closeItsSide();
+    tap.releaseAll();
+    pass(1);
+
+    assertTrue(half.hasReply());
+    assertEquals("nil array", half.reply());
+  }
+
   /** The client leaves while its command is on its way through the log. */
   @Test
   void whatWasRemovedForAClientThatIsGoneComesBack() {
