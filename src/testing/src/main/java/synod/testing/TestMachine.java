@@ -34,7 +34,7 @@ final class TestMachine {
   private final MemoryJournal journal = new MemoryJournal();
   private final MemoryState state = new MemoryState();
   private long incarnation;
-  private Optional<Running> running = Optional.empty();
+  private volatile Optional<Running> running = Optional.empty();
 
   private record Running(StartedReplica replica, LoopRoles hosts, LogClock clock, Server server) {}
 
@@ -58,6 +58,7 @@ final class TestMachine {
       journal.reopen(incarnation);
     }
     LogClock clock = new LogClock(time);
+    setTimeOfDay(clock);
     var storage =
         new ReplicaStorage(journal, KvStateMachine.open(state), incarnation, clock, Runnable::run);
     var platform =
@@ -103,12 +104,17 @@ final class TestMachine {
 
   /** So much time has passed since the last slot, as the next one will say. Runs on the loop. */
   void leap(long ms) {
-    running.ifPresent(
-        one -> {
-          List<ReplicaId> voters = one.replica().service().members().voters().replicas();
-          one.clock().leap(ms);
-          one.clock().timeOfDay().agreed(time.timeOfDay() - time.elapsed(), voters);
-        });
+    running.ifPresent(one -> one.clock().leap(ms));
+    followWallClock();
+  }
+
+  /** Runs on the loop, in place of the comparison of wall clocks. */
+  void followWallClock() {
+    running.ifPresent(one -> setTimeOfDay(one.clock()));
+  }
+
+  private void setTimeOfDay(LogClock clock) {
+    clock.timeOfDay().agreed(time.timeOfDay() - time.elapsed(), List.of(self));
   }
 
   /** Each pending request gets an outcome. */

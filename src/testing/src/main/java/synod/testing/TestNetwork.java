@@ -9,6 +9,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.time.TimeOfDay;
 import synod.replica.hosting.Mailbox;
 import synod.replica.platform.Links;
 import synod.transport.EventLoop;
@@ -39,12 +40,22 @@ final class TestNetwork implements Links {
 
   @Override
   public void send(Envelope<?> envelope) {
-    deliver(envelope, port -> port.listener().received(envelope, 0, 0));
+    deliver(envelope, port -> port.listener().received(withoutTimeOfDay(envelope), 0, 0));
   }
 
   @Override
   public void sendToElector(Envelope<Message.ToElector> envelope) {
     deliver(envelope, port -> port.elector().tell(envelope));
+  }
+
+  /**
+   * The replicas share one wall clock, and must not compare readings of it. After a test has moved
+   * the clock, a majority of older readings would set the time of day back.
+   */
+  private static Envelope<?> withoutTimeOfDay(Envelope<?> envelope) {
+    return envelope.message() instanceof Message.Pong pong
+        ? envelope.with(new Message.Pong(pong.at(), TimeOfDay.UNKNOWN))
+        : envelope;
   }
 
   private void deliver(Envelope<?> envelope, Consumer<Port> arrival) {

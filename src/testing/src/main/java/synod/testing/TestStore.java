@@ -86,6 +86,7 @@ public final class TestStore implements AutoCloseable {
 
   private void tick() {
     clock.tick();
+    machines.values().forEach(TestMachine::followWallClock);
     loop.after(TICK, this::tick);
   }
 

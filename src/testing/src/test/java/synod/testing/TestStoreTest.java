@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,9 +15,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
 import synod.client.ClientSettings;
@@ -73,6 +78,26 @@ class TestStoreTest {
   }
 
   @Test
+  void readingsFromBeforeAJumpDoNotSetTheTimeOfDayBack() {
+    Logger elector = (Logger) LoggerFactory.getLogger("synod.elector");
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    elector.addAppender(log);
+    try (TestStore store = TestStore.start(5);
+        Jedis jedis = connect(store.port(1))) {
+      double twoPings = 0.3;
+      jedis.blpop(twoPings, "nothing");
+      store.advance(Duration.ofHours(1));
+      jedis.blpop(twoPings, "nothing");
+    } finally {
+      elector.detachAppender(log);
+    }
+
+    assertTrue(elector.isWarnEnabled());
+    assertFalse(log.list.toString().contains("wall clock"), log.list::toString);
+  }
+
+  @Test
   void aLockPassesOnWhenItsTimeIsOver(TestStore store, SynodClient first, SynodClient second)
       throws Exception {
     HeldLock held = first.lock("report", Duration.ofMinutes(10)).acquire().join();
@@ -103,6 +128,7 @@ class TestStoreTest {
   }
 
   @Test
+  @Tag("full")
   void nothingIsAnsweredWithoutAMajority(TestStore store, SynodClient patient) {
     patient.put("key", "1").join();
     store.stop(1);
