@@ -1,6 +1,7 @@
 package synod.lua;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,6 +34,10 @@ final class BudgetTest {
         "local function f() return f() end coroutine.wrap(f)()",
         "return ('a'):rep(1e5):find(('a*'):rep(20) .. 'b')",
         "return ('a'):rep(1e6):find('.-b')",
+        "local s = ('x'):rep(1e6) while true do s = s:gsub('x', 'xx') end",
+        "local t = {} for i = 1, 1e4 do t[i] = ('x'):rep(1000) end while true do "
+            + "cjson.encode(t) end",
+        "local s = ('x'):rep(1e6) while true do local u = s:upper() end",
         "local s = ('a'):rep(1e6) while true do s:find('b', 1, true) end",
         "local s, t = ('a'):rep(1e6), ('a'):rep(1e6) while true do local x = s == t end",
         "local s, t = ('a'):rep(1e6), {} while true do local x = t[s] end",
@@ -42,7 +47,8 @@ final class BudgetTest {
       })
   @Tag("slow")
   void anEndlessScriptRunsOutOfSteps(String script) {
-    assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script));
+    assertFalse(
+        assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script)).isOfMemory(), script);
   }
 
   @ParameterizedTest
@@ -57,15 +63,15 @@ final class BudgetTest {
             + "i = 1, 200 do coroutine.wrap(f)(unpack(t)) end",
         "local f while true do local g = f f = function() return g end end",
         "local t = {} for i = 1, 1e5 do t[i] = ('x'):rep(1000) end return table.concat(t)",
-        "local s = ('x'):rep(1e6) while true do s = s:gsub('x', 'xx') end",
-        "local t = {} for i = 1, 1e4 do t[i] = ('x'):rep(1000) end while true do "
-            + "cjson.encode(t) end",
-        "local s = ('x'):rep(1e6) while true do local u = s:upper() end",
+        "return ('x'):rep(1e3):gsub('x', ('y'):rep(1e6))",
+        "local t, s = {}, ('x'):rep(1e6) for i = 1, 100 do t[i] = s end return cjson.encode(t)",
+        "local t, s = {}, ('x'):rep(1e6) for i = 1, 100 do t[i] = s:upper() end",
         "pcall(string.rep, 'x', 1e9) return 1"
       })
   @Tag("slow")
   void aLargeScriptRunsOutOfMemory(String script) {
-    assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script));
+    assertTrue(
+        assertThrows(BudgetExceeded.class, () -> LuaFixture.run(script)).isOfMemory(), script);
   }
 
   /** Each recursion gets the error of Lua, at the same depth in each run, on a small stack. */

@@ -135,8 +135,10 @@ final class SameUsersAsRedisTest extends ServerFixture {
   }
 
   @Test
-  void commandsNeedTheSameRightsToTheirKeys() throws IOException {
-    try (RawClient real = new RawClient(port);
+  void commandsNeedTheSameRightsToTheirKeys(@TempDir Path directory) throws Exception {
+    try (RedisServer redis8 = RedisServer.start(RedisServer.REDIS_8, directory, List.of());
+        RawClient newer = new RawClient(redis8.port());
+        RawClient real = new RawClient(port);
         RawClient ours = new RawClient(server)) {
       TreeSet<String> commands = new TreeSet<>();
       for (String category : OF_DATA) {
@@ -145,17 +147,17 @@ final class SameUsersAsRedisTest extends ServerFixture {
       commands.removeIf(name -> name.startsWith("synod") || name.startsWith("del"));
       commands.addAll(List.of("del", "watch", "eval", "publish", "subscribe", "psubscribe"));
       for (String rules : List.of("%R~k*", "%W~k*", "~k* &k", "%R~k* %W~1*", "%W~k* %R~1* %R~2*")) {
-        for (RawClient client : List.of(real, ours)) {
+        for (RawClient client : List.of(real, newer, ours)) {
           client.call(("ACL SETUSER bob reset on +@all " + rules).split(" ")).reply();
         }
         for (String command : commands) {
           List<String> expected = dryRun(command, real);
+          List<String> ofNewer = dryRun(command, newer);
           List<String> actual = dryRun(command, ours);
           for (int i = 0; i < expected.size(); i++) {
-            // Redis 7.2 has options that Synod lacks, so that the number of arguments may be wrong.
-            if (!actual.get(i).startsWith("-") && !expected.get(i).startsWith("-")) {
-              assertEquals(plain(expected.get(i)), plain(actual.get(i)), rules + " for " + command);
-            }
+            // Redis 7 lacks some commands and options.
+            String reference = expected.get(i).startsWith("-") ? ofNewer.get(i) : expected.get(i);
+            assertEquals(plain(reference), plain(actual.get(i)), rules + " for " + command);
           }
         }
       }
