@@ -17,6 +17,7 @@ import synod.fixtures.Shell;
 
 /** What Helm makes of the chart. */
 @Tag("full")
+@Tag("tools")
 class HelmChartTest {
   private static final String CHART = " src/dist/chart --kube-version 1.29.0 ";
   private static final String SECRETS = "--set password.existingSecret=p,tls.existingSecret=t ";

@@ -19,6 +19,7 @@ import synod.process.ReplicaProcess;
 
 /** A replica with the settings of the Compose file that stands in for a Redis. */
 @Tag("full")
+@Tag("tools")
 class ComposeFileIT {
   private static final Path FILE =
       Path.of(System.getProperty("synod.home", "."), "docs/compose/one.yaml");

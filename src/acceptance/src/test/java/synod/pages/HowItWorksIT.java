@@ -22,6 +22,7 @@ import synod.process.Processes;
  * lines below it, in their order. Numbers may differ, and "..." stands for omitted text.
  */
 @Tag("full")
+@Tag("tools")
 class HowItWorksIT {
   private static final Path PAGE = OperatorPages.HOME.resolve("docs/how-it-works.md");
   private static final Pattern STEP = Pattern.compile("(?m)^synod> (.*)\n((?:(?!synod>|`).*\n)*)");

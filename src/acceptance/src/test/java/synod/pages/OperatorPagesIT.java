@@ -26,6 +26,7 @@ import synod.fixtures.Tools;
  * the jars of this build. The copies have a network of their own, and vanish with their script.
  */
 @Tag("full")
+@Tag("tools")
 class OperatorPagesIT {
   /** The version in the names of the files that the pages install. */
   private static final String VERSION = Version.read();

@@ -19,6 +19,7 @@ import synod.fixtures.Tools;
  * takes no output, like a journal that hangs.
  */
 @Tag("full")
+@Tag("tools")
 @EnabledOnOs(OS.LINUX)
 class HangupIT {
   private static final char CTRL_S = 0x13;

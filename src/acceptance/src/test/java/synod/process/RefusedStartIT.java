@@ -20,6 +20,7 @@ import synod.storage.DataDirectory;
 
 /** A replica that cannot start says why in a line, and its exit code says whose fault it is. */
 @Tag("full")
+@Tag("tools")
 class RefusedStartIT {
   private static final int BAD_SETTINGS = 2;
   private static final int CANNOT_START = 3;

@@ -32,6 +32,7 @@ import synod.tools.console.remote.Daemon;
 
 /** {@code import} from a Redis Cluster of three masters. */
 @Tag("full")
+@Tag("tools")
 final class FollowingAClusterTest {
   private static final int COUNTERS = 20;
   private static final int OLD_KEYS = 300;

@@ -36,6 +36,7 @@ import synod.tools.transfer.copy.ImportSource;
 
 /** {@code import --follow} with real servers as sources. */
 @Tag("full")
+@Tag("tools")
 final class FollowingTest {
   private static final double SOME_SECONDS = 60;
   private static final String CHANGES =

@@ -23,6 +23,7 @@ import synod.tools.sim.spec.SpecTrace.Step;
 
 /** What the simulator's replicas do are steps of {@code Synod.tla}; what they do not do is none. */
 @Tag("slow")
+@Tag("protocol")
 class TraceSpecTest {
   private static final long TRACES = Long.getLong("spec.traces", 120);
   private static final int EVENTS = Integer.getInteger("spec.events", 400);

@@ -59,6 +59,7 @@ import redis.clients.jedis.resps.ScanResult;
  * at once, during the election.
  */
 @Tag("full")
+@Tag("libraries")
 @ExtendWith(SharedCluster.class)
 final class ApplicationsIT {
   /** The clients use this replica. */

@@ -26,6 +26,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * unless {@code -Dbacklog.heap=GIB} gives each replica more than 2 GiB.
  */
 @Tag("full")
+@Tag("limits")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class BacklogsIT {
   private static final int PATIENCE_MS = 180_000;

@@ -22,6 +22,7 @@ import redis.clients.jedis.Jedis;
  * its jobs in database 0. Both have a password for the master and none for the sentinels.
  */
 @Tag("full")
+@Tag("libraries")
 final class DjangoAndCeleryIT {
   private static final Path SHOP = Programs.SOURCES.resolve("python/shop.py");
   private static final List<Integer> REPLICAS = List.of(1, 2, 3);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledged write is lost.
  */
 @Tag("full")
+@Tag("libraries")
 @Tag("alone")
 @ExtendWith(SharedCluster.class)
 final class FollowTheLeaderIT {

@@ -28,6 +28,7 @@ import synod.fixtures.Tools;
  * docs/haproxy.cfg}. Each fault lasts until all programs have gone on, so no duration is asserted.
  */
 @Tag("full")
+@Tag("libraries")
 final class OneAddressIT {
   private static final Path DOCS = Programs.HOME.resolve("docs");
   private static final String PAGE = "use/one-address.md";

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link FollowTheLeaderIT} for Predis, which needs replicas with other settings. */
 @Tag("full")
+@Tag("libraries")
 @Tag("alone")
 final class PredisIT {
   private static final int SENTINEL_OFFSET = 1;

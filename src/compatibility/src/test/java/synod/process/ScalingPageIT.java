@@ -22,6 +22,7 @@ import synod.fixtures.Tools;
 
 /** Runs the programs of {@code docs/use/scaling.md} against two clusters of one replica each. */
 @Tag("full")
+@Tag("libraries")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ScalingPageIT {
   private static final Pattern BLOCK = Pattern.compile("(?s)```\\w+\n(.*?)```");

@@ -16,6 +16,7 @@ import synod.process.clients.WatchedStorage;
 
 /** Three instances of a Spring Boot application have the same job. One of them does it. */
 @Tag("full")
+@Tag("libraries")
 @ExtendWith(SharedCluster.class)
 final class ScheduledJobIT {
   private static final int RUNS = 20;

@@ -21,6 +21,7 @@ import synod.fixtures.Tools;
  * default timeouts, so a busy machine may repeat a job: {@link QueuesIT} counts the repeats.
  */
 @Tag("full")
+@Tag("libraries")
 final class SidekiqIT {
   private static final Path PAGES = Programs.HOME.resolve("docs/use");
   private static final Pattern SETTINGS = Pattern.compile("(?s)```ruby\n(.*?)```");

@@ -41,6 +41,7 @@ import synod.testing.TestStore;
 
 /** The Java libraries wait for entries, and understand the replies about streams and groups. */
 @Tag("full")
+@Tag("libraries")
 final class StreamsOfLibrariesIT {
   private static final int PATIENCE_S = 60;
   private static final Map<String, String> JOB = Map.of("send", "mail");

@@ -13,6 +13,7 @@ import org.redisson.api.WorkerOptions;
 
 /** Redisson relies on the answer of {@code PUBLISH}. Its clients use different replicas. */
 @Tag("full")
+@Tag("libraries")
 @ExtendWith(SharedCluster.class)
 final class SubscribersIT {
   @Test

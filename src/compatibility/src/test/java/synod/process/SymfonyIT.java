@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Symfony's cache with tags overflows a cache that has the default policy. */
 @Tag("full")
+@Tag("libraries")
 final class SymfonyIT {
   private static final String PROGRAM = Programs.SOURCES.resolve("php/tags.php").toString();
 

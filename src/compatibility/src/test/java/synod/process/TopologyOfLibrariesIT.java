@@ -29,6 +29,7 @@ import redis.clients.jedis.RedisSentinelClient;
 
 /** Libraries whose picture of the replicas matters beyond the leader. Replica 1 leads three. */
 @Tag("full")
+@Tag("libraries")
 @ExtendWith(SharedCluster.class)
 final class TopologyOfLibrariesIT {
   private Processes processes;

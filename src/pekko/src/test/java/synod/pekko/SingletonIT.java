@@ -32,6 +32,7 @@ import synod.testing.TestStore;
 
 /** Two members of a Pekko cluster, with the configuration of the manual. */
 @Tag("full")
+@Tag("libraries")
 @ExtendWith(SynodExtension.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SingletonIT {

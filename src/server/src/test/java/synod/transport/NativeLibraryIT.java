@@ -15,6 +15,7 @@ import synod.fixtures.Tools;
 
 /** A process without a home, whose temporary directory is mounted {@code noexec}. */
 @Tag("full")
+@Tag("limits")
 final class NativeLibraryIT {
   private static final String START =
       """

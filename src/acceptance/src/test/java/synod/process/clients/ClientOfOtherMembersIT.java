@@ -23,6 +23,7 @@ import synod.process.Threads;
 
 /** A Java client outlives all replicas that it was given. */
 @Tag("full")
+@Tag("libraries")
 final class ClientOfOtherMembersIT {
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final List<Integer> GIVEN = List.of(1, 2, 3);

@@ -30,6 +30,7 @@ import synod.process.Program;
  * leader is cut off, and two are killed.
  */
 @Tag("full")
+@Tag("libraries")
 final class FairLockIT {
   private static final String LOCK = "fair";
   private static final int WAITERS = 50;

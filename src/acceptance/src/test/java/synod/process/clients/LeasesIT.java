@@ -20,6 +20,7 @@ import synod.process.Processes;
 
 /** A leader is stopped by a signal while it has a lease, and wakes when another one has written. */
 @Tag("full")
+@Tag("protocol")
 final class LeasesIT {
   private static final List<Integer> THREE = List.of(1, 2, 3);
 

@@ -16,6 +16,7 @@ import synod.process.clients.WatchedStorage.Paused;
 
 /** A leader is paused until another one has taken over. */
 @Tag("full")
+@Tag("protocol")
 final class PausedLeaderIT {
   /** It looks before its first step after the pause. So the storage has nothing to refuse. */
   @Test

@@ -31,6 +31,7 @@ import synod.process.clients.WatchedStorage.Paused;
  * Synod its singleton never works twice: no write to the storage has to be refused.
  */
 @Tag("full")
+@Tag("protocol")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SplitClusterIT {
   private static final int MEMBERS = 4;

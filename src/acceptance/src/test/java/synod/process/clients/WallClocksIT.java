@@ -27,6 +27,7 @@ import synod.process.Processes;
  * not hours later, whichever replica leads, and while a clock is corrected.
  */
 @Tag("full")
+@Tag("protocol")
 class WallClocksIT {
   private static final long HOUR = 3_600;
   private static final long TEN_YEARS = 315_360_000;

@@ -20,6 +20,7 @@ import synod.process.Processes;
 
 /** The console explains what five processes did and what was done to them. */
 @Tag("full")
+@Tag("tools")
 class ExplainIT {
   private final Processes processes = new Processes();
 

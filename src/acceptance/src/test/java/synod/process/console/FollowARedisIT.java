@@ -28,6 +28,7 @@ import synod.process.Processes;
 
 /** Programs move from a Redis to a cluster while they work, through faults on both sides. */
 @Tag("full")
+@Tag("tools")
 class FollowARedisIT {
   private static final List<Integer> THREE = List.of(1, 2, 3);
   private static final int COUNTERS = 10;

@@ -42,6 +42,7 @@ import synod.process.ClassArchive;
 
 /** run-cluster.sh in a copy of the checkout, in a directory whose name has a space. */
 @Tag("full")
+@Tag("tools")
 class LauncherIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
 

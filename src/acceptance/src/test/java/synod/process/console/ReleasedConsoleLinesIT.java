@@ -14,6 +14,7 @@ import synod.process.Processes;
 
 /** The lines of 0.4.0 that need a disk, a configuration file, a Redis or the launcher. */
 @Tag("full")
+@Tag("tools")
 class ReleasedConsoleLinesIT {
   private static final String PRINTS_ITS_ARGUMENTS =
       "#!/bin/sh\nprintf launcher; printf ' [%s]' \"$@\"\n";

@@ -19,6 +19,7 @@ import synod.process.Processes;
 
 /** The live view in a real terminal, which tmux is: keys go in, and what stands there is read. */
 @Tag("full")
+@Tag("tools")
 class TopIT {
   private static final Pattern SERVING =
       Pattern.compile("serving: leader (\\d), quorum (\\d) of 3");

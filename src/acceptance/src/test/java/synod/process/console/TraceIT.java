@@ -35,6 +35,7 @@ import synod.tools.diagram.Merge;
 
 /** A trace of three processes: every arrow has two ends, and they match. */
 @Tag("full")
+@Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TraceIT {

@@ -29,6 +29,7 @@ import synod.tools.console.shell.HelpTable;
  * Rule 38: the launcher and the console act only on a line that they have understood as a whole.
  */
 @Tag("full")
+@Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WholeLineIT {
   /** Complete lines, which would act. A command that is missing here runs without arguments. */

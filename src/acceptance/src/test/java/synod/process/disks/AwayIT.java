@@ -22,6 +22,7 @@ import synod.process.Writers;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("disks")
 @Tag("alone")
 class AwayIT {
   private static final int MEBIBYTES = Integer.getInteger("away.mebibytes", 24);

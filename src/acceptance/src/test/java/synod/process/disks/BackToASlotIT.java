@@ -29,6 +29,7 @@ import synod.process.Writers;
 
 /** A FLUSHALL by mistake is found with {@code backups}, and undone by the commands it prints. */
 @Tag("full")
+@Tag("disks")
 class BackToASlotIT {
   private static final List<Integer> THREE = List.of(1, 2, 3);
   private static final int ENOUGH = 100;

@@ -33,6 +33,7 @@ import synod.tools.offline.directories.BackupRestore;
 
 /** An operator gives a replica the wrong disk. No two histories mix, and there is a way back. */
 @Tag("full")
+@Tag("disks")
 class IdentityIT {
   private static final List<Integer> THREE = List.of(1, 2, 3);
 

@@ -27,6 +27,7 @@ import synod.process.Stores;
  * it, as a curve and in {@code target/away.csv}.
  */
 @Tag("full")
+@Tag("disks")
 class LongAwayIT {
   private static final int SLOTS = Integer.getInteger("away.slots", 100_000);
   private static final int KEYS = Integer.getInteger("away.keys", Math.max(50_000, SLOTS / 10));

@@ -26,6 +26,7 @@ import synod.process.Writers;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("disks")
 class ReadmitIT {
   private static final int MEBIBYTES = 8;
   private static final int ENOUGH = 20;

@@ -25,6 +25,7 @@ import synod.process.ReleasedCluster;
 
 /** Recovers on one machine, as {@code docs/operate/recovery.md} says. */
 @Tag("full")
+@Tag("disks")
 class RecoverIT {
   private static final int ENOUGH = 300;
   private static final int NOT_SERVING = 2;

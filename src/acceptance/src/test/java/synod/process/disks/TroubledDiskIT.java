@@ -29,6 +29,7 @@ import synod.process.Stores;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("disks")
 class TroubledDiskIT {
   private static final int MEBIBYTES = 256;
   private static final int ENOUGH = 100;

@@ -47,6 +47,7 @@ import synod.process.Processes;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("limits")
 class ExtremeCommandsIT {
   private static final List<Integer> THREE = List.of(1, 2, 3);
   private static final long SEED = Long.getLong("extreme.seed", 1);

@@ -18,6 +18,7 @@ import synod.process.Lone;
 
 /** Idle clients must not take the files that a replica needs for its disk and its links. */
 @Tag("full")
+@Tag("limits")
 class FewFilesIT {
   private static final int FILES = 256;
   private static final int CLIENTS = 400;

@@ -30,6 +30,7 @@ import synod.process.Processes;
  * -Dheap.shapes} is a pattern for the names of the shapes.
  */
 @Tag("full")
+@Tag("limits")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FullHeapIT {
   private static final String MACHINE = System.getProperty("heap.machine", "");

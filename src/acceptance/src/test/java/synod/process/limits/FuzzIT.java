@@ -32,6 +32,7 @@ import synod.fixtures.Stranger;
  * src/acceptance/src/test/resources/fuzz}, where FuzzInputsTest tries it again.
  */
 @Tag("full")
+@Tag("limits")
 class FuzzIT {
   private static final int SECONDS = Integer.getInteger("fuzz.seconds", 0);
   private static final int HANG_SECONDS = 60;

@@ -43,6 +43,7 @@ import synod.server.RawClient;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("limits")
 @Tag("soak")
 class HabitsIT {
   private static final int SCALE = Integer.getInteger("habits.scale", 1);

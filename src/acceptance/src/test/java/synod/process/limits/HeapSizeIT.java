@@ -17,6 +17,7 @@ import synod.process.Processes;
 
 /** How the heap of a process grows and shrinks with the flags of the launcher. */
 @Tag("full")
+@Tag("limits")
 class HeapSizeIT {
   private static final int REPLICA = 1;
 

@@ -36,6 +36,7 @@ import synod.process.Lone;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("limits")
 class OverloadIT {
   private static final int MIB = 1 << 20;
   private static final long PATIENCE_MS = 10_000;

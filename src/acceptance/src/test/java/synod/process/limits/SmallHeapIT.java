@@ -20,6 +20,7 @@ import synod.process.Processes;
 import synod.process.ReplicaProcess;
 
 @Tag("full")
+@Tag("limits")
 class SmallHeapIT {
   private static final int KEYS = 180;
 

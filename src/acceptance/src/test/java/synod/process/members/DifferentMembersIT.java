@@ -20,6 +20,7 @@ import synod.process.Processes;
  * on its data, and does not talk to the others on an empty directory.
  */
 @Tag("full")
+@Tag("protocol")
 class DifferentMembersIT {
   private static final int CANNOT_START = 3;
   private static final List<Integer> THREE = List.of(1, 2, 3);

@@ -29,6 +29,7 @@ import synod.tools.offline.directories.BackupReader;
  * lists the replicas 1 to 5, in this order.
  */
 @Tag("full")
+@Tag("protocol")
 class MemberMistakesIT {
   private static final int LINK_PORT = 2;
 

@@ -31,6 +31,7 @@ import synod.tools.console.remote.Address;
 
 /** A replica returns at another address, and its name leads there, as in Kubernetes. */
 @Tag("full")
+@Tag("protocol")
 @Tag("alone")
 class MovedReplicaIT {
   private static final String NAME = "synod-%d.synod.test";

@@ -23,6 +23,7 @@ import synod.process.ClassArchive;
  * reached from elsewhere. The script {@code translated-addresses.sh} has the map.
  */
 @Tag("full")
+@Tag("protocol")
 class TranslatedAddressesIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final String ANNOUNCED = "198\\.51\\.100\\.1 (600[123])";

@@ -30,6 +30,7 @@ import synod.fixtures.Tools;
 
 /** What {@code mvn deploy} gives to other projects. */
 @Tag("full")
+@Tag("tools")
 class ArtifactsIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final Path PROJECTS = HOME.resolve("src/acceptance/src/test/resources");

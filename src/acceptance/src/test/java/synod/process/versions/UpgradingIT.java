@@ -20,6 +20,7 @@ import synod.process.ReleasedCluster;
  * Types the commands of {@code docs/operate/upgrading.md}, on what earlier versions have stored.
  */
 @Tag("full")
+@Tag("disks")
 class UpgradingIT {
   private final OperatorPages pages = new OperatorPages();
 

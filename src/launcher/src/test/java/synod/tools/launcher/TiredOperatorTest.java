@@ -19,6 +19,7 @@ import synod.tools.offline.OperatorDirectory;
  * WriteLedger} has the rules. {@code -Doperator.seeds=N} tries more days.
  */
 @Tag("full")
+@Tag("disks")
 class TiredOperatorTest {
   private static final int SEEDS = Integer.getInteger("operator.seeds", 20);
   private static final int TASKS = 10;

@@ -33,6 +33,7 @@ import synod.transport.Sockets;
  * The servers run in a network namespace of their own, and the clients in a second one.
  */
 @Tag("full")
+@Tag("limits")
 final class VanishingClientsIT {
   private static final String SERVER = "10.0.0.1";
 

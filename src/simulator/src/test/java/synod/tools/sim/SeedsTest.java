@@ -39,11 +39,23 @@ import synod.tools.sim.world.SimulatedReplica;
  */
 class SeedsTest {
   private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
+  private static final long FIRST_SEEDS = 250;
   private static final long FRESH = Long.getLong("sim.fresh", 10);
   private static final int THREADS = 2;
 
   @Test
   @Tag("slow")
+  void noFaultBreaksAnInvariantWithTheFirstSeeds() throws InterruptedException {
+    Campaign campaign = new Campaign(1, FIRST_SEEDS);
+
+    run(campaign);
+
+    assertEquals(FIRST_SEEDS, campaign.runs());
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("protocol")
   void noFaultBreaksAnInvariantAndAHealedQuorumServesAll() throws InterruptedException {
     Campaign campaign = new Campaign(1, SEEDS);
 

@@ -27,6 +27,7 @@ import synod.fixtures.ProcessorBudget;
  * -Dbugs.all-seeds=true} goes on after the first catch, and prints all seeds that catch a bug.
  */
 @Tag("slow")
+@Tag("protocol")
 class BugsTest {
   private static final String ONLY = System.getProperty("bugs.only", "");
   private static final boolean ALL_SEEDS = Boolean.getBoolean("bugs.all-seeds");
