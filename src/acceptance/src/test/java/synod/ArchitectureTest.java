@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Rules;
 import synod.commands.legacy.ByLevel;
@@ -46,6 +47,7 @@ import synod.ring.Elector;
 import synod.store.KvStateMachine;
 
 /** The arrows of the house, and what pure means. */
+@Tag("slow")
 class ArchitectureTest {
   private static final List<Path> SOURCES = Sources.roots();
 

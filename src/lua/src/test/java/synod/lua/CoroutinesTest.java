@@ -98,6 +98,7 @@ final class CoroutinesTest {
   }
 
   @Test
+  @Tag("slow")
   void anErrorGivesTheDepthOfItsCoroutineBack() {
     String script =
         "local deepest local function f(n) deepest = n return 1 + f(n + 1) end pcall(f, 1) local"

@@ -42,6 +42,7 @@ class NumeralsTest {
   }
 
   @Test
+  @Tag("slow")
   void aTextIsReadAsTheNearestNumber() {
     for (int i = 0; i < MANY; i++) {
       String text = new BigDecimal(number(4 * i + 1)).round(new MathContext(14)).toPlainString();

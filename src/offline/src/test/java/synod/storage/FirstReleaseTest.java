@@ -59,6 +59,7 @@ class FirstReleaseTest {
   }
 
   @Test
+  @Tag("full")
   void itsLogGivesTheSameStateAsThen() throws IOException {
     try (DataDirectory data = DataDirectory.open(home.resolve("data"), OWNER)) {
       assertEquals(List.of(), data.notes());
@@ -68,6 +69,7 @@ class FirstReleaseTest {
   }
 
   @Test
+  @Tag("full")
   void itsBackupIsRestored() throws IOException {
     BackupRestore backup = BackupRestore.read(home.resolve("backup"));
     Path restored = home.resolve("restored");

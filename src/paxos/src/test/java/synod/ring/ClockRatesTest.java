@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,6 +121,7 @@ class ClockRatesTest {
     "1.015, 0, 2, 35000",
     "1.02, 100, 20, 150000"
   })
+  @Tag("slow")
   void noticesAClockBeyondTheBoundAndItsReturn(double rate, long delay, long jitter, long ms) {
     for (long seed = 0; seed < SEEDS; seed++) {
       Link link = new Link(seed);
@@ -142,6 +144,7 @@ class ClockRatesTest {
   }
 
   @Test
+  @Tag("slow")
   void delaysPausesAndCutsRaiseNoAlarm() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Link link = new Link(seed);

@@ -189,6 +189,7 @@ class BackupHistoryTest {
   }
 
   @Test
+  @Tag("full")
   void eachFlippedByteIsFound() throws IOException {
     snapshot(1);
     Path log = log(2, 5, "k");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
@@ -15,6 +16,7 @@ import synod.tools.sim.script.WorldSettings;
  * is about 3 % above the measured value. {@code src/benchmarks/run.sh counts java} shows which
  * methods allocate.
  */
+@Tag("full")
 final class AllocationTest extends SimulatedFixture {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final String VALUE = "v".repeat(100);

@@ -47,6 +47,7 @@ class GlobTest {
   }
 
   @Test
+  @Tag("slow")
   void anyNumberOfUsualTextsIsSearched() {
     Glob pattern = new Glob(Bytes.utf8("*:[a-z]*9"));
 

@@ -95,6 +95,7 @@ class OverfullStoreTest {
 
   @ParameterizedTest
   @EnumSource(names = {"RESERVE", "FULL"})
+  @Tag("slow")
   void newWorkersEmptyAStoreThatIsMerelyFull(Room room) {
     call(room, "xreadgroup group g new streams s >");
     assertEquals(1500, pending());

@@ -192,6 +192,7 @@ final class ScansTest {
 
   @ParameterizedTest
   @CsvSource({"SCRIPT, SCRIPT", "SCRIPT, TRAVELLER", "CLIENT, CLIENT"})
+  @Tag("slow")
   void aCursorOutlivesItsNameAndManyNewerCursors(Caller begins, Caller continues) {
     add(2000);
     Page first = scan(begins, "0", 2);
@@ -205,6 +206,7 @@ final class ScansTest {
   }
 
   @Test
+  @Tag("slow")
   void aLostScanMakesOneMorePassInPages() {
     add(10_000);
 
@@ -216,6 +218,7 @@ final class ScansTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void largeValuesMakeNoPageTooLargeForAReply(boolean isSecondPass) {
     String value = "v".repeat(90_000);
     IntStream.range(0, 120).forEach(i -> state.call("hset c " + name(i) + " " + value));
@@ -233,6 +236,7 @@ final class ScansTest {
   }
 
   @Test
+  @Tag("slow")
   void theStateKeepsABoundedNumberOfCursorsAndNoneOfAFinishedLoop() {
     add(18_000);
     String loop = "local~c~=~'0'~repeat~c~=~redis.call('scan',c)[1]~until~c~==~'0'~return~1";

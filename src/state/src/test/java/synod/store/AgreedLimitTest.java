@@ -216,6 +216,7 @@ class AgreedLimitTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bitop not k# k#", "getex k#", "set k# x", "delifeq k# x"})
+  @Tag("slow")
   void aSlotHoldsNoMoreThanTheHeapHasLeft(String request) {
     slot(40, i -> call("setrange k" + i + " 1000000 x"));
     announce(1, 50 * MIB, 128 * MIB);
@@ -245,6 +246,7 @@ class AgreedLimitTest {
   }
 
   @Test
+  @Tag("slow")
   void aCommandThatIsCrowdedOutOfItsSlotTakesEffectOnce() {
     slot(40, i -> call("setrange k" + i + " 1000000 x"));
     announce(1, 50 * MIB, 128 * MIB);
@@ -349,6 +351,7 @@ class AgreedLimitTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlotDeletesOnlyAFewLongMembersOfADeletedKey() {
     announce(1, 100 * MIB, 1024 * MIB);
     for (int i = 0; i < 40; i++) {

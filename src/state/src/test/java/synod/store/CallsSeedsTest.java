@@ -124,6 +124,7 @@ class CallsSeedsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13, 14})
+  @Tag("slow")
   void theEventsOfTheSlotsMakeUpTheState(long seed) {
     RandomCalls calls = new RandomCalls(seed);
     Watcher watcher = new Watcher();

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ final class LargeCommandsTest {
     "zadd c, @ m#, 6000, zrem c, m#, 6000, zrange c 0 -1 withscores",
     "lpush c, i@, 12000, unlink, c, 1, lrange c 0 -1",
   })
+  @Tag("slow")
   void manyArgumentsDoWhatFewAtATimeDo(
       String add,
       String added,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -129,6 +130,7 @@ class MergeTest {
   }
 
   @Test
+  @Tag("full")
   void mergesAHundredThousandEntries() {
     assertEquals(100_000, Merge.of(repeated(100_000)).size());
   }

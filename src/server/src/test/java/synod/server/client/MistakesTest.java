@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.client.Access;
 import synod.client.NotDoneException;
@@ -21,6 +22,7 @@ final class MistakesTest extends ClientFixture {
   }
 
   @Test
+  @Tag("full")
   void aWrongPasswordEndsAWaitAndIsNamed() {
     SynodClient own = connect(settings().withAccess(Access.OPEN.withLogin("ann", "wrong")));
 

@@ -106,6 +106,7 @@ class LogTest extends JournalContractTest {
 
   /** The kernel must not write more than the pages that a small group has touched. */
   @Test
+  @Tag("full")
   void aSmallGroupWritesFewPages() throws IOException {
     Path counters = Path.of("/proc/self/io");
     assumeTrue(Files.isReadable(counters), "no count of the written bytes here");

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -214,6 +215,7 @@ class PayloadsTest {
 
   /** Whatever arrives is a value, or an error that a client gets. */
   @Test
+  @Tag("slow")
   void damagedPayloadsAreErrors() throws IOException {
     Random random = new Random(1);
     int values = 0;
@@ -261,6 +263,7 @@ class PayloadsTest {
 
   /** A list of 800 strings with 100 KB each, in a payload of 1 MB. */
   @Test
+  @Tag("slow")
   void aPayloadCannotGrowWithoutBounds() {
     int references = 378;
     byte[] string = new byte[8 + 2 + 3 * references];

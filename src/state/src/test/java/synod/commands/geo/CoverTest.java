@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the cells of a search with a test of every position. */
@@ -13,6 +14,7 @@ final class CoverTest {
   private final SplittableRandom random = new SplittableRandom(1);
 
   @Test
+  @Tag("slow")
   void theCellsHoldEachPositionOfAnAreaOnce() {
     int inside = 0;
     for (int i = 0; i < 3000; i++) {

@@ -246,6 +246,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void aStoreThatIsFullTakesWritesAsSoonAsItsCacheIsNamed() {
     state.limitTo(2 * LIMIT);
     state.writeAll(1, "set page:# 1", 25_000);
@@ -262,6 +263,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void theElementsOfAnEvictedKeyCountAsFreeWhileLaterSlotsDeleteThem() {
     state.addCache(1, "", 0);
     state.writeAll(1, "hset large field:# 1", 20_000);
@@ -369,6 +371,7 @@ class EvictionTest {
   }
 
   @Test
+  @Tag("slow")
   void aFlushedCacheMakesRoomAtOnce() {
     state.limitTo(2 * LIMIT);
     state.write(0, "set job 1");
@@ -622,6 +625,7 @@ class EvictionTest {
     "VOLATILE_RANDOM,     false, false,   true,    false",
     "ALLKEYS_RANDOM,      false, false,   false,   false"
   })
+  @Tag("slow")
   void eachPolicyKeepsItsKeys(
       EvictionPolicy policy, boolean read, boolean changed, boolean lasting, boolean soon) {
     state.limitTo(LIMIT / 8);
@@ -696,6 +700,7 @@ class EvictionTest {
 
   @ParameterizedTest
   @CsvSource({"ex 1000, OK", "keepttl, OOM"})
+  @Tag("slow")
   void aFullStoreTakesWritesUntilAPolicyHasSeenAllKeys(String lifetime, String inTheEnd) {
     state.limitTo(2 * LIMIT);
     state.writeAll(0, "set job:# 1", 10_000);

@@ -151,6 +151,7 @@ class TagsTest {
 
   /** The tags come first in the order of the names, in which a new cache counts its keys. */
   @Test
+  @Tag("slow")
   void aCacheThatStillCountsItsKeysEvictsNoTag() {
     state.limitTo(10 << 20);
     state.writeAll(1, "sadd a# item", 3 * Quota.KEYS_OF_SLOT);

@@ -121,6 +121,7 @@ class CommandLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void norDoThoseOfManyGateways() {
     List<Answer> answers = state.applyFromManyGateways(twentyLargeReplies());
 

@@ -21,6 +21,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -125,6 +126,7 @@ class ComplexityTest {
   }
 
   @Test
+  @Tag("slow")
   void soItDoesAfterManyChangesInItsSlot() throws IOException {
     SMALL_STORE.removeAQuarter();
     LARGE_STORE.removeAQuarter();

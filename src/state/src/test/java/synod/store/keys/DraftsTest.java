@@ -137,6 +137,7 @@ final class DraftsTest {
         "bitop xor t s0 s1",
         "bitop or s0 s0 s1"
       })
+  @Tag("slow")
   void thirtyChangesOfLargeStringsFitIntoOneTransaction(String requests) {
     var limits = new CommandLimits(2_500_000, 1 << 20, 16 << 20);
     state.apply(

@@ -9,6 +9,7 @@ import static synod.store.StateMachineFixture.shown;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
 import synod.paxos.ReplicaId;
@@ -66,6 +67,7 @@ class ManyHandOversTest {
   }
 
   @Test
+  @Tag("slow")
   void laterSlotsHandOverTheRestAlsoAfterARestart() {
     releaseMoreThanASlotHasMemoryFor();
 
@@ -79,6 +81,7 @@ class ManyHandOversTest {
   }
 
   @Test
+  @Tag("slow")
   void theBacklogEndsIfTheWaitersHaveExpired() {
     releaseMoreThanASlotHasMemoryFor();
 

@@ -64,6 +64,7 @@ class StoredListTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
   void isAsAListOfJava(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 1; i <= 3_000; i++) {

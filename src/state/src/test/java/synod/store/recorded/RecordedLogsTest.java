@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,8 +47,18 @@ class RecordedLogsTest {
         .toList();
   }
 
+  static Stream<Integer> earlierLevels() {
+    return levels().stream().filter(level -> level < NEWEST_RECORDED);
+  }
+
+  @Test
+  void theNewestRecordedLevelHasItsAnswersChargesAndChecksums() {
+    aReleasedLevelHasItsAnswersChargesAndChecksums(NEWEST_RECORDED);
+  }
+
   @ParameterizedTest
-  @MethodSource("levels")
+  @MethodSource("earlierLevels")
+  @Tag("slow")
   void aReleasedLevelHasItsAnswersChargesAndChecksums(int level) {
     List<String> differences =
         RecordedLog.read(RecordedLog.fileOf(level)).parallelStream()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -133,6 +134,7 @@ class CostOfPagesTest {
   /** Copying one of the strings would take more steps than the limit. */
   @ParameterizedTest
   @MethodSource("smallChanges")
+  @Tag("slow")
   void aTransactionChangesAllStringsOfAStoreAndTheHistoryStays(String change) {
     fill(40_000);
     history.limitTo(2 << 20);

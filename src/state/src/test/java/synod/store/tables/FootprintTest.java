@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class FootprintTest {
 
   /** The tree grows to three levels, and shrinks again. */
   @Test
+  @Tag("slow")
   void aRangeCountsForExactlyItsRecordsAfterEachKindOfChange() {
     for (int pass = 0; pass < 40; pass++) {
       tables.freeze();

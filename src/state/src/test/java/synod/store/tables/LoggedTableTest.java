@@ -154,6 +154,7 @@ class LoggedTableTest {
   }
 
   @Test
+  @Tag("slow")
   void aCutChangesEachLeafOnceAndAViewKeepsItsRecords() {
     for (int i = 0; i < 30_000; i++) {
       put(i, 0);

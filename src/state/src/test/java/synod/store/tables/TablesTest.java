@@ -114,6 +114,7 @@ class TablesTest {
   /** The leaves of a snapshot come early if they changed while it was made. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("slow")
   void isTheSameFromItsLeavesInAnyOrder(long seed) {
     random = new Random(seed);
     int largest = List.of(4, 200, 9_000).get(random.nextInt(3));
@@ -150,6 +151,7 @@ class TablesTest {
   /** A replica that was just below {@code store.max-memory} must not be above it after a start. */
   @ParameterizedTest
   @ValueSource(ints = {0, 14, 40, 100})
+  @Tag("slow")
   void aCopyOfFullLeavesTakesNoMoreMemory(int valueBytes) {
     for (int i = 0; i < 20_000; i++) {
       put(bytes(String.format(Locale.ROOT, "%09d", i)), Bytes.of(new byte[valueBytes]));
@@ -218,6 +220,7 @@ class TablesTest {
   /** As eviction leaves a cache whose names are numbers. A reader keeps the state before. */
   @ParameterizedTest
   @ValueSource(ints = {3, 20, 1000})
+  @Tag("slow")
   void theFewRecordsThatStayOfManyTakeAboutTheirFootprint(int oneIn) {
     List<Bytes> keys = new ArrayList<>();
     for (int i = 100_000; i < 130_000; i++) {
@@ -260,6 +263,7 @@ class TablesTest {
 
   /** The expiry index is a queue: new entries come last, and old ones are deleted first. */
   @Test
+  @Tag("slow")
   void aQueueDoesNotGrowTheTree() {
     for (int i = 0; i < 50_000; i++) {
       put(bytes(String.format(Locale.ROOT, "%09d", i)), Bytes.EMPTY);
@@ -314,6 +318,7 @@ class TablesTest {
   /** If each value fills a leaf, each key stands in an inner node. Else they share leaves. */
   @ParameterizedTest
   @CsvSource({"1, 2048", "2, 2048", "3, 2048", "4, 500", "5, 100", "6, 0"})
+  @Tag("slow")
   void findsSimilarKeys(long seed, int valueBytes) {
     random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {
@@ -411,6 +416,7 @@ class TablesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("slow")
   void frozenTablesAndFrozenLeavesShareATree(long seed) {
     random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {
