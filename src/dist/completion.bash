@@ -8,24 +8,32 @@ _synod() {
   done
   COMPREPLY=()
   if [ "$COMP_CWORD" -eq 1 ]; then
-    mapfile -t COMPREPLY < <(compgen -W "${table[*]%%:*} --help --version" -- "$word")
+    _synod_offer < <(compgen -W "${table[*]%%:*} --help --version" -- "$word")
   elif [ "${COMP_WORDS[1]}" = help ]; then
-    mapfile -t COMPREPLY < <(compgen -W "${table[*]%%:*} environment" -- "$word")
+    _synod_offer < <(compgen -W "${table[*]%%:*} environment" -- "$word")
   elif [[ $word == -* ]]; then
-    mapfile -t COMPREPLY < <(compgen -W "${takes//,/ }" -- "$word")
+    _synod_offer < <(compgen -W "${takes//,/ }" -- "$word")
   elif [[ $takes == *FILE,* ]]; then
-    compopt -o default
+    compopt -o default 2>/dev/null || _synod_offer < <(compgen -f -- "$word")
   elif [[ $takes == *N,* ]]; then
     home=$(dirname "$(dirname "$(readlink -f "$(type -P "${COMP_WORDS[0]}")")")")
     configuration=${SYNOD_CONF:-$home/conf/synod.conf}
     # Digits only, so that no text of the file is ever run.
-    mapfile -t COMPREPLY < <(
+    _synod_offer < <(
       sed 's/#.*//; s|//.*||' "$configuration" 2>/dev/null |
         grep -oE '(^|[^a-z-])id *[=:] *[0-9]+' | grep -oE '[0-9]+$' |
         grep -- "^${word//[^0-9]/x}"
     )
   else
-    mapfile -t COMPREPLY < <(compgen -W "${takes//,/ }" -X '-*' -- "$word")
+    _synod_offer < <(compgen -W "${takes//,/ }" -X '-*' -- "$word")
   fi
+}
+
+# Offers each line of the input. The bash of macOS has no mapfile.
+_synod_offer() {
+  local line
+  while IFS= read -r line; do
+    COMPREPLY+=("$line")
+  done
 }
 complete -F _synod synod
