@@ -31,7 +31,7 @@ find_java() {
   else
     version=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')
   fi
-  [ -n "$version" ] || die "cannot tell the version of $java"
+  [ -n "$version" ] || die "cannot tell the version of $java: install a JDK 17 or newer, or set JAVA_HOME"
   [ "$version" -ge 17 ] || die "$java is Java $version; Synod needs 17 or newer: set JAVA_HOME"
 }
 

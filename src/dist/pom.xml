@@ -135,6 +135,8 @@
                   <mainClass>synod.tools.launcher.Main</mainClass>
                   <manifestEntries>
                     <Automatic-Module-Name>synod</Automatic-Module-Name>
+                    <!-- For JLine. Since JDK 22, "java -jar" would warn of its native code. -->
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Class-Path>${libraries}</Class-Path>
                   </manifestEntries>
                 </transformer>

@@ -29,12 +29,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Rules;
 import synod.commands.legacy.ByLevel;
 import synod.fixtures.Sources;
@@ -85,6 +89,7 @@ class ArchitectureTest {
   private static final Map<String, List<String>> MAY_USE =
       Map.ofEntries(
           entry("tls"),
+          entry("system"),
           entry("client", "tls"),
           entry("lease", "client"),
           entry("akka", "client", "lease"),
@@ -97,17 +102,18 @@ class ArchitectureTest {
           entry("commands", "lua"),
           entry("acl", "commands"),
           entry("store", "heap", "paxos", "commands", "acl"),
-          entry("transport", "paxos", "tls", "heap"),
+          entry("transport", "system", "paxos", "tls", "heap"),
           entry("gateway", "paxos", "commands", "store", "heap"),
           entry("waiting", "paxos", "commands", "store", "gateway"),
           entry("subscribers", "paxos", "commands", "store"),
           entry("config", "heap", "paxos", "store", "gateway"),
           entry("logging", "config"),
-          entry("storage", "heap", "paxos", "store"),
-          entry("backup", "paxos", "store", "storage", "diagnostics"),
+          entry("storage", "system", "heap", "paxos", "store"),
+          entry("backup", "system", "paxos", "store", "storage", "diagnostics"),
           entry("diagnostics", "paxos", "store"),
           entry(
               "replica",
+              "system",
               "heap",
               "paxos",
               "ring",
@@ -122,6 +128,7 @@ class ArchitectureTest {
               "diagnostics"),
           entry(
               "server",
+              "system",
               "heap",
               "paxos",
               "commands",
@@ -438,6 +445,38 @@ class ArchitectureTest {
   private static boolean knowsOfOtherThreads(Path source) throws IOException {
     String code = Files.readString(source).replaceAll("(?s)/\\*\\*.*?\\*/", "");
     return OF_SEVERAL_THREADS.matcher(code).find();
+  }
+
+  /** Each pattern finds a use of something that differs between operating systems. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          "os[.]name"|separatorChar|[.](cmd|exe)"     ; OperatingSystem
+          ExtendedOpenOption                         ; DirectIo
+          FileChannel[.]open[(](dir|folder|parent)\\w*[,)] ;
+          PosixFile|AclEntry|"unix:(mode|uid|gid)    ; FilePermissions
+          "unix:dev|No space left                    ; Disks
+          "kill -(?!9 a)|[.:]destroy\\b              ; Signals
+          sun[.]misc                                 ; HangupSignal
+          "sh",                                      ; Background Signals
+          allProcesses|"cmdline"|"ps",               ; ProcessTable
+          "(ss|lsof)",                               ; PortOwner
+          System[.]console|"synod[.](input|width)"   ; Terminal
+          """)
+  void eachDifferenceBetweenSystemsHasItsOwner(String use, @Nullable String owners)
+      throws IOException {
+    Pattern pattern = Pattern.compile(use);
+    Set<String> found = new TreeSet<>();
+    for (Path file : Sources.all()) {
+      if (pattern.matcher(Files.readString(file)).find()) {
+        found.add(file.toString().replaceAll(".*/synod/system/|[.]java$", ""));
+      }
+    }
+
+    assertEquals(Objects.toString(owners, ""), String.join(" ", found));
   }
 
   /** The simulator would prove little about a server whose roles were connected in another way. */

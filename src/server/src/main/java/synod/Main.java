@@ -20,6 +20,8 @@ import synod.logging.StandardStreams;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
 import synod.storage.DataDirectory;
+import synod.system.HangupSignal;
+import synod.system.Signals;
 import synod.tls.CertificateFileException;
 import synod.transport.TcpNetwork;
 
@@ -35,7 +37,7 @@ public final class Main {
   private static final StandardStreams STREAMS = StandardStreams.install();
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 25;
-  private static final int TERMINATED = 143;
+
   private static final int HUNG_UP = 129;
 
   /** So long a start waits for other replicas before the service manager hears that it is done. */
@@ -62,6 +64,7 @@ public final class Main {
     Optional.ofNullable(Long.getLong("synod.old-generation"))
         .ifPresent(ProcessHeap::growOldGenerationTo);
     HostAddress.lookUpOften();
+    Signals.acceptTermination();
     if (arguments.length != 2) {
       end(Exit.BAD_SETTINGS, "usage: synod.Main CONFIGURATION-FILE REPLICA-ID");
     }
@@ -147,7 +150,7 @@ public final class Main {
 
   /** Prints the reason for the end last, so that no other output hides it. */
   private static void close(Synod synod, Settings.Member self) {
-    haltLater(TERMINATED, "");
+    haltLater(Signals.TERMINATED, "");
     try {
       synod.close();
     } catch (RuntimeException e) {

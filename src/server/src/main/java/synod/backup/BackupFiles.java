@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import synod.storage.files.DurableFiles;
+import synod.system.FileSync;
 
 /**
  * The files of one history at one moment, by their names. Files of other names are ignored.
@@ -137,7 +137,7 @@ public record BackupFiles(
     } catch (FileAlreadyExistsException madeBefore) {
       return;
     }
-    DurableFiles.sync(history.resolve(".."));
+    FileSync.sync(history.resolve(".."));
   }
 
   /** Makes the folder of a history unless it exists, and records the name of its cluster there. */

@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Level;
-import synod.storage.files.DurableFiles;
+import synod.system.FileSync;
 
 /** Appends blocks to a new {@link LogFile}. After an error the caller must {@link #abandon} it. */
 public final class LogWriter implements AutoCloseable {
@@ -97,7 +97,7 @@ public final class LogWriter implements AutoCloseable {
       buffer.flush();
       channel.force(false);
       if (synced == 0) {
-        DurableFiles.sync(file.path().resolveSibling("."));
+        FileSync.sync(file.path().resolveSibling("."));
       }
       synced = written;
       forSynced = forWritten;

@@ -31,6 +31,7 @@ import synod.storage.log.LogBounds;
 import synod.storage.log.LogReader;
 import synod.storage.snapshots.SnapshotSchedule;
 import synod.store.KvStateMachine;
+import synod.system.DirectIo;
 
 /**
  * The data directory of a replica, open for one process. It owns all open files. After it is closed
@@ -353,7 +354,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Whether the file system can bypass the page cache, which may hide damage on the disk. */
   public boolean canReadDirectly() {
-    return DurableFiles.canReadDirectly(path.resolve(Identity.FILE));
+    return DirectIo.isSupported(path.resolve(Identity.FILE));
   }
 
   /** One line for each long task that is under way, such as a snapshot that is being loaded. */

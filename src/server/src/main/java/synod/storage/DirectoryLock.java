@@ -12,6 +12,7 @@ import java.util.Optional;
 import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.CloseStack;
+import synod.system.FileSync;
 
 /**
  * Keeps everybody else out of a data directory until it is closed. The operating system releases
@@ -94,7 +95,7 @@ public final class DirectoryLock implements AutoCloseable {
     } catch (OverlappingFileLockException e) {
       return false;
     } catch (IOException e) {
-      if (e instanceof AccessDeniedException && DurableFiles.isNeverOpen(path)) {
+      if (e instanceof AccessDeniedException && FileSync.isNeverOpen(path)) {
         return true;
       }
       throw DurableFiles.failure("lock", path, e);

@@ -1,4 +1,4 @@
-package synod;
+package synod.system;
 
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Handles SIGHUP. The JDK offers that only in {@code sun.misc} (JEP 260), which the compiler
  * refuses with {@code --release}.
  */
-final class HangupSignal {
+public final class HangupSignal {
   private static final long CHECK_MS = 500;
 
   /** The signal can arrive just before or just after the terminal closes. */
@@ -27,7 +27,10 @@ final class HangupSignal {
    * end} if a signal comes with the loss of the controlling terminal. A process that outlives its
    * terminal without a signal, as after {@code disown}, only reloads from then on.
    */
-  static void handle(Runnable reload, Runnable end) {
+  public static void handle(Runnable reload, Runnable end) {
+    if (OperatingSystem.IS_WINDOWS) {
+      return;
+    }
     AtomicLong lastSignal = new AtomicLong(System.nanoTime() - SAME_EVENT.toNanos());
     if (hasTerminal()) {
       Thread watch = new Thread(() -> watchTerminal(lastSignal, end), "synod-terminal");

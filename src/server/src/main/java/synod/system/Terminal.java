@@ -1,54 +1,35 @@
-package synod.tools.launcher;
+package synod.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
 import java.io.Console;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.util.Optional;
-import java.util.function.Predicate;
-import synod.base.UserText;
-import synod.tools.console.shell.Screen;
+import java.util.function.IntSupplier;
 
 /**
  * Whether a person reads and types. {@code run-cluster.sh} knows, and says so by two properties:
  * {@code synod.input} is set for a terminal, {@code synod.width} is the width of a terminal that
  * shows the output.
  */
-final class Terminal {
+public final class Terminal {
   private Terminal() {}
 
   /** Whether the standard input is a terminal, wherever the output goes. */
-  static boolean hasKeyboard() {
+  public static boolean hasKeyboard() {
     return System.getProperty("synod.input") != null || isComplete();
   }
 
-  static boolean isComplete() {
-    return !Installation.isCalledByScript()
-        ? isConsole()
+  /** Whether both the standard input and the standard output are a terminal. */
+  public static boolean isComplete() {
+    return System.getProperty("synod.script") == null
+        ? console().isPresent()
         : System.getProperty("synod.input") != null && System.getProperty("synod.width") != null;
   }
 
-  /** Asks a question that is answered with yes or no; empty if no person is there. */
-  static Optional<Predicate<String>> person() {
-    return isComplete() ? Optional.of(Terminal::ask) : Optional.empty();
-  }
-
-  private static boolean ask(String question) {
-    System.out.print(UserText.inLine(question) + "? [y/N] ");
-    System.out.flush();
-    try {
-      String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-      return answer != null && answer.strip().matches("(?i)y|yes");
-    } catch (IOException closed) {
-      return false;
-    }
-  }
-
-  private static boolean isConsole() {
-    return Optional.ofNullable(System.console()).filter(Terminal::isInteractive).isPresent();
+  /** The console, if both the standard input and the standard output are a terminal. */
+  public static Optional<Console> console() {
+    return Optional.ofNullable(System.console()).filter(Terminal::isInteractive);
   }
 
   /** Since Java 22 there is a console object also without a terminal; a new method tells. */
@@ -60,16 +41,26 @@ final class Terminal {
     }
   }
 
-  /** The standard output, for the console. */
-  static Screen screen() {
-    Optional<String> width = Optional.ofNullable(System.getProperty("synod.width"));
-    boolean hasColour =
-        (width.isPresent() || isComplete())
-            && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
-            && !System.getenv().getOrDefault("TERM", "dumb").equals("dumb");
-    return new Screen(
-        new PrintStream(System.out, false, UTF_8),
-        width.filter(text -> text.matches("\\d+")).map(Integer::parseInt).orElse(0),
-        hasColour ? Screen.Style.COLOUR : Screen.Style.PLAIN);
+  /**
+   * The columns of the terminal that shows the output; 0 for a file or a pipe. {@code measure} is
+   * asked only if the script has not told.
+   */
+  public static int width(IntSupplier measure) {
+    String told = System.getProperty("synod.width", "");
+    if (told.matches("[1-9]\\d*")) {
+      return Integer.parseInt(told);
+    }
+    return isComplete() ? measure.getAsInt() : 0;
+  }
+
+  public static boolean hasColour() {
+    return (System.getProperty("synod.width") != null || isComplete())
+        && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
+        && !System.getenv().getOrDefault("TERM", "dumb").equals("dumb");
+  }
+
+  /** The encoding of the output: UTF-8, except that a console of Windows has a code page. */
+  public static Charset charset() {
+    return OperatingSystem.IS_WINDOWS ? console().map(Console::charset).orElse(UTF_8) : UTF_8;
   }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.system.OperatingSystem;
 
 /**
  * Loads Netty's library for epoll. Netty unpacks it into a directory, loads it, and deletes the
@@ -32,7 +33,7 @@ final class NativeLibrary {
    * @param further directories to try after the temporary one and the user's home
    */
   static Optional<String> load(List<Path> further) {
-    if (!System.getProperty("os.name", "").equals("Linux")) {
+    if (!OperatingSystem.hasEpoll()) {
       LOG.info("uses Java's sockets, since only Linux has epoll");
       return Optional.of("only Linux has epoll");
     }

@@ -44,6 +44,11 @@ public final class ConsoleSession {
     this.commands = new Commands(client, screen, locations, transfers);
   }
 
+  /** Measures the terminal of this process, in columns. */
+  public static int terminalWidth() {
+    return Prompt.width();
+  }
+
   /** Makes the first command that fails end a script. Returns this session. */
   public ConsoleSession stoppingOnError() {
     stopsOnError = true;

@@ -35,6 +35,7 @@ import synod.tools.console.shell.RawText;
 /** Reads commands from the terminal, with history and completion. */
 final class Prompt {
   private static final int POLL_MS = 100;
+  private static final int USUAL_WIDTH = 80;
 
   /** The exit code of shells after Ctrl-C. */
   private static final int INTERRUPTED = 130;
@@ -58,6 +59,15 @@ final class Prompt {
   private static Terminal systemTerminal() throws IOException {
     JLINE.setLevel(Level.SEVERE);
     return TerminalBuilder.builder().system(true).dumb(true).build();
+  }
+
+  static int width() {
+    try (Terminal terminal = systemTerminal()) {
+      int columns = terminal.getSize().getColumns();
+      return columns > 0 ? columns : USUAL_WIDTH;
+    } catch (IOException unknown) {
+      return USUAL_WIDTH;
+    }
   }
 
   /** Runs commands until {@code exit} or the end of the input. */

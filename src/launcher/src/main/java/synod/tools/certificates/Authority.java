@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.system.FilePermissions;
 
 /**
  * A certificate authority of its own for one cluster. Its key stays in {@code authority.p12}, which
@@ -38,9 +38,7 @@ public final class Authority {
 
   /** Makes an authority, unless the directory has one. */
   public static Authority in(Path directory) throws IOException, GeneralSecurityException {
-    Files.createDirectories(
-        directory,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    FilePermissions.createDirectories(directory, "rwx------");
     Authority authority = new Authority(directory);
     if (!Files.exists(authority.store)) {
       if (Files.exists(directory.resolve("ca.pem"))) {
@@ -53,7 +51,7 @@ public final class Authority {
           OWN,
           AUTHORITY_DAYS,
           List.of("-ext", "bc:critical=ca:true,pathlen:0", "-ext", "ku:critical=keyCertSign"));
-      Files.setPosixFilePermissions(authority.store, PosixFilePermissions.fromString("rw-------"));
+      FilePermissions.set(authority.store, "rw-------");
     }
     authority.write("ca.pem", "CERTIFICATE", authority.keys().getCertificate(OWN).getEncoded());
     return authority;
@@ -141,10 +139,7 @@ public final class Authority {
             type);
     Path fresh = directory.resolve(name + ".new");
     Files.deleteIfExists(fresh);
-    Files.createFile(
-        fresh,
-        PosixFilePermissions.asFileAttribute(
-            PosixFilePermissions.fromString(name.endsWith(".key") ? "rw-------" : "rw-r--r--")));
+    FilePermissions.createFile(fresh, name.endsWith(".key") ? "rw-------" : "rw-r--r--").close();
     Files.writeString(fresh, pem);
     Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }

@@ -1,9 +1,12 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import synod.system.Background;
+import synod.system.Signals;
 import synod.tools.console.shell.Await;
 
 /**
@@ -14,19 +17,6 @@ public final class BackgroundTraining {
   private static final Duration MAX_LIFE = Duration.ofMinutes(15);
   private static final int POLL_MS = 1_000;
 
-  /**
-   * The replicas go first, for processors and memory. Linux may schedule each session as a group,
-   * and then ignores the priority of its processes. Without setsid the session is the user's.
-   */
-  private static final String LOW_PRIORITY =
-      """
-      {
-        command -v setsid && echo 19 >/proc/self/autogroup
-        echo 1000 >/proc/self/oom_score_adj
-      } >/dev/null 2>&1
-      exec nice -n 19 "$0" "$@"
-      """;
-
   private BackgroundTraining() {}
 
   /** Does nothing if one runs already. */
@@ -36,19 +26,21 @@ public final class BackgroundTraining {
       return;
     }
     List<String> line = new ArrayList<>();
-    if (!Installation.isWindows()) {
-      line.addAll(List.of("sh", "-c", LOW_PRIORITY));
-    }
+
     line.addAll(List.of(Jvm.program(), "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
     line.addAll(List.of(processes.trainingMark(), "-Dsynod.script=" + installation.script()));
     line.addAll(List.of("-cp", installation.classPath(), BackgroundTraining.class.getName()));
     line.addAll(layout);
-    Jvm.detach(installation, line, installation.run().resolve("logs/archives.out"));
+    Path output = installation.run().resolve("logs/archives.out");
+    processes.record(
+        StartedProcesses.TRAINING,
+        Jvm.detach(installation, Background.withLowPriority(line), output));
     System.out.println("preparing quick starts in the background (once for each build and JDK)");
   }
 
   /** Takes the options for the layout of objects. */
   public static void main(String[] line) throws IOException {
+    Signals.acceptTermination();
     Installation installation = Installation.find();
     Thread watcher = new Thread(() -> endWithReplicas(installation), "end-with-the-replicas");
     watcher.setDaemon(true);

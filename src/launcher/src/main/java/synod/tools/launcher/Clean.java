@@ -90,7 +90,7 @@ record Clean(Path run) {
 
   /** Returns the other files in their directory. */
   List<Path> deletePids() throws IOException {
-    return delete(run.resolve("pids"), name -> name.matches("[0-9]+\\.pid"));
+    return delete(run.resolve("pids"), name -> name.matches("([0-9]+|training)\\.pid"));
   }
 
   /** Also deletes the directory if that empties it. Returns the files that stay. */

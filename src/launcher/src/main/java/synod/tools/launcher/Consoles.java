@@ -1,16 +1,27 @@
 package synod.tools.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import synod.base.UserText;
+import synod.system.OperatingSystem;
+import synod.system.Terminal;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleSession;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
 import synod.tools.transfer.TransferCommands;
 
 /** The commands of the launcher that a console runs. Each returns its exit code. */
@@ -82,9 +93,33 @@ record Consoles(Installation installation, ConsoleTarget target) {
   }
 
   private ConsoleSession session() throws Refused {
-    Path script = target.isConfigured() ? installation.script() : Launcher.NONE;
+    Path launcher = OperatingSystem.hasShell() ? installation.script() : installation.jar();
+    Path script = target.isConfigured() ? launcher : Launcher.NONE;
     var locations = new Commands.Locations(script, installation.run());
     return new ConsoleSession(
-        target.client(installation), Terminal.screen(), locations, TransferCommands::new);
+        target.client(installation), screen(), locations, TransferCommands::new);
+  }
+
+  /** Asks a question that is answered with yes or no; empty if no person is there. */
+  static Optional<Predicate<String>> person() {
+    return Terminal.isComplete() ? Optional.of(Consoles::ask) : Optional.empty();
+  }
+
+  private static boolean ask(String question) {
+    System.out.print(UserText.inLine(question) + "? [y/N] ");
+    System.out.flush();
+    try {
+      String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+      return answer != null && answer.strip().matches("(?i)y|yes");
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
+  private static Screen screen() {
+    return new Screen(
+        new PrintStream(System.out, false, Terminal.charset()),
+        Terminal.width(ConsoleSession::terminalWidth),
+        Terminal.hasColour() ? Screen.Style.COLOUR : Screen.Style.PLAIN);
   }
 }

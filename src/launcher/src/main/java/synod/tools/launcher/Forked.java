@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintStream;
 import java.util.List;
+import synod.system.Signals;
 import synod.tools.certificates.CertificatesCommand;
 import synod.tools.console.shell.Times;
 import synod.tools.offline.OfflineCommand;
@@ -23,6 +24,7 @@ public enum Forked {
 
   /** Takes the name of a constant, and then the arguments of that command. */
   public static void main(String[] line) {
+    Signals.acceptTermination();
     System.exit(valueOf(line[0]).run(List.of(line).subList(1, line.length)));
   }
 

@@ -268,11 +268,6 @@ record Installation(
     throw new Refused(Refused.FAILED, holder + " and has not ended after " + LOCK_SECONDS + " s");
   }
 
-  /** Whether the launcher runs on Windows, which has neither signals nor {@code sh}. */
-  static boolean isWindows() {
-    return File.separatorChar == '\\';
-  }
-
   static List<String> arguments(String text) {
     return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+", -1));
   }

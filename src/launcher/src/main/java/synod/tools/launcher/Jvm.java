@@ -5,20 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import synod.system.Background;
+import synod.system.OperatingSystem;
+import synod.system.Signals;
 
 /** The command lines of the JVMs that the launcher starts. */
 final class Jvm {
   private static final int NATIVE_ACCESS_IS_ASKED = 22;
   private static final int UNSAFE_IS_REPORTED = 23;
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-
-  /**
-   * Runs a program in a session of its own, so that it outlives the terminal and no key of the
-   * terminal reaches it. macOS has no setsid: there the program ignores the terminal's signals.
-   */
-  private static final String DETACHED =
-      "command -v setsid >/dev/null && exec setsid \"$0\" \"$@\"\n"
-          + "trap '' HUP INT QUIT TSTP; exec \"$0\" \"$@\"";
 
   private Jvm() {}
 
@@ -85,7 +80,7 @@ final class Jvm {
             ? CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors())
             : CompilerOptions.QUICK_START;
     List<String> line = new ArrayList<>(replica(installation, share, compilers));
-    if (!Installation.isWindows()) {
+    if (OperatingSystem.hasShell()) {
       line.add(heap(installation).adviceWhenFull(share));
     }
     line.addAll(new ClassArchives(installation, share).option());
@@ -132,11 +127,7 @@ final class Jvm {
   /** Starts a command in the background; the process id is that of its program. */
   static Process detach(Installation installation, List<String> command, Path output)
       throws IOException {
-    List<String> line = new ArrayList<>();
-    if (!Installation.isWindows()) {
-      line.addAll(List.of("sh", "-c", DETACHED));
-    }
-    line.addAll(command);
+    List<String> line = Background.detached(command);
     Process process =
         start(
             installation,
@@ -159,19 +150,24 @@ final class Jvm {
         start(
             installation,
             isDiverted ? program.redirectOutput(ProcessBuilder.Redirect.PIPE) : program);
-    Thread end =
-        new Thread(
-            () -> {
-              process.destroy();
-              process.onExit().join();
-            },
-            "end-with-the-launcher");
+    Thread end = new Thread(() -> terminate(process, installation), "end-with-the-launcher");
     // It stays: removing it throws if a signal has ended the process.
     Runtime.getRuntime().addShutdownHook(end);
     if (isDiverted) {
       process.getInputStream().transferTo(System.err);
     }
     return process.onExit().join().exitValue();
+  }
+
+  private static void terminate(Process process, Installation installation) {
+    try {
+      if (process.isAlive()) {
+        Signals.terminate(process.toHandle(), installation.run());
+      }
+    } catch (IOException e) {
+      process.destroyForcibly();
+    }
+    process.onExit().join();
   }
 
   private static Process start(Installation installation, ProcessBuilder program)

@@ -11,6 +11,8 @@ import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.config.Settings;
+import synod.system.Signals;
+import synod.system.Terminal;
 import synod.tools.console.load.LoadCommand;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.HelpTable;
@@ -49,7 +51,7 @@ public final class Main {
       end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
     } catch (WrongUse e) {
       end(Refused.WRONG_USE, Endpoint.hidePasswords(e.getMessage()));
-    } catch (StoreException e) {
+    } catch (StoreException | Signals.NotSent e) {
       end(Refused.FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       end(Refused.FAILED, e.toString());
@@ -161,7 +163,8 @@ public final class Main {
     line.requireNoConsole("--pid");
     String pid = line.options().text("--pid").orElseThrow();
     installation.settings();
-    StartedProcesses.signal("HUP", StartedProcesses.replica(pid));
+    Signals.requireHangUp();
+    Signals.hangUp(StartedProcesses.replica(pid));
     System.out.println("the replica reads its file again; its log says what has changed");
     return 0;
   }
@@ -270,7 +273,7 @@ public final class Main {
   private void clean(boolean isConfirmed) throws Refused, IOException {
     Clean clean = new Clean(installation.run());
     if (!isConfirmed) {
-      clean.requireConsent(Terminal.person());
+      clean.requireConsent(Consoles.person());
     }
     Replicas.stopAll(installation);
     DataInUse.refuseAny(installation.run());

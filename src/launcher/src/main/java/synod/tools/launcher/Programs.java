@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.config.Settings;
 import synod.storage.files.FileKind;
+import synod.system.OperatingSystem;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.offline.RunningReplicas;
@@ -131,7 +132,8 @@ record Programs(Installation installation) {
     needRocksDb(libraries);
     FileChannel lock = installation.lock();
     try (lock) {
-      String classPath = installation.classPath() + File.pathSeparator + libraries.resolve("*");
+      String classPath =
+          installation.classPath() + File.pathSeparator + libraries + File.separator + "*";
       Path program = installation.home().resolve("src/offline/rocksdb/RocksTables.java");
       int exitCode = run(large(), classPath, program.toString(), configured(arguments));
       if (exitCode == 0) {
@@ -166,12 +168,7 @@ record Programs(Installation installation) {
     System.out.println("fetching RocksDB's library, 84 MB, for this command only ...");
     ProcessBuilder maven =
         new ProcessBuilder(
-                Installation.isWindows() ? "mvn.cmd" : "mvn",
-                "-B",
-                "-q",
-                "-f",
-                "src/offline/rocksdb/pom.xml",
-                "package")
+                OperatingSystem.maven(), "-B", "-q", "-f", "src/offline/rocksdb/pom.xml", "package")
             .directory(installation.home().toFile())
             .inheritIO();
     int exitCode;

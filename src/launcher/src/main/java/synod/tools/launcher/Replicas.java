@@ -15,6 +15,9 @@ import synod.config.Listen;
 import synod.config.Settings;
 import synod.config.Settings.Member;
 import synod.storage.DataDirectory;
+import synod.system.PortOwner;
+import synod.system.ProcessTable;
+import synod.system.Signals;
 import synod.tools.console.shell.Await;
 import synod.tools.offline.Ports;
 
@@ -116,9 +119,9 @@ final class Replicas {
     }
   }
 
-  private static void tellRunning(String id, ProcessHandle process) throws Refused, IOException {
-    if (StartedProcesses.isPaused(process)) {
-      StartedProcesses.signal("CONT", process);
+  private static void tellRunning(String id, ProcessHandle process) throws IOException {
+    if (ProcessTable.isPaused(process)) {
+      Signals.resume(process);
       System.out.println("replica " + id + " goes on");
     } else {
       System.out.println("replica " + id + " runs already");
@@ -159,7 +162,7 @@ final class Replicas {
     Path log = installation.log(id);
     long length = Files.exists(log) ? Files.size(log) : 0;
     Process process = Jvm.detach(installation, line, installation.output(id));
-    Files.writeString(processes.pidFile(id), process.pid() + "\n");
+    processes.record(id, process);
     return new Started(process.toHandle(), length);
   }
 
@@ -268,7 +271,7 @@ final class Replicas {
       if (process.isEmpty()) {
         refuseStranger(member(id));
       }
-      end(process.stream().toList());
+      end(processes, process.stream().toList());
       processes.endIdleTraining();
       Files.deleteIfExists(processes.pidFile(id));
     }
@@ -294,23 +297,25 @@ final class Replicas {
 
   /** Needs no settings, so that an invalid configuration keeps nobody from stopping. */
   static void stopAll(Installation installation) throws Refused, IOException {
+    StartedProcesses processes = new StartedProcesses(installation.run());
     FileChannel lock = installation.lock();
     try (lock) {
-      List<ProcessHandle> running = new StartedProcesses(installation.run()).all();
+      List<ProcessHandle> running = processes.all();
       if (running.isEmpty()) {
         DataInUse.refuseAny(installation.run());
       }
-      end(running);
-      new StartedProcesses(installation.run()).endIdleTraining();
+      end(processes, running);
+      processes.endIdleTraining();
       new Clean(installation.run()).deletePids();
     }
   }
 
-  private static void end(List<ProcessHandle> running) throws Refused, IOException {
+  private static void end(StartedProcesses processes, List<ProcessHandle> running)
+      throws IOException {
     if (running.isEmpty()) {
       System.out.println("nothing runs");
     } else {
-      StartedProcesses.end(running);
+      processes.end(running);
       System.out.println(
           "stopped: " + running.size() + (running.size() == 1 ? " process" : " processes"));
     }
@@ -335,7 +340,7 @@ final class Replicas {
 
   void pause(String id) throws Refused, IOException {
     member(id);
-    StartedProcesses.signal("STOP", running(id));
+    Signals.pause(running(id));
     System.out.printf(
         Locale.ROOT,
         "replica %s is paused; '%s resume %s' lets it go on%n",
@@ -346,7 +351,7 @@ final class Replicas {
 
   void resume(String id) throws Refused, IOException {
     member(id);
-    StartedProcesses.signal("CONT", running(id));
+    Signals.resume(running(id));
     System.out.println("replica " + id + " goes on");
   }
 

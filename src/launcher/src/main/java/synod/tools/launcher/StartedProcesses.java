@@ -1,21 +1,20 @@
 package synod.tools.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import synod.storage.files.DurableFiles;
+import synod.system.ProcessTable;
+import synod.system.Signals;
 import synod.tools.console.shell.Await;
 
 /** The processes of the replicas that were started for one run directory. */
 record StartedProcesses(Path run) {
-  private static final char STOPPED = 'T';
-  private static final char ZOMBIE = 'Z';
+  /** In place of an id: the {@link BackgroundTraining}. */
+  static final String TRAINING = "training";
 
   /** Longer than the 25 s that a replica allows itself for its last snapshot. */
   private static final int TERM_MS = 30_000;
@@ -29,11 +28,21 @@ record StartedProcesses(Path run) {
   }
 
   List<ProcessHandle> all() {
-    return matching("");
+    return ProcessTable.find(mark(""), this::pidFiles);
   }
 
   Optional<ProcessHandle> find(String id) {
-    return matching(id + "\0").stream().findFirst();
+    return ProcessTable.find(mark(id + "\0"), () -> List.of(pidFile(id))).stream().findFirst();
+  }
+
+  private String mark(String id) {
+    return "\0" + String.join("\0", marks(id));
+  }
+
+  private List<Path> pidFiles() {
+    return DurableFiles.list(run.resolve("pids")).stream()
+        .filter(file -> !file.equals(pidFile(TRAINING)))
+        .toList();
   }
 
   /** The option by which a {@link BackgroundTraining} is recognised. */
@@ -42,110 +51,22 @@ record StartedProcesses(Path run) {
   }
 
   List<ProcessHandle> trainings() {
-    return marked("\0" + trainingMark() + "\0");
+    return ProcessTable.find("\0" + trainingMark() + "\0", () -> List.of(pidFile(TRAINING)));
   }
 
   /** Ends the training if no replica runs, and waits for that. */
-  void endIdleTraining() throws Refused, IOException {
+  void endIdleTraining() throws IOException {
     if (all().isEmpty()) {
       end(trainings());
     }
   }
 
-  private static List<ProcessHandle> marked(String mark) {
-    return ProcessHandle.allProcesses().filter(p -> commandLine(p).contains(mark)).toList();
-  }
-
-  private List<ProcessHandle> matching(String id) {
-    String mark = "\0" + String.join("\0", marks(id));
-    List<ProcessHandle> found = new ArrayList<>(marked(mark));
-    if (Installation.isWindows()) {
-      found.addAll(recorded(id.replace("\0", "")));
-    }
-    return found;
-  }
-
-  /** The arguments, with a zero byte after each. Java's own list ends at 4096 bytes on Linux. */
-  private static String commandLine(ProcessHandle process) {
-    try {
-      return new String(Files.readAllBytes(proc(process, "cmdline")), UTF_8);
-    } catch (IOException e) {
-      return process.info().arguments().map(all -> "\0" + String.join("\0", all) + "\0").orElse("");
-    }
-  }
-
-  private static Path proc(ProcessHandle process, String file) {
-    return Path.of("/proc", String.valueOf(process.pid()), file);
-  }
-
-  /** By the files with process ids. An id that was used again belongs to a younger process. */
-  private List<ProcessHandle> recorded(String id) {
-    List<ProcessHandle> found = new ArrayList<>();
-    try (var files =
-        Files.newDirectoryStream(run.resolve("pids"), (id.isEmpty() ? "*" : id) + ".pid")) {
-      for (Path file : files) {
-        Instant written = Files.getLastModifiedTime(file).toInstant();
-        ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
-            .filter(
-                p -> p.info().startInstant().filter(start -> !start.isAfter(written)).isPresent())
-            .ifPresent(found::add);
-      }
-    } catch (IOException | NumberFormatException e) {
-      return found;
-    }
-    return found;
+  void record(String id, Process process) throws IOException {
+    Files.writeString(pidFile(id), process.pid() + "\n");
   }
 
   Path pidFile(String id) {
     return run.resolve("pids").resolve(id + ".pid");
-  }
-
-  /**
-   * What the system tells of a process.
-   *
-   * @param letter the state of the first thread, as {@code ps} shows it; a space if there is none
-   */
-  record State(char letter, int threads) {
-    /** Fields 3 and 20 of proc_pid_stat(5). The name before them may contain any character. */
-    static State parse(String stat) {
-      List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
-      return new State(fields.get(0).charAt(0), Integer.parseInt(fields.get(20 - 3)));
-    }
-
-    /**
-     * A zombie waits for its parent to ask for the exit code. The first thread can be one while the
-     * others still hold the ports and the lock of the data directory.
-     */
-    boolean hasEnded() {
-      return letter == ZOMBIE && threads <= 1;
-    }
-  }
-
-  static boolean isPaused(ProcessHandle process) {
-    return state(process).letter() == STOPPED;
-  }
-
-  private static boolean lives(ProcessHandle process) {
-    return process.isAlive() && !state(process).hasEnded();
-  }
-
-  private static State state(ProcessHandle process) {
-    try {
-      return State.parse(new String(Files.readAllBytes(proc(process, "stat")), UTF_8));
-    } catch (IOException e) {
-      return new State(Installation.isWindows() ? ' ' : askedState(process), 1);
-    }
-  }
-
-  private static char askedState(ProcessHandle process) {
-    try {
-      Process ps =
-          new ProcessBuilder("ps", "-o", "stat=", "-p", String.valueOf(process.pid())).start();
-      String state = new String(ps.getInputStream().readAllBytes(), UTF_8).strip();
-      return state.isEmpty() ? ' ' : state.charAt(0);
-    } catch (IOException e) {
-      return ' ';
-    }
   }
 
   /** The process with this id, which must be a replica: the signal for a reload ends others. */
@@ -153,30 +74,14 @@ record StartedProcesses(Path run) {
     Optional<ProcessHandle> process =
         pid.matches("[0-9]{1,18}") ? ProcessHandle.of(Long.parseLong(pid)) : Optional.empty();
     return process
-        .filter(found -> commandLine(found).contains("\0synod.Main\0"))
+        .filter(found -> ProcessTable.commandLine(found).contains("\0synod.Main\0"))
         .orElseThrow(() -> new Refused(Refused.FAILED, "no replica has the process id " + pid));
   }
 
-  /** Sends a signal that Java cannot send. */
-  static void signal(String name, ProcessHandle process) throws Refused, IOException {
-    if (Installation.isWindows()) {
-      throw new Refused(Refused.FAILED, "Windows cannot send the signal " + name);
-    }
-    Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
-    if (kill.onExit().join().exitValue() != 0) {
-      throw new Refused(
-          Refused.FAILED, new String(kill.getErrorStream().readAllBytes(), UTF_8).strip());
-    }
-  }
-
-  /** Sends TERM, and KILL to what has not ended after thirty seconds. */
-  static void end(List<ProcessHandle> processes) throws Refused, IOException {
+  /** Asks the processes to stop, and kills those that have not ended after thirty seconds. */
+  void end(List<ProcessHandle> processes) throws IOException {
     for (ProcessHandle process : processes) {
-      process.destroy();
-      // A paused process ends only once it goes on.
-      if (isPaused(process)) {
-        signal("CONT", process);
-      }
+      Signals.terminate(process, run);
     }
     List<ProcessHandle> left = await(processes, TERM_MS);
     if (!left.isEmpty()) {
@@ -194,6 +99,6 @@ record StartedProcesses(Path run) {
 
   private static List<ProcessHandle> await(List<ProcessHandle> processes, int milliseconds) {
     return new Await(Duration.ofMillis(milliseconds), POLL_MS)
-        .answer(() -> processes.stream().filter(StartedProcesses::lives).toList(), List::isEmpty);
+        .answer(() -> processes.stream().filter(ProcessTable::isAlive).toList(), List::isEmpty);
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import synod.config.Settings;
+import synod.system.Signals;
 import synod.tools.console.shell.Await;
 
 /** A short life of two replicas and a console, which records the {@link ClassArchives}. */
@@ -94,8 +95,8 @@ final class Training implements AutoCloseable {
     } catch (IOException notServed) {
       return false;
     }
-    peer.destroy();
-    recorded.destroy();
+    Signals.terminate(peer.toHandle(), directory);
+    Signals.terminate(recorded.toHandle(), directory);
     recorded.onExit().join();
     return true;
   }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import synod.system.Disks;
 
 /** The backup directory, and the rules for writing there. A refusal is an {@link IOException}. */
 final class Destination {
@@ -38,14 +39,7 @@ final class Destination {
     if (directory.toRealPath().startsWith(source.data().toRealPath())) {
       throw new IOException("it lies within the data directory, and would be lost with it");
     }
-    sharesDisk = isOnOneDisk(directory, source.data());
-  }
-
-  /** Compares devices, since a container sees one disk under several mounts. */
-  private static boolean isOnOneDisk(Path one, Path other) throws IOException {
-    return one.getFileSystem().supportedFileAttributeViews().contains("unix")
-        ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
-        : Files.getFileStore(one).equals(Files.getFileStore(other));
+    sharesDisk = Disks.of(directory).equals(Disks.of(source.data()));
   }
 
   /** Backups must not take the space that the store needs, if both are on one disk. */

@@ -15,8 +15,8 @@ import synod.backup.LogWriter;
 import synod.paxos.Batch;
 import synod.paxos.time.LogTime;
 import synod.paxos.time.TimeOfDay;
-import synod.storage.files.DurableFiles;
 import synod.store.tables.StateSummary;
+import synod.system.FileSync;
 
 /** Copies the applied slots of the replica into log files, as long as this replica writes. */
 final class LogCopy {
@@ -60,7 +60,7 @@ final class LogCopy {
     Optional<Folder.Tail> end = folder.end().filter(tail -> canContinue(source, tail.slot()));
     if (end.isPresent()) {
       // Its writer may have died before its sync.
-      DurableFiles.sync(end.get().file().path());
+      FileSync.sync(end.get().file().path());
       BlockHeader last = end.get().block();
       return canContinue(source, last.first() - 1)
           ? copy.after(last.first() - 1, last.chainBefore())

@@ -24,6 +24,7 @@ import synod.storage.files.DurableFiles;
 import synod.store.SnapshotReader;
 import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
+import synod.system.FileSync;
 
 /**
  * Has the replica make a snapshot in its data directory, and copies the file in steps, between
@@ -150,7 +151,7 @@ final class SnapshotCopy {
     Path name =
         BackupFiles.snapshot(folder, new RestorePoint(state.applied(), source.timeOf(state)));
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.sync(folder);
+    FileSync.sync(folder);
     if (gzip.isPresent()) {
       new Receipt(name, to.orElseThrow().size()).write();
     }

@@ -1,7 +1,6 @@
 package synod.replica.platform;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +21,7 @@ import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherMembersException;
 import synod.storage.files.OtherFiles;
+import synod.system.Disks;
 import synod.transport.Clock;
 
 /**
@@ -90,11 +90,11 @@ public final class DiskThread implements Disk {
           1, all.stream().filter(data -> disk.isPresent() && disk(data).equals(disk)).count());
     }
 
-    /** The number of the disk; empty if there is no such directory, or no such numbers. */
+    /** Empty if there is no such directory. */
     private static Optional<Object> disk(Path data) {
       try {
-        return Optional.of(Files.getAttribute(data, "unix:dev"));
-      } catch (IOException | UnsupportedOperationException unknown) {
+        return Optional.of(Disks.of(data));
+      } catch (IOException unknown) {
         return Optional.empty();
       }
     }

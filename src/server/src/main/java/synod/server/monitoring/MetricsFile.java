@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.system.FilePermissions;
 import synod.transport.EventLoop;
 import synod.transport.WorkerThread;
 
@@ -74,9 +74,7 @@ public final class MetricsFile implements AutoCloseable {
 
   /** The node exporter runs as another user, and a service may have a strict umask. */
   private void makeReadable() throws IOException {
-    if (Files.getFileStore(draft).supportsFileAttributeView("posix")) {
-      Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
-    }
+    FilePermissions.set(draft, "rw-r--r--");
   }
 
   private void delete() {

@@ -23,6 +23,7 @@ import synod.server.call.ServerSettings;
 import synod.server.call.ServerStats;
 import synod.store.caches.Caches;
 import synod.store.tables.SpaceDirectory;
+import synod.system.OperatingSystem;
 import synod.transport.EventLoop;
 import synod.transport.Sockets;
 
@@ -59,7 +60,8 @@ public final class ReplicaInfo {
     lines.put("redis_version", redisVersion(replica));
     lines.put("redis_mode", "standalone");
     lines.put("synod_version", SYNOD_VERSION);
-    lines.put("os", property("os.name") + " " + property("os.version") + " " + property("os.arch"));
+    lines.put(
+        "os", OperatingSystem.name() + " " + property("os.version") + " " + property("os.arch"));
     lines.put("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
     loop.realSockets().ifPresent(sockets -> lines.put("multiplexing_api", sockets.name()));
     // redis-py parses a value with an equals sign as a map.

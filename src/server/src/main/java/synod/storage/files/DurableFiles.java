@@ -1,6 +1,5 @@
 package synod.storage.files;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,6 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.system.DirectIo;
+import synod.system.Disks;
+import synod.system.FileSync;
 
 /**
  * File operations that survive a power cut. A file is durable when its content and the entry in its
@@ -38,13 +40,7 @@ public final class DurableFiles {
       ". Check the disk. Put back an exact copy of the whole data directory, never an older one"
           + START_EMPTY;
 
-  /** The message of a write to a full disk, in the language of this process. */
-  private static final String NO_SPACE = writeToFullDevice();
-
   private static final int PIECE = 1 << 20;
-
-  /** A multiple of the block size of any disk. */
-  private static final int BLOCK = 64 << 10;
 
   private DurableFiles() {}
 
@@ -94,8 +90,8 @@ public final class DurableFiles {
   public static void rename(Path from, Path to) {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-      sync(parent(to));
-      sync(parent(from));
+      FileSync.sync(parent(to));
+      FileSync.sync(parent(from));
     } catch (IOException e) {
       throw failure("rename " + from + " to", to, e);
     }
@@ -105,30 +101,10 @@ public final class DurableFiles {
   public static void create(Path directory) {
     try {
       Files.createDirectories(directory);
-      sync(parent(directory));
+      FileSync.sync(parent(directory));
     } catch (IOException e) {
       throw failure("make the directory", directory, e);
     }
-  }
-
-  /** Syncs a file, or the names in a directory. */
-  public static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    } catch (AccessDeniedException e) {
-      if (!isNeverOpen(path)) {
-        throw e;
-      }
-    }
-  }
-
-  /**
-   * Whether the system opens no directory, as Windows does. It cannot sync one then: a rename is as
-   * durable as the journal of the file system makes it. A directory without permission is another
-   * case.
-   */
-  public static boolean isNeverOpen(Path path) {
-    return Files.isDirectory(path) && Files.isReadable(path);
   }
 
   /**
@@ -174,11 +150,11 @@ public final class DurableFiles {
 
   /** Reads the whole file piece by piece, until it is cancelled. */
   public static void read(Path path, From from, Consumer<Bytes> to, Job job) {
-    int most = (int) Math.min(PIECE, size(path) / BLOCK * BLOCK + BLOCK);
-    ByteBuffer piece = ByteBuffer.allocateDirect(most + BLOCK).alignedSlice(BLOCK).limit(most);
+    int most = (int) Math.min(PIECE, (size(path) / DirectIo.BLOCK + 1) * DirectIo.BLOCK);
+    ByteBuffer piece = DirectIo.allocate(most);
     try (FileChannel file =
-        from == From.DISK && canReadDirectly(path, piece.duplicate())
-            ? openDirect(path)
+        from == From.DISK
+            ? DirectIo.openIfSupported(path, piece)
             : FileChannel.open(path, StandardOpenOption.READ)) {
       while (!job.isCancelled() && file.position() < file.size() && file.read(piece) > 0) {
         byte[] bytes = new byte[piece.flip().remaining()];
@@ -191,27 +167,9 @@ public final class DurableFiles {
     }
   }
 
-  /** Whether {@link From#DISK} works for this file. If not, it reads through the page cache. */
-  public static boolean canReadDirectly(Path path) {
-    return canReadDirectly(path, ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK));
-  }
-
-  private static boolean canReadDirectly(Path path, ByteBuffer buffer) {
-    try (FileChannel attempt = openDirect(path)) {
-      attempt.read(buffer);
-      return true;
-    } catch (UnsupportedOperationException | IOException refused) {
-      return false;
-    }
-  }
-
-  private static FileChannel openDirect(Path path) throws IOException {
-    return FileChannel.open(path, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
-  }
-
   public static void syncNames(Path directory) {
     try {
-      sync(directory);
+      FileSync.sync(directory);
     } catch (IOException e) {
       throw failure("sync", directory, e);
     }
@@ -275,20 +233,7 @@ public final class DurableFiles {
 
   /** Whether the operation failed because the disk is full. */
   public static boolean isDiskFull(StoreException failure) {
-    return failure.getCause() instanceof IOException cause && reason(cause).equals(NO_SPACE);
-  }
-
-  /** Java passes on the text of an error, but not its number. Linux has a device to ask. */
-  private static String writeToFullDevice() {
-    String english = "No space left on device";
-    try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
-      full.write(ByteBuffer.allocate(1));
-      return english;
-    } catch (FileSystemException noSuchDevice) {
-      return english;
-    } catch (IOException e) {
-      return reason(e);
-    }
+    return failure.getCause() instanceof IOException cause && Disks.meansFull(reason(cause));
   }
 
   /** The prefix with the lowest number from 1 on that no file in the directory has. */

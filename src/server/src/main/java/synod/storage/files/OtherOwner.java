@@ -1,11 +1,11 @@
 package synod.storage.files;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.system.FilePermissions;
 
 /** Explains a denied access by the owner. Docker makes a missing directory of a mount as root. */
 final class OtherOwner {
@@ -20,8 +20,8 @@ final class OtherOwner {
         Stream.iterate(denied.toAbsolutePath(), Objects::nonNull, Path::getParent)
             .filter(Files::exists)
             .findFirst();
-    Optional<Object> owner = present.flatMap(OtherOwner::ownerOf);
-    Optional<Object> self = ownerOf(own);
+    Optional<Object> owner = present.flatMap(FilePermissions::ownerId);
+    Optional<Object> self = FilePermissions.ownerId(own);
     if (owner.isEmpty() || self.isEmpty() || owner.equals(self)) {
       return "";
     }
@@ -32,13 +32,5 @@ final class OtherOwner {
         + " belongs to the user "
         + owner.get()
         + ": give Synod its directory with chown, for a mount on the host";
-  }
-
-  private static Optional<Object> ownerOf(Path path) {
-    try {
-      return Optional.of(Files.getAttribute(path, "unix:uid"));
-    } catch (IOException | UnsupportedOperationException unknown) {
-      return Optional.empty();
-    }
   }
 }

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import synod.system.FileSync;
 
 /**
  * A new file that gets its name when it is complete and on disk. Until then it is a part with a
@@ -60,9 +61,7 @@ public final class WholeFile implements AutoCloseable {
   private void syncName() throws IOException {
     Path directory = file.resolveSibling("");
     if (Files.isReadable(directory)) {
-      try (FileChannel names = FileChannel.open(directory)) {
-        names.force(true);
-      }
+      FileSync.sync(directory);
     }
   }
 

@@ -160,7 +160,7 @@ public final class Screen {
 
   private void write(String line) {
     isUsed = true;
-    out.println(style.harmless(line));
+    out.print(style.harmless(line) + "\n");
     out.flush();
   }
 

@@ -23,6 +23,7 @@ import synod.store.SnapshotWriter;
 import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.system.FileSync;
 
 /**
  * The result of a {@link Recovery}, in a directory that can be copied to other machines. All
@@ -136,7 +137,7 @@ public final class RecoveredState {
     Path file = to.resolve(DRAFT);
     try {
       Files.writeString(file, text, StandardCharsets.ISO_8859_1);
-      DurableFiles.sync(file);
+      FileSync.sync(file);
     } catch (IOException e) {
       throw DurableFiles.failure("write", file, e);
     }

@@ -13,6 +13,7 @@ import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.store.log.Outcome;
+import synod.system.Terminal;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.world.CommandArguments;
 import synod.tools.sim.world.Observer;
@@ -105,13 +106,13 @@ public final class Transcript implements Observer {
      *
      * @throws IllegalArgumentException if it has no terminal
      */
-    @SuppressWarnings("SystemConsoleNull") // from Java 22 on, the input of no terminal ends at once
     public static Supplier<Optional<String>> terminal() {
-      Console console = System.console();
-      if (console == null) {
-        throw new IllegalArgumentException(
-            "--step waits for Enter and needs a terminal: take --transcript instead");
-      }
+      Console console =
+          Terminal.console()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "--step waits for Enter and needs a terminal: take --transcript instead"));
       return () -> Optional.ofNullable(console.readLine());
     }
 
