@@ -34,14 +34,17 @@ public final class UserText {
    * a text that looks quoted, or like {@code (none)}.
    */
   public static String show(Bytes name) {
-    return decode(name)
-        .filter(UserText::isUnambiguous)
-        .orElseGet(() -> '"' + escape(name, "\"\\") + '"');
+    return decode(name).filter(UserText::isUnambiguous).orElseGet(() -> inQuotes(name));
   }
 
   /** Like {@link #show(Bytes)}. */
   public static String show(String name) {
     return show(Bytes.utf8(name));
+  }
+
+  /** Shows a name or a value in double quotes, with the escapes that the console reads. */
+  public static String inQuotes(Bytes name) {
+    return '"' + escape(name, "\"\\").replace(NOT_DECODED, hex(NOT_DECODED.getBytes(UTF_8))) + '"';
   }
 
   /** Shows a sentence that may contain users' text, on one line and without quotes. */

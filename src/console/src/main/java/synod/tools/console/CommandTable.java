@@ -44,7 +44,14 @@ final class CommandTable {
         && !StoreTable.HELP.contains(line.keyword(1))) {
       return new Request(new Words(line.arguments()), Optional.empty(), true);
     }
-    boolean isQueued = isInTransaction && line.isIn(SHARED);
-    return new Request(line, isQueued ? Optional.empty() : find(line.name()), false);
+    boolean isForStore = (isInTransaction && line.isIn(SHARED)) || restoresAKey(line);
+    return new Request(line, isForStore ? Optional.empty() : find(line.name()), false);
+  }
+
+  /**
+   * {@code restore KEY TTL PAYLOAD}. A payload has its version in two bytes, of which one is zero.
+   */
+  private static boolean restoresAKey(Words line) {
+    return line.is("restore") && line.keyword(3).indexOf(0) >= 0;
   }
 }

@@ -185,4 +185,9 @@ public final class Commands {
     }
     return isText;
   }
+
+  /** Whether the quotes and escapes of a line are in order. */
+  boolean canSplit(String line) {
+    return dispatcher.split(line).error().isEmpty();
+  }
 }

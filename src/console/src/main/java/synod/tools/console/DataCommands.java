@@ -10,6 +10,7 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Quoting;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -158,7 +159,7 @@ final class DataCommands {
     // One argument is a command in quotes, as scripts of earlier versions have it.
     List<String> command =
         arguments.size() == 3
-            ? RawText.parseWords(arguments.get(2))
+            ? Quoting.CONSOLE.words(RawText.decode(arguments.get(2)))
             : arguments.subList(2, arguments.size());
     if (command.isEmpty()) {
       throw new ConsoleCommand.Failed("which command? such as: do 1 1 incr a");

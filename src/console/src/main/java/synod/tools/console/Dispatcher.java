@@ -8,6 +8,7 @@ import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Quoting;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.store.StoreCommands;
@@ -69,23 +70,36 @@ final class Dispatcher {
     }
   }
 
-  private boolean parseAndRun(String line) {
-    try {
-      return runWords(RawText.parseWords(line));
-    } catch (ConsoleCommand.Failed e) {
-      fail(commandOf(line), e);
+  private boolean parseAndRun(String text) {
+    Quoting.Line line = split(text);
+    if (line.error().isPresent()) {
+      fail(commandOf(text), new ConsoleCommand.Failed(describe(line.error().get(), text)));
       return false;
     }
+    line.note().ifPresent(note -> System.err.println("note: " + describe(note, text)));
+    return runWords(line.words());
+  }
+
+  /** Splits a line by the rules of its receiver. */
+  Quoting.Line split(String text) {
+    return table.resolve(roughWords(text), store.isInTransaction()).quoting().split(text);
+  }
+
+  private static String describe(Quoting.Remark remark, String line) {
+    return Prompt.hasPassword(line) ? remark.withoutExample() : remark.withExample();
+  }
+
+  /** Enough to tell the command, whatever its rules for quotes are. */
+  private static Words roughWords(String text) {
+    Quoting.Line line = Quoting.STORE.split(text);
+    return line.error().isEmpty()
+        ? new Words(line.words())
+        : Words.of(RawText.encode(text.strip()).split("\\s+", -1));
   }
 
   /** The words of a line without {@code redis} in front, also if its quotes are wrong. */
   static Words commandOf(String line) {
-    Words words;
-    try {
-      words = new Words(RawText.parseWords(line));
-    } catch (ConsoleCommand.Failed e) {
-      words = Words.of(RawText.encode(line.strip()).split("\\s+", -1));
-    }
+    Words words = roughWords(line);
     return words.is(CommandTable.REDIS) ? new Words(words.arguments()) : words;
   }
 

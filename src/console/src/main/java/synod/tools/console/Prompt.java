@@ -29,8 +29,6 @@ import org.jline.utils.NonBlockingReader;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.RawText;
 
 /** Reads commands from the terminal, with history and completion. */
 final class Prompt {
@@ -194,7 +192,7 @@ final class Prompt {
     for (String line : text.lines().toList()) {
       pending.add(line);
       String command = String.join("\n", pending);
-      if (isComplete(command)) {
+      if (commands.canSplit(command)) {
         pending.clear();
         if (commands.ended() || Thread.interrupted() || !commands.run(command)) {
           return false;
@@ -202,15 +200,6 @@ final class Prompt {
       }
     }
     return commands.run(String.join("\n", pending));
-  }
-
-  private static boolean isComplete(String command) {
-    try {
-      RawText.parseWords(command);
-      return true;
-    } catch (ConsoleCommand.Failed e) {
-      return false;
-    }
   }
 
   /** Asks for a letter and Enter. Everything but {@code y} means no. */

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
+import synod.tools.console.shell.Quoting;
 import synod.tools.console.store.StoreCommands;
 import synod.tools.console.store.Words;
 
@@ -28,6 +29,15 @@ record Request(Words words, Optional<ConsoleCommand> own, boolean isLiteral) {
       Set.of(
           "select", "reset", "exec", "discard", "unwatch", "ping", "echo", "time", "info", "auth",
           "hello", "client", "config", "acl", "command");
+
+  Quoting quoting() {
+    if (own.isEmpty()) {
+      return Quoting.STORE;
+    }
+    return words.is("backup", "restore", "import", "export", "trace")
+        ? Quoting.FILES
+        : Quoting.CONSOLE;
+  }
 
   boolean usesDatabase() {
     if (own.isEmpty()) {

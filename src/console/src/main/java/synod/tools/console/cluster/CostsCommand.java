@@ -11,6 +11,7 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Quoting;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TextTable;
@@ -55,7 +56,7 @@ final class CostsCommand {
     private String rawName() {
       String raw = RawText.encode(name);
       try {
-        List<String> words = name.startsWith("\"") ? RawText.parseWords(name) : List.of();
+        List<String> words = name.startsWith("\"") ? Quoting.CONSOLE.words(name) : List.of();
         return words.size() == 1 ? words.get(0) : raw;
       } catch (ConsoleCommand.Failed notQuoted) {
         return raw;

@@ -16,30 +16,31 @@ final class RawTextTest {
 
   @Test
   void splitsAtBlanksOutsideQuotes() throws ConsoleCommand.Failed {
-    assertEquals(List.of("put", "a", "1"), RawText.parseWords("  put\ta   1 "));
-    assertEquals(List.of("put", "a b", ""), RawText.parseWords("put 'a b' \"\""));
-    assertEquals(List.of("a bc d"), RawText.parseWords("a' 'b\"c d\""));
+    assertEquals(List.of("put", "a", "1"), Quoting.CONSOLE.words("  put\ta   1 "));
+    assertEquals(List.of("put", "a b", ""), Quoting.CONSOLE.words("put 'a b' \"\""));
+    assertEquals(List.of("a bc d"), Quoting.CONSOLE.words("a' 'b\"c d\""));
   }
 
   @Test
   void parsesEscapesOutsideSingleQuotes() throws ConsoleCommand.Failed {
     assertEquals(
-        List.of("a\n\r\t\u0000\u00ff\\\""), RawText.parseWords("\"a\\n\\r\\t\\0\\xff\\\\\\\"\""));
-    assertEquals(List.of("a b"), RawText.parseWords("a\\ b"));
-    assertEquals(List.of("a\\n"), RawText.parseWords("'a\\n'"));
+        List.of("a\n\r\t\u0000\u00ff\\\""),
+        Quoting.CONSOLE.words("\"a\\n\\r\\t\\0\\xff\\\\\\\"\""));
+    assertEquals(List.of("a b"), Quoting.CONSOLE.words("a\\ b"));
+    assertEquals(List.of("a\\n"), Quoting.CONSOLE.words("'a\\n'"));
   }
 
   @Test
   void textIsUtf8() throws ConsoleCommand.Failed {
-    assertEquals(List.of(RawText.encode("Grüße")), RawText.parseWords("Grüße"));
+    assertEquals(List.of(RawText.encode("Grüße")), Quoting.CONSOLE.words("Grüße"));
     assertEquals("Grüße", RawText.display(RawText.encode("Grüße")));
   }
 
   @Test
   void blankLinesAndCommentsHaveNoWords() throws ConsoleCommand.Failed {
-    assertEquals(List.of(), RawText.parseWords("   "));
-    assertEquals(List.of(), RawText.parseWords("  # put a 1"));
-    assertEquals(List.of("a#b"), RawText.parseWords("a#b"));
+    assertEquals(List.of(), Quoting.CONSOLE.words("   "));
+    assertEquals(List.of(), Quoting.CONSOLE.words("  # put a 1"));
+    assertEquals(List.of("a#b"), Quoting.CONSOLE.words("a#b"));
   }
 
   @ParameterizedTest
@@ -49,13 +50,12 @@ final class RawTextTest {
       value = {
         "put 'a   | the quote ' at column 5 is not closed",
         "put \"a\\\" | the quote \" at column 5 is not closed",
-        "put a\\  | the line ends within an escape",
-        "a \\xg0  | after \\x come two hexadecimal digits",
-        "a \\x0   | after \\x come two hexadecimal digits",
+        "a \"\\n\\xg0\" | only some backslashes of a word are escapes",
+        "a \"\\n\\x0\"  | only some backslashes of a word are escapes",
       })
   void reportsInvalidLines(String line, String message) {
     ConsoleCommand.Failed failed =
-        assertThrows(ConsoleCommand.Failed.class, () -> RawText.parseWords(line));
+        assertThrows(ConsoleCommand.Failed.class, () -> Quoting.CONSOLE.words(line));
 
     assertTrue(failed.getMessage().contains(message), failed::getMessage);
   }
@@ -64,7 +64,7 @@ final class RawTextTest {
   @ValueSource(
       strings = {"", " ", "\"quoted\"", "'", "(none)", " a\\b", "a\nb", "\u0000\u00ff", "\u007f"})
   void parsesWhatItQuotes(String raw) throws ConsoleCommand.Failed {
-    assertEquals(List.of(raw), RawText.parseWords(RawText.display(raw)));
+    assertEquals(List.of(raw), Quoting.CONSOLE.words(RawText.display(raw)));
   }
 
   @Test
@@ -72,7 +72,7 @@ final class RawTextTest {
     for (Bytes name : Awkward.names()) {
       String raw = RawText.fromBytes(name.array());
 
-      assertEquals(List.of(raw), RawText.parseWords(RawText.quote(raw)));
+      assertEquals(List.of(raw), Quoting.CONSOLE.words(RawText.quote(raw)));
     }
   }
 
@@ -91,6 +91,6 @@ final class RawTextTest {
     String key = RawText.encode("ä\u009b31m");
 
     assertEquals("\"ä\\xc2\\x9b31m\"", RawText.display(key));
-    assertEquals(List.of(key), RawText.parseWords(RawText.display(key)));
+    assertEquals(List.of(key), Quoting.CONSOLE.words(RawText.display(key)));
   }
 }
