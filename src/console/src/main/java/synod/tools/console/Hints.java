@@ -5,10 +5,13 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.UserText;
+import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.RawText;
 import synod.tools.console.store.Words;
 
 /** Names the right command for a line that is meant for another tool, such as etcdctl. */
@@ -171,9 +174,14 @@ final class Hints {
         .or(() -> hasOption ? lookUp(WITH_OPTION, line) : Optional.empty());
   }
 
+  /** The advice keeps the arguments: without them, {@code stop 4} would stop all replicas. */
   private static Optional<String> onLauncher(Words line) {
+    String arguments =
+        line.arguments().stream()
+            .map(word -> " " + UserText.quoteForShell(RawText.decode(word)))
+            .collect(Collectors.joining());
     return line.isIn(HelpTable.topics())
-        ? Optional.of("the launcher has it: type " + inShell(line.name()))
+        ? Optional.of("the launcher has it: type " + inShell(line.name() + arguments))
         : Optional.empty();
   }
 
@@ -183,7 +191,6 @@ final class Hints {
   }
 
   private static String inShell(String command) {
-    String launcher = System.getProperty("synod.called", "./run-cluster.sh");
-    return "'" + UserText.quoteForShell(launcher) + " " + command + "' in a shell";
+    return "'" + Launcher.asTyped() + " " + command + "' in a shell";
   }
 }

@@ -32,7 +32,7 @@ final class StoreCommandsTest extends StoreFixture {
         (nil)
         (empty array)""",
         ok(
-            "set a a\\n\\x1b\\xff\\\"",
+            "set a \"a\\n\\x1b\\xff\\\"\"",
             "redis get a",
             "HSET h f v",
             "hscan h 0",
@@ -40,7 +40,7 @@ final class StoreCommandsTest extends StoreFixture {
             "hkeys l"));
     assertTrue(ok("mget 1 2 3 4 5 6 7 8 9 10").endsWith("\n 9) (nil)\n10) (nil)"));
     assertTrue(ok("info server").startsWith("# Server\n"));
-    assertEquals("\\x1b[31m", ok("eval 'return {ok=ARGV[1]}' 0 \\x1b[31m"));
+    assertEquals("\\x1b[31m", ok("eval 'return {ok=ARGV[1]}' 0 \"\\x1b[31m\""));
     fails("lpush a 1", "(error) WRONGTYPE");
   }
 
@@ -57,7 +57,7 @@ final class StoreCommandsTest extends StoreFixture {
 
   @Test
   void printsJson() {
-    ok("mset a 1 b \\xff");
+    ok("mset a 1 b \"\\xff\"");
 
     assertEquals("{\"reply\": [\"1\", {\"base64\": \"/w==\"}, null]}", ok("mget a b c --json"));
     fails("llen a --json", "{\"error\": \"WRONGTYPE");
@@ -154,7 +154,7 @@ final class StoreCommandsTest extends StoreFixture {
     fails("3 incr k", "redis-cli can repeat");
     fails("snapshot save f", "'backup FILE'");
     fails("stop", "'./run-cluster.sh stop' in a shell");
-    fails("logs 1", "'./run-cluster.sh logs' in a shell");
+    fails("logs 1", "'./run-cluster.sh logs 1' in a shell");
 
     assertEquals("v", ok("get k"));
   }

@@ -67,9 +67,9 @@ public final class ReplicaCommands {
         new ConsoleCommand("start", replica, "start a replica's process", w -> launch("start", w)),
         new ConsoleCommand(
             "restart",
-            List.of(),
-            "restart one replica after the other",
-            arguments -> launcher.run(List.of("restart", "--rolling"))),
+            List.of("[REPLICA]"),
+            "restart that replica, or all one after the other",
+            this::restart),
         new ConsoleCommand("pause", replica, "stop a process where it is", w -> launch("pause", w)),
         new ConsoleCommand(
             "resume", replica, "let a paused process continue", w -> launch("resume", w)),
@@ -127,6 +127,14 @@ public final class ReplicaCommands {
     }
     long micros = TimeUnit.MILLISECONDS.toMicros(Long.parseLong(parts[1]));
     return List.of(parts[0], Screen.time(micros), parts[2], parts[3]);
+  }
+
+  private void restart(List<String> arguments) throws ConsoleCommand.Failed {
+    if (arguments.isEmpty()) {
+      launcher.run(List.of("restart", "--rolling"));
+    } else {
+      launch("restart", arguments);
+    }
   }
 
   private void verify() throws ConsoleCommand.Failed {

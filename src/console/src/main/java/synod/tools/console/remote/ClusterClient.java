@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.base.UserText;
 import synod.client.Access;
 import synod.client.ErrorCode;
 import synod.tools.console.shell.ConsoleCommand;
@@ -30,8 +29,7 @@ import synod.tools.top.Verdict;
  */
 public final class ClusterClient {
   /** As the user has called it. */
-  private static final String LAUNCHER =
-      UserText.quoteForShell(System.getProperty("synod.called", "./run-cluster.sh"));
+  private static final String LAUNCHER = Launcher.asTyped();
 
   public static final String NO_REPLICA =
       "no replica answers; '" + LAUNCHER + " start' starts them";

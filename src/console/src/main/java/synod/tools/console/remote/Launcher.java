@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import synod.base.UserText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
@@ -16,6 +17,12 @@ public record Launcher(Path script, Screen screen) {
 
   /** The script of a console that was given a URL: the processes here may be another cluster. */
   public static final Path NONE = Path.of("");
+
+  /** How the user has started the launcher, for advice that can be typed in a shell. */
+  public static String asTyped() {
+    String called = System.getProperty("synod.called", "./run-cluster.sh");
+    return called.startsWith("java -jar ") ? called : UserText.quoteForShell(called);
+  }
 
   /** Runs a command for one replica, and prints its output. */
   public void run(String command, Address replica) throws ConsoleCommand.Failed {
@@ -30,7 +37,7 @@ public record Launcher(Path script, Screen screen) {
     }
     List<String> command = new ArrayList<>();
     if (script.toString().endsWith(".jar")) {
-      command.addAll(List.of(JAVA.toString(), "-jar"));
+      command.addAll(List.of(JAVA.toString(), "-XX:TieredStopAtLevel=1", "-jar"));
     }
     command.add(script.toString());
     command.addAll(arguments);
