@@ -369,21 +369,27 @@
       </build>
     </profile>
     <profile>
-      <!-- "mvn -Pstop" stops the replicas. -->
+      <!-- "mvn -Pstop" stops the replicas. After "mvn clean" it first builds the launcher again. -->
       <id>stop</id>
       <build>
         <defaultGoal>validate</defaultGoal>
         <plugins>
           <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <configuration>
-              <rules combine.self="override">
-                <requireFilesExist>
-                  <files><file>${launcher.jar}</file></files>
-                  <message>Synod is not built: 'mvn -Pstart' builds and starts it.</message>
-                </requireFilesExist>
-              </rules>
-            </configuration>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>build</id>
+                <phase>validate</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${top}/.mvn/build-for-start.xml" target="build-if-missing"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
@@ -413,7 +419,7 @@
               <rules combine.self="override">
                 <requireFilesExist>
                   <files><file>${launcher.jar}</file></files>
-                  <message>Synod is not built: 'mvn -Pstart' builds and starts it.</message>
+                  <message>target/synod.jar is missing: 'mvn -Pstart' builds it, and starts the replicas that do not run.</message>
                 </requireFilesExist>
               </rules>
             </configuration>
@@ -422,7 +428,11 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <configuration>
+              <!-- Only a jar that an earlier version has built reads these arguments. -->
               <arguments><argument>exec</argument><argument>${console}</argument></arguments>
+              <systemProperties>
+                <systemProperty><key>synod.maven-console</key><value>true</value></systemProperty>
+              </systemProperties>
             </configuration>
           </plugin>
         </plugins>

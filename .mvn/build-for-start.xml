@@ -15,9 +15,14 @@
     </and>
   </condition>
 
+  <available property="is.there" file="${launcher.jar}"/>
+
+  <target name="build-if-missing" unless="is.there">
+    <antcall target="build"/>
+  </target>
+
   <!-- A JVM whose jar is replaced fails at the next class that it loads. -->
   <target name="check" unless="is.new">
-    <available property="is.there" file="${launcher.jar}"/>
     <java if:set="is.there" taskname="running replicas: none" jar="${launcher.jar}" fork="true"
           resultproperty="runs.code" outputproperty="runs.output">
       <arg value="runs"/>

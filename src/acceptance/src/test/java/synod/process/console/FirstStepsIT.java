@@ -114,6 +114,14 @@ class FirstStepsIT {
       shell.keys(withFreePorts("./run-cluster.sh -p 7003 exec info | grep tcp_port"), "Enter");
       shell.await("the named replica", withFreePorts("tcp_port:7003\n\\[0]\\$$"));
       assertEquals("ok", typeFromReadme(shell, "mvn -q -Dconsole=\"put 'my key' 1\""));
+      type(shell, "mvn -q -Dconsole='put k ${user.name}$$'");
+      assertEquals("${user.name}$$", type(console, "get k"));
+      assertContains("'help' lists", type(shell, "mvn -q -Dconsole"));
+      type(shell, "exit");
+      shell.keys("\"$JAVA_HOME/bin/java\" -jar target/synod.jar top", "Enter");
+      shell.await("the live view without the script", "quorum 5 of 5");
+      shell.keys("q");
+      shell.await("the shell", "\\[0]\\$$");
 
       write(SOURCE, "A source has changed while the replicas run.");
       assertContains("sources are newer", typeFromReadme(shell, "mvn -Pstart"));

@@ -46,7 +46,8 @@ public final class Main {
 
   public static void main(String[] commandLine) {
     try {
-      System.exit(new Main().run(commandLine));
+      System.exit(
+          new Main().run(Boolean.getBoolean("synod.maven-console") ? ofMaven() : commandLine));
     } catch (Refused e) {
       end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
     } catch (WrongUse e) {
@@ -58,12 +59,24 @@ public final class Main {
     }
   }
 
+  /**
+   * The arguments for {@code mvn -Dconsole=LINE}. In the pom, Maven would replace each {@code
+   * ${name}} of the line. Maven turns a property without a value into {@code true}.
+   */
+  private static String[] ofMaven() {
+    String line = System.getProperty("console", "help");
+    return line.equals("true") ? new String[] {"console"} : new String[] {"exec", line};
+  }
+
   private static void end(int exitCode, String why) {
     System.err.println(Installation.find().name() + ": " + UserText.inLine(why));
     System.exit(exitCode);
   }
 
   private int run(String[] commandLine) throws Refused, IOException, WrongUse {
+    if (!Installation.isCalledByScript()) {
+      System.setProperty("synod.called", installation.command());
+    }
     CommandLine line = CommandLine.parse(List.of(commandLine), installation.name());
     Options options = line.options();
     List<String> operands = options.operands();
