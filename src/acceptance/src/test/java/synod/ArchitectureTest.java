@@ -459,7 +459,7 @@ class ArchitectureTest {
           FileChannel[.]open[(](dir|folder|parent)\\w*[,)] ;
           PosixFile|AclEntry|"unix:(mode|uid|gid)    ; FilePermissions
           "unix:dev|No space left                    ; Disks
-          "kill -(?!9 a)|[.:]destroy\\b              ; Signals
+          "kill -"|(?i:process\\w*)[.:]+destroy\\b          ; Signals
           sun[.]misc                                 ; HangupSignal
           "sh",                                      ; Background Signals
           allProcesses|"cmdline"|"ps",               ; ProcessTable

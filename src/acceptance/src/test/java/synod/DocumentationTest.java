@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,9 +137,10 @@ class DocumentationTest {
   }
 
   @Test
+  @Tag("full")
   void theManualOfAReleaseNeedsNoSources(@TempDir Path release)
       throws IOException, InterruptedException {
-    assertEquals(new Shell(0, ""), Shell.run("src/dist/manual.sh '" + release + "'"));
+    assertEquals(new Shell(0, ""), Shell.run("sh src/dist/manual.sh '" + release + "'"));
 
     List<Path> copies =
         pages().stream().filter(page -> !page.startsWith("src")).map(release::resolve).toList();

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Shell;
 
 /** What the scripts of the chart decide. Shell functions stand in for the programs they call. */
+@Tag("full")
 class ChartScriptsTest {
   /** Three pods of a cluster that began with one. The first pause ends a script with code 9. */
   private static final String CLUSTER =

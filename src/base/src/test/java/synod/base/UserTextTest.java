@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import synod.fixtures.Awkward;
 
 final class UserTextTest {
@@ -59,7 +58,7 @@ final class UserTextTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @Tag("full")
   void aShellReadsEachNameAsOneArgument() throws IOException {
     String arguments =
         Awkward.TEXTS.stream().map(UserText::quoteForShell).collect(Collectors.joining(" "));

@@ -16,6 +16,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
 import synod.base.StoreException;
@@ -202,6 +204,7 @@ class BackupTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "no path has control characters")
   void showsTheNameOfAMissingBackupWithoutItsControlCharacters() {
     String error = restoring(Path.of("no\033[31m\nfile"));
 
@@ -249,11 +252,11 @@ class BackupTest {
     backUpTo(backup);
     Path mounted = Files.createDirectory(temporary.resolve("mounted"));
     Files.createDirectory(mounted.resolve("lost+found"));
-    Object before = Files.getAttribute(mounted, "unix:ino");
+    Object before = Files.getAttribute(mounted, "fileKey");
 
     BackupRestore.read(backup).write(mounted, owner(1), CLUSTER);
 
-    assertEquals(before, Files.getAttribute(mounted, "unix:ino"));
+    assertEquals(before, Files.getAttribute(mounted, "fileKey"));
     try (DataDirectory restored = DataDirectory.open(mounted, owner(1))) {
       assertEquals(state.digest(), restored.machine().audit().counted().digest());
     }
@@ -294,6 +297,9 @@ class BackupTest {
   }
 
   @Test
+  @DisabledOnOs(
+      value = OS.WINDOWS,
+      disabledReason = "a deleted file may keep its name while it is open")
   void aBackupThatWasInterruptedCanBeRepeated() throws IOException {
     Path ofVersion020 = Files.writeString(Path.of(backup + ".tmp"), "or another file");
     try (WholeFile killed = new WholeFile(backup)) {

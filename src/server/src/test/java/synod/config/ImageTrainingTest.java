@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The step of the image's build that trains Java 25, with a script in place of the program. */
+@Tag("full")
 class ImageTrainingTest {
   private static final Path BUILD =
       Path.of(System.getProperty("synod.home", "."), "src/dist/image/build.sh");

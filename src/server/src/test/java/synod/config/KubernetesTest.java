@@ -15,10 +15,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manifests for Kubernetes fit the configuration, the image and each other. */
+@Tag("full")
 class KubernetesTest {
   private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
   private static final String DOMAIN = "synod.shop.svc.cluster.local";

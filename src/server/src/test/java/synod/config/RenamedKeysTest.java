@@ -117,7 +117,7 @@ final class RenamedKeysTest {
 
     for (String file :
         List.of(
-            "include \"" + shipped.toAbsolutePath() + "\"\n" + line,
+            "include \"" + shipped.toAbsolutePath().toString().replace('\\', '/') + "\"\n" + line,
             text + line,
             text + "include \"own.conf\"\n")) {
       assertEquals(2 << 20, Settings.load(write("synod.conf", file), Map.of()).server().maxValue());

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SettingsFileTest {
@@ -22,6 +24,7 @@ final class SettingsFileTest {
 
   /** Kubernetes updates a mounted ConfigMap in this way. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void aReloadFollowsALinkToItsNewTarget() throws IOException, BadSettings {
     Path old = write("old.conf", "before");
     Path link = Files.createSymbolicLink(directory.resolve("synod.conf"), old);

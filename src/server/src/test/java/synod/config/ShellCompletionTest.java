@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Tools;
 
 /** The shells complete the ids of a configuration in any layout, and run none of its text. */
+@Tag("full")
 final class ShellCompletionTest {
   private static final Path DIST =
       Path.of(System.getProperty("synod.home", "."), "src/dist").toAbsolutePath();
@@ -40,7 +41,6 @@ final class ShellCompletionTest {
   }
 
   @Test
-  @Tag("full")
   void zshOffersTheIds(@TempDir Path directory) throws Exception {
     Tools.need("zsh", "zsh");
     String script = "compadd() { echo ${(P)2}; }; words=(synod stop ''); CURRENT=3; . \"$0\"";
@@ -49,7 +49,6 @@ final class ShellCompletionTest {
   }
 
   @Test
-  @Tag("full")
   void bothOfferTheKeywordsOfConfig(@TempDir Path directory) throws Exception {
     Tools.need("zsh", "zsh");
     String bash =
@@ -70,7 +69,6 @@ final class ShellCompletionTest {
   }
 
   @Test
-  @Tag("full")
   void zshOffersTheOptionsOfRestore(@TempDir Path directory) throws Exception {
     Tools.need("zsh", "zsh");
     String script = "compadd() { echo ${(P)2}; }; words=(synod restore -); CURRENT=3; . \"$0\"";

@@ -256,6 +256,6 @@ class DataDirectoryTest {
     CRC32C crc = new CRC32C();
     crc.update(lines.getBytes(StandardCharsets.ISO_8859_1));
     Files.writeString(
-        identity, lines + String.format(Locale.ROOT, "checksum=%08x%n", crc.getValue()));
+        identity, lines + String.format(Locale.ROOT, "checksum=%08x\n", crc.getValue()));
   }
 }

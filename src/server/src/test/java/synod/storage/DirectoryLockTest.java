@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
 import synod.fixtures.ChildJvm;
@@ -50,7 +51,11 @@ class DirectoryLockTest {
 
   @Test
   void keepsOtherProcessesOutAfterASecondStartWasRefused() throws IOException {
-    Path link = Files.createSymbolicLink(temporary.resolve("link"), data);
+    // On Windows, links need a privilege, and the case of a name does not count.
+    Path link =
+        OS.WINDOWS.isCurrentOs()
+            ? temporary.resolve("DATA")
+            : Files.createSymbolicLink(temporary.resolve("link"), data);
     Path roundabout = data.resolve("../link/../data/.");
     DirectoryLock first = DirectoryLock.take(data);
     for (Path spelling : List.of(data, link, roundabout)) {

@@ -16,12 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
 import synod.storage.snapshots.SnapshotFile;
 
 /** A replica acknowledges nothing that its next start would not find. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "a directory with open files cannot be moved")
 class MovedDirectoryTest {
   private static final Duration LONG = Duration.ofHours(1);
 

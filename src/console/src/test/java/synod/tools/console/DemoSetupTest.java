@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -33,6 +35,7 @@ final class DemoSetupTest extends ConsoleFixture {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its launcher is a shell script")
   void startsTheMissingReplicasTogether() throws Exception {
     try (FakeReplica down = new FakeReplica(asked -> Files.exists(calls()) ? STATUS : "");
         FakeReplica up = new FakeReplica(asked -> STATUS)) {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class CleanTest {
@@ -26,7 +28,11 @@ class CleanTest {
 
   private List<String> left() throws IOException {
     try (Stream<Path> files = Files.walk(top)) {
-      return files.skip(1).map(file -> top.relativize(file).toString()).sorted().toList();
+      return files
+          .skip(1)
+          .map(file -> top.relativize(file).toString().replace('\\', '/'))
+          .sorted()
+          .toList();
     }
   }
 
@@ -89,6 +95,7 @@ class CleanTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
   void keepsLinksAndTheFilesOfOthersWhereTheyLead() throws IOException {
     create("run/lock", "disk/1/identity", "disk/photos", "log/syslog");
     create("log/replica-1.log", "log/replica-1.out", "log/replica-1.2026-01-01.0.log");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,9 +79,14 @@ class BackupWriterTest {
     shared = Files.createDirectory(fresh.resolve("backups"));
   }
 
+  /** Their files must be closed before Windows can delete the directory. */
+  private final List<BackupWriter> dead = new ArrayList<>();
+
   @AfterEach
   void close() {
     running.values().forEach(BackupWriter::finish);
+    dead.forEach(BackupWriter::finish);
+    dead.clear();
     machines.forEach(BackedUpReplica::close);
   }
 
@@ -204,7 +212,7 @@ class BackupWriterTest {
     BackedUpReplica first = start(1, shared);
     BackedUpReplica second = start(2, shared);
     write(5);
-    running.remove(first);
+    dead.add(running.remove(first));
     cut(files().logs().get(0).path(), 3);
 
     write(6);
@@ -244,7 +252,7 @@ class BackupWriterTest {
     BackedUpReplica first = start(1, shared);
     BackedUpReplica second = start(2, other);
     write(6);
-    running.remove(first);
+    dead.add(running.remove(first));
     write(3);
     assertEquals(List.of("1-6"), ranges(shared));
     assertEquals(List.of("2-9"), ranges(other));
@@ -272,7 +280,7 @@ class BackupWriterTest {
     BackedUpReplica second = start(2, shared);
     start(3, shared);
     write(3);
-    running.remove(first);
+    dead.add(running.remove(first));
     write(1);
     second.truncateAll();
 
@@ -430,6 +438,9 @@ class BackupWriterTest {
   }
 
   @Test
+  @DisabledOnOs(
+      value = OS.WINDOWS,
+      disabledReason = "a deleted file may keep its name while it is open")
   void filesThatAreDeletedUnderTheWriterAreReplaced() throws IOException {
     BackedUpReplica machine = start(1, shared);
     write(4);
@@ -560,6 +571,7 @@ class BackupWriterTest {
 
   @ParameterizedTest
   @CsvSource({"755, 700, 600", "707, 700, 600", "770, 2770, 640", "1777, 2770, 640"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no group")
   void onlyAGroupThatMayWriteToTheDirectoryCanReadTheFiles(
       String ofDirectory, String ofFolder, String ofFiles) throws IOException {
     Files.setAttribute(shared, "unix:mode", Integer.parseInt(ofDirectory, 8));
@@ -686,6 +698,9 @@ class BackupWriterTest {
   })
   void replicasReportOnlyWhatCanBeRestoredAndThenMendTheBackups(String kind, String how, int of)
       throws IOException {
+    assumeFalse(
+        OS.WINDOWS.isCurrentOs() && kind.equals("log") && how.equals("removed"),
+        "a deleted file may keep its name while it is open");
     level = of;
     BackedUpReplica first = start(1, shared);
     BackedUpReplica second = start(2, shared);

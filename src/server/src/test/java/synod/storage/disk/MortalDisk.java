@@ -18,6 +18,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,10 @@ import java.util.stream.Stream;
 public final class MortalDisk extends FileSystemProvider {
   private final SimulatedPath.Files files = new SimulatedPath.Files(this);
   private final BooleanSupplier kills;
+
+  /** The system closes the files of a dead process. */
+  private final List<FileChannel> written = new ArrayList<>();
+
   private boolean hasKilled;
 
   /** {@code kills} is asked before each step. */
@@ -59,6 +64,9 @@ public final class MortalDisk extends FileSystemProvider {
   private void step() throws IOException {
     hasKilled = hasKilled || kills.getAsBoolean();
     if (hasKilled) {
+      for (FileChannel channel : written) {
+        channel.close();
+      }
       throw new IOException("the process is dead");
     }
   }
@@ -76,13 +84,9 @@ public final class MortalDisk extends FileSystemProvider {
     }
     step();
     FileChannel channel = FileChannel.open(real(path), options, attributes);
-    try {
-      step();
-      return channel;
-    } catch (IOException killed) {
-      channel.close();
-      throw killed;
-    }
+    written.add(channel);
+    step();
+    return channel;
   }
 
   @Override

@@ -83,7 +83,9 @@ public final class SimulatedDisk extends FileSystemProvider {
   }
 
   synchronized boolean hits(Fault.Kind kind, Path path) {
-    boolean hits = faults.removeIf(f -> f.kind() == kind && path.toString().contains(f.path()));
+    boolean hits =
+        faults.removeIf(
+            f -> f.kind() == kind && path.toString().replace('\\', '/').contains(f.path()));
     hadFault |= hits;
     return hits;
   }

@@ -69,17 +69,17 @@ class DurableFilesTest {
     Path data = Path.of("/srv/synod/1");
 
     assertEquals(
-        "cannot make the data directory /srv/synod/1: permission denied",
-        message(data, new AccessDeniedException("/srv/synod/1"))
+        "cannot make the data directory " + data + ": permission denied",
+        message(data, new AccessDeniedException(data.toString()))
             .replaceFirst("\\. Synod runs.*", ""));
     assertEquals(
-        "cannot make the data directory /srv/synod/1: permission denied at /srv",
+        "cannot make the data directory " + data + ": permission denied at /srv",
         message(data, new AccessDeniedException("/srv")).replaceFirst("\\. Synod runs.*", ""));
     assertEquals(
-        "cannot make the data directory /srv/synod/1: a file of this name exists",
+        "cannot make the data directory " + data + ": a file of this name exists",
         message(data, new FileAlreadyExistsException("/srv/synod/1")));
     assertEquals(
-        "cannot make the data directory /srv/synod/1: Read-only file system",
+        "cannot make the data directory " + data + ": Read-only file system",
         message(data, new FileSystemException("/srv", null, "Read-only file system")));
   }
 

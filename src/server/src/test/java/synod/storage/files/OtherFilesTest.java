@@ -27,7 +27,8 @@ class OtherFilesTest {
     write(data.resolve("dumps/a/b"), 5);
     Files.writeString(data.resolve("small"), "x");
 
-    assertEquals("dumps (5 MiB), 1/old-logs.tar (2 MiB)", OtherFiles.describe(data));
+    assertEquals(
+        "dumps (5 MiB), " + Path.of("1/old-logs.tar") + " (2 MiB)", OtherFiles.describe(data));
     assertEquals("old-logs.tar (2 MiB)", OtherFiles.describe(data.resolve("1")));
   }
 }

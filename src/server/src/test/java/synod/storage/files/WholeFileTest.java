@@ -9,10 +9,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class WholeFileTest {
   @Test
+  @DisabledOnOs(
+      value = OS.WINDOWS,
+      disabledReason = "a deleted file may keep its name while it is open")
   void deletesThePartsOfOtherWritersAndNothingElse(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("all (1)");
     Path foreign = Files.createFile(directory.resolve("all (1).1.part"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -294,7 +295,9 @@ class LogTest extends JournalContractTest {
 
     StoreException refusal = assertThrows(StoreException.class, () -> open(name));
 
-    assertTrue(String.valueOf(refusal.getMessage()).contains("/0000000000000001 is damaged"));
+    assertTrue(
+        String.valueOf(refusal.getMessage())
+            .contains(File.separator + "0000000000000001 is damaged"));
     assertEquals(before, Directories.files(temporary.resolve(name)).size());
     assertEquals(bytes.length, Files.size(second));
   }

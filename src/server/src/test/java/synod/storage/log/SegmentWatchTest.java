@@ -10,10 +10,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
 import synod.storage.files.OpenFile;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be replaced")
 class SegmentWatchTest {
   private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000);
 

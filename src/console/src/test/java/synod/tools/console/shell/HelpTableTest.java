@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.fixtures.Tools;
 
@@ -72,6 +73,7 @@ final class HelpTableTest {
   }
 
   @Test
+  @Tag("full")
   void theFlagHelpAfterACommandRunsNothing() throws IOException {
     Tools.need("sh", "dash");
     Process script = new ProcessBuilder("sh", "run-cluster.sh", "restart", "--help").start();
@@ -81,6 +83,7 @@ final class HelpTableTest {
   }
 
   @Test
+  @Tag("full")
   void theScriptGivesTheSameHelpWithoutJava() throws IOException {
     Tools.need("sh", "dash");
     for (String name : List.of("", "start", "demo", "restore", "environment", "rest", "s.*/")) {

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.remote.Address;
 import synod.tools.top.Line;
@@ -29,6 +31,7 @@ class TopKeysTest {
 
   /** Who knows vi presses k to move up, and k again. */
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "its launcher is a shell script")
   void killsOnlyAfterAYes() throws Exception {
     Path killed = directory.resolve("killed");
     Path script = directory.resolve("launcher.sh");

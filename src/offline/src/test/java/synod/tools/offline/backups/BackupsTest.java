@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.backup.Receipt;
 import synod.backup.WrittenHistory;
 import synod.base.Bytes;
+import synod.base.UserText;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.tools.console.shell.Times;
@@ -50,7 +51,12 @@ final class BackupsTest {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(printed, true, UTF_8);
     int code = BackupsCommand.run(arguments, new Times(ZoneOffset.UTC), out, out);
-    output = printed.toString(UTF_8).replace(history.folder().toString(), "HISTORY");
+    output =
+        printed
+            .toString(UTF_8)
+            .replace(System.lineSeparator(), "\n")
+            .replace(UserText.quoteForShell(history.folder().toString()), "HISTORY")
+            .replace(history.folder().toString(), "HISTORY");
     return code;
   }
 

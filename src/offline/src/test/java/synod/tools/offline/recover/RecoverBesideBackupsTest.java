@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.backup.BackupDirectory;
 import synod.backup.StoredSnapshot;
 import synod.backup.WrittenHistory;
+import synod.base.UserText;
 import synod.fixtures.QuickSyncs;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.OperatorFixture;
@@ -142,7 +143,11 @@ class RecoverBesideBackupsTest extends OperatorFixture {
   void withoutASurvivorItNamesTheBackups() throws IOException {
     site.lose(1, 2, 3);
 
-    site.type("recover").is(3, "no directory has a state", "'backups " + site.root());
+    site.type("recover")
+        .is(
+            3,
+            "no directory has a state",
+            "'backups " + UserText.quoteForShell("" + site.root().resolve("backups")));
   }
 
   @Test
@@ -155,7 +160,8 @@ class RecoverBesideBackupsTest extends OperatorFixture {
     WrittenHistory restored = replicas.serving().orElseThrow().backups();
     site.lose(1, 2, 3);
 
-    site.type("recover " + old).is(3, "'restore " + restored.folder(), "--no-backups");
+    site.type("recover " + old)
+        .is(3, "'restore " + UserText.quoteForShell("" + restored.folder()), "--no-backups");
     restored.name("another");
     site.type("recover " + old).is(0, "3 keys");
   }
@@ -172,7 +178,7 @@ class RecoverBesideBackupsTest extends OperatorFixture {
     WrittenHistory restored = replicas.serving().orElseThrow().backups();
     site.lose(1, 2, 3);
 
-    site.type("recover " + old).is(3, "'restore " + restored.folder());
+    site.type("recover " + old).is(3, "'restore " + UserText.quoteForShell("" + restored.folder()));
   }
 
   @Test
