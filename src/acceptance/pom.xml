@@ -91,6 +91,13 @@
     </dependency>
     <dependency>
       <groupId>synod</groupId>
+      <artifactId>synod-offline</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>synod</groupId>
       <artifactId>synod-transfer</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -14,8 +14,8 @@ import synod.fixtures.Tools;
 import synod.process.Await;
 
 /** A real terminal of 120 x 40 characters, with a tmux server of its own. */
-record Tmux(Path socket) implements AutoCloseable {
-  static Tmux open(Path socket, String shellCommand) {
+public record Tmux(Path socket) implements AutoCloseable {
+  public static Tmux open(Path socket, String shellCommand) {
     Tools.need("tmux", "tmux");
     Tmux terminal = new Tmux(socket);
     terminal.run("-f", "/dev/null", "new-session", "-d", "-x", "120", "-y", "40", shellCommand);
@@ -23,23 +23,23 @@ record Tmux(Path socket) implements AutoCloseable {
   }
 
   /** Each is a key, or a text of several. */
-  void keys(String... keys) {
+  public void keys(String... keys) {
     List<String> arguments = new ArrayList<>(List.of("send-keys"));
     arguments.addAll(List.of(keys));
     run(arguments.toArray(String[]::new));
   }
 
-  void await(String what, String pattern) {
+  public void await(String what, String pattern) {
     Pattern wanted = Pattern.compile(pattern);
     Await.until(what, () -> wanted.matcher(screen().stripTrailing()).find(), this::screen);
   }
 
-  String screen() {
+  public String screen() {
     return run("capture-pane", "-p");
   }
 
   /** The screen, and the lines that have scrolled off it. */
-  String history() {
+  public String history() {
     return run("capture-pane", "-p", "-S", "-").stripTrailing();
   }
 
