@@ -101,7 +101,12 @@ class WindowsIT {
                 Wine.java("-cp", "target/synod.jar;target/synod-testing.jar", "Example.java")));
   }
 
-  private void watchInATerminal() {
+  /**
+   * The console of Wine 8 stores escape sequences as text, so the layout of the view cannot be
+   * checked.
+   */
+  private void watchInATerminal() throws Exception {
+    assertContains("quorum 3 of 3", synod("top", "once"));
     StringBuilder shell = new StringBuilder("cd '" + wine.file("") + "'; unset TERM; export");
     wine.checkout()
         .variables()
@@ -110,7 +115,7 @@ class WindowsIT {
     try (Tmux terminal =
         Tmux.open(
             wine.file("tmux"), shell + "; " + launcher + " top; " + launcher + " console; cat")) {
-      terminal.await("the live view", "quorum 3 of 3");
+      terminal.await("the live view", "q quit");
       terminal.keys("q");
       terminal.await("the prompt", "synod>");
       terminal.keys("strlen visits", "Enter");

@@ -23,6 +23,8 @@ final class Wine {
         Map.of(
             "WINEPREFIX",
             prefix.toString(),
+            "HOME",
+            prefix.toString(),
             "WINEDEBUG",
             "-all",
             "WINEDLLOVERRIDES",
