@@ -88,6 +88,7 @@ final class Housekeeping {
   }
 
   void appliesLongSlot() {
+    parts.wakeup().works(parts.loop().now());
     outages.appliesLongSlot();
     health.appliesLongSlot();
   }

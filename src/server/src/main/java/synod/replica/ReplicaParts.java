@@ -37,7 +37,7 @@ record ReplicaParts(
         new ReadLease(storage.clock().source(), machine::applied, machine::begun),
         new OwnCapacity(settings, platform.heap()),
         new Accounts(() -> new HeapPlan(platform.heap(), machine.memory()).clients()),
-        new Wakeup(settings.liveness().suspect()));
+        new Wakeup(settings.liveness().suspect(), platform.loop()::cpuTime));
   }
 
   ReplicaStorage storage() {
