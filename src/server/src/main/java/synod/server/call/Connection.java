@@ -32,8 +32,20 @@ public interface Connection {
     return fields().entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
   }
 
-  /** Thread-safe, so that a worker can skip the work for a client that has left. */
+  /**
+   * Whether its requests still run. Those that have arrived outlast a reset by the client.
+   * Thread-safe.
+   */
   boolean isOpen();
+
+  /**
+   * Whether its socket is open. Thread-safe, so that a worker can skip a read for a client that has
+   * gone.
+   */
+  boolean takesReplies();
+
+  /** A guard acts on this connection. A repeat by the same guard is not counted. */
+  void guarded(Guards.Guard guard);
 
   /** Whether no further requests come: the client has closed its side, or the server ends. */
   boolean hasEnded();

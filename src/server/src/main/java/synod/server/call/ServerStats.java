@@ -28,6 +28,7 @@ public final class ServerStats {
   public final Count orphansReturned = new Count();
 
   public final Count orphansDropped = new Count();
+  public final Guards guards;
   public final LongScript longScript;
   public final ScriptLimits scriptLimits =
       new ScriptLimits(LoggerFactory.getLogger(ScriptLimits.class)::warn);
@@ -49,6 +50,7 @@ public final class ServerStats {
 
   public ServerStats(Clock clock) {
     this.longScript = new LongScript(clock, LoggerFactory.getLogger(LongScript.class)::info);
+    this.guards = new Guards(clock);
     this.startedAt = clock.timeOfDayMs();
   }
 
@@ -65,6 +67,7 @@ public final class ServerStats {
         .forEach(Count::reset);
     List.of(evictedClients, evictedKeys, orphansReturned, orphansDropped).forEach(Count::reset);
     scriptLimits.reset();
+    guards.reset();
     errors.clear();
     peakMemory = 0;
   }

@@ -31,7 +31,7 @@ final class BlockedCall implements WaitingClient {
   public Presence presence() {
     Connection connection = call.connection();
     if (connection.hasEnded()) {
-      return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
+      return connection.takesReplies() ? Presence.LEAVING : Presence.GONE;
     }
     return connection.isSilent() ? Presence.SILENT : Presence.PRESENT;
   }

@@ -12,6 +12,7 @@ import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
 
@@ -47,7 +48,10 @@ public final class CutOffHold implements Hold {
     this.refuse = refuse;
   }
 
-  /** Is among the holds during each doubt and cut, until the subscription is closed. */
+  /**
+   * Activates this hold while a partition is suspected or confirmed, until the subscription is
+   * closed.
+   */
   public Subscription follow() {
     update();
     return replica.followCuts(this::update);
@@ -65,6 +69,7 @@ public final class CutOffHold implements Hold {
     if (replica.contact() == Contact.CUT_OFF) {
       for (Connection each : connections.all()) {
         if (each.isSubscriber()) {
+          each.guarded(Guard.CUT_OFF);
           each.close();
         }
         each.unanswered()
@@ -91,6 +96,7 @@ public final class CutOffHold implements Hold {
   }
 
   private void sendAway(Call call) {
+    call.connection().guarded(Guard.CUT_OFF);
     if (getsError(call)) {
       call.afterAnswer(() -> call.connection().endInput().run());
       call.client().transaction().fail();

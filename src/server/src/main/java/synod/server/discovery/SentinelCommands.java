@@ -15,6 +15,7 @@ import synod.diagnostics.Subscription;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
+import synod.server.call.Guards.Guard;
 import synod.server.call.ServerSettings;
 import synod.server.call.StoreEvents;
 import synod.server.call.Subcommands;
@@ -99,6 +100,7 @@ public final class SentinelCommands {
       return;
     }
     if (replica.contact() == Contact.CUT_OFF && takesNilAsFinal(call)) {
+      call.connection().guarded(Guard.CUT_OFF);
       call.connection().close();
       return;
     }

@@ -3,6 +3,7 @@ package synod.server.discovery;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.Subscription;
@@ -11,6 +12,7 @@ import synod.replica.api.Wakeup;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.transport.EventLoop;
 
@@ -20,7 +22,7 @@ import synod.transport.EventLoop;
  *
  * <p>The end of a connection comes after its requests. So during a {@link Wakeup} writes wait, and
  * the connections read on. That works with any kind of socket. A client that has only closed its
- * side looks like one that has gone, and loses its connection at its next write too.
+ * side looks like one that has gone, so its next write gets an error, and ends the connection.
  *
  * <p>A large request may take longer to arrive than the wake-up lasts. So the next large write of a
  * connection that was sending then waits once more, to see whether the end follows it.
@@ -31,6 +33,11 @@ public final class WakeupHold implements Hold {
 
   /** The end follows the last byte of a request within a round trip. */
   private static final Duration WAIT_FOR_END = Duration.ofMillis(200);
+
+  private static final Reply DROPPED =
+      new Reply.Failure(
+          "BUSY the client had closed during a pause of this replica; this request and later ones"
+              + " have changed nothing");
 
   private final Wakeup wakeup;
   private final Connections connections;
@@ -70,6 +77,9 @@ public final class WakeupHold implements Hold {
   private static void resume(Connection connection) {
     if (connection.hasEnded()) {
       connection.pipeline().abandon();
+      if (connection.unanswered().anyMatch(WakeupHold::mayWrite)) {
+        connection.guarded(Guard.PAUSE);
+      }
     }
     connection.wake();
   }
@@ -87,13 +97,17 @@ public final class WakeupHold implements Hold {
     if (!(isEarly || connection.pipeline().isAbandoned())) {
       return call.request().bytes() < LONG_INPUT_BYTES || admitsLarge(call);
     }
-    if (!mayWrite(call)) {
+    if (call.answered() || !mayWrite(call)) {
       return true;
     }
     if (!isEarly) {
-      connection.close();
-    } else if (connection.hasEnded()
-        || call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES) {
+      connection.guarded(Guard.PAUSE);
+      call.client().transaction().fail();
+      call.afterAnswer(() -> connection.endInput().run());
+      call.reject(DROPPED);
+      return true;
+    }
+    if (connection.hasEnded() || call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES) {
       wakeup.extend(connection.readAt());
     }
     return false;

@@ -80,6 +80,7 @@ public final class ClientInfo {
     lines.put("total_connections_received", stats.connections);
     lines.put("rejected_connections", stats.rejectedConnections);
     lines.put("stalled_connections_closed", stats.stalledConnections);
+    lines.putAll(stats.guards.fields());
     lines.put("total_commands_processed", stats.commands);
     lines.put("instantaneous_ops_per_sec", stats.commandRate.perSecond());
     lines.put("total_net_input_bytes", stats.bytesIn);

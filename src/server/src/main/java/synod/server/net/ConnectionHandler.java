@@ -30,6 +30,7 @@ import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Feed;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
@@ -48,7 +49,8 @@ import synod.transport.TimeSlices;
  *
  * <p>Invariants: 1. the server reads from the client while no request waits, and also while replies
  * are blocked, since the client may read only after it has sent its whole pipeline; 2. one flush
- * covers all replies that are ready.
+ * covers all replies that are ready; 3. a request that has arrived whole runs even if the client
+ * then resets the connection, unless a {@link Guard} acts or the request follows a blocked one.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter
@@ -78,6 +80,13 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** The user's rights have changed, so the feed is muted until the connection closes. */
   private boolean isMuted;
 
+  /** The client has reset the connection, so replies are discarded. */
+  private boolean isDraining;
+
+  /** Completes when no further request will run. */
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  private @Nullable Guard lastGuard;
   private boolean isScheduled;
 
   private long readAt;
@@ -203,6 +212,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     memory.belongTo(this);
+    // After a failed write, the kernel may still have requests.
+    channel.config().setAutoClose(false);
   }
 
   @Override
@@ -238,6 +249,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       input.endAfter(Reply.NOTHING);
       unanswered().toList().forEach(Call::inputEnded);
     }
+    updateAutoRead();
     context.fireUserEventTriggered(event);
   }
 
@@ -252,6 +264,21 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    boolean hasWork = !requests.isIdle() || input.hasBacklog() || input.waitsForMemory();
+    isDraining = isOpen() && hasWork && !writer.hasEnded() && !client.isWaiting();
+    if (!isDraining) {
+      release();
+      return;
+    }
+    if (!input.hasEnded()) {
+      input.endAfter(Reply.NOTHING);
+    }
+    processLater();
+  }
+
+  private void release() {
+    isDraining = false;
+    closed.complete(null);
     input.clear();
     writer.end();
     unanswered().toList().forEach(Call::inputEnded);
@@ -277,7 +304,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   private void closeAfterFault(Throwable fault) {
     LOG.error("closing connection {} after an internal error", describe(), fault);
-    channel.close();
+    close();
   }
 
   // ---------------------------------------------------------------- requests and replies
@@ -315,7 +342,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     do {
       startRequests();
       writeInvalidations();
-    } while (writer.writeReplies(requests));
+    } while (isDraining ? discardReplies() : writer.writeReplies(requests));
+    if (isDraining && writer.hasEnded()) {
+      release();
+    }
     if (feed != null && !isMuted) {
       writer.writeEvents(feed, client.protocol());
     }
@@ -332,6 +362,23 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (hasMoreInput || (writer.mustYield() && requests.ready() != null)) {
       processLater();
     }
+  }
+
+  /** During an outage the rest is dropped: it could run long after the client's newer writes. */
+  private boolean discardReplies() {
+    Call call = requests.ready();
+    if (call == null || writer.hasEnded()) {
+      return false;
+    }
+    if (call.failure()
+        .filter(error -> error.hasCode("UNKNOWN") || error.hasCode("BUSY"))
+        .isPresent()) {
+      guarded(Guard.OUTAGE);
+      writer.end();
+    }
+    call.afterSending().ifPresent(receipt -> receipt.accept(false));
+    requests.finish();
+    return true;
   }
 
   /** Uses a timer, because a posted task would run before the loop reads the other sockets. */
@@ -370,9 +417,15 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
+  /** After a failed write no more input arrives, so the kernel's buffer bounds what is read. */
   private void updateAutoRead() {
-    boolean on = !input.hasEnded() && ((parses() && !input.hasBacklog()) || readsAhead());
-    if (!writer.hasEnded() && channel.config().isAutoRead() != on) {
+    if (writer.hasFailed() && (input.hasEnded() || writer.hasEnded())) {
+      channel.close();
+    }
+    boolean on =
+        !input.hasEnded()
+            && (writer.hasFailed() || (parses() && !input.hasBacklog()) || readsAhead());
+    if (!writer.hasEnded() && channel.isActive() && channel.config().isAutoRead() != on) {
       channel.config().setAutoRead(on);
     }
   }
@@ -409,7 +462,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
         client.label(),
         memory.held() >> 10,
         memory.mostlyIn().label());
-    channel.close();
+    close();
     stopListening();
   }
 
@@ -425,7 +478,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public CompletableFuture<Void> finish() {
     CompletableFuture<Void> finished = new CompletableFuture<>();
-    channel.closeFuture().addListener(closed -> finished.complete(null));
+    closed.thenRun(() -> finished.complete(null));
     post(
         () -> {
           if (!input.hasEnded()) {
@@ -472,9 +525,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             process();
           }
           if (client.user().isEmpty() || wasListening || isListening()) {
+            guarded(Guard.RIGHTS);
             requests
                 .lastStarted()
-                .ifPresentOrElse(call -> call.afterAnswer(endInput()), channel::close);
+                .ifPresentOrElse(call -> call.afterAnswer(endInput()), this::close);
           }
         });
   }
@@ -485,9 +539,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(now, idleLimit, waitsForMessages);
     if (timeout.isPresent()) {
-      shared.stats().stalledConnections.add(timeout.get() == Timeout.CLOSE ? 0 : 1);
-      LOG.debug("closed after the timeout {}: {}", timeout.get(), describe());
-      channel.close();
+      if (timeout.get() != Timeout.CLOSE) {
+        shared.stats().stalledConnections.increment();
+        guarded(timeout.get() == Timeout.IDLE ? Guard.IDLE : Guard.LOGIN);
+      }
+      close();
     } else if (client.isWaiting() || !parses()) {
       wake();
     }
@@ -510,11 +566,29 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isOpen() {
+    return !closed.isDone();
+  }
+
+  @Override
+  public boolean takesReplies() {
     return channel.isActive();
   }
 
   @Override
+  public void guarded(Guard guard) {
+    if (guard != lastGuard) {
+      lastGuard = guard;
+      shared.stats().guards.record(guard, client);
+    }
+  }
+
+  @Override
   public void close() {
+    closed.complete(null);
     channel.close();
+    if (isDraining) {
+      writer.end();
+      processLater();
+    }
   }
 }

@@ -28,7 +28,7 @@ import synod.transport.EventLoop;
  *       requests. So its writes take effect, and the smaller of the two waits in memory.
  * </ol>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
+@SuppressWarnings("FutureReturnValueIgnored") // a listener notices each failed write
 final class ConnectionWriter {
   /** Replies are written in buffers of about this size. */
   private static final int BUFFER_BYTES = 64 * 1024;
@@ -87,6 +87,8 @@ final class ConnectionWriter {
   /** The last reply has been written. */
   private boolean hasEnded;
 
+  private boolean hasFailed;
+
   /** {@code goOn} gives the connection another time slice. */
   ConnectionWriter(
       Channel channel, ClientMemory memory, ConnectionHandler.Shared shared, Runnable goOn) {
@@ -132,7 +134,7 @@ final class ConnectionWriter {
 
   /** The size of the next buffer; 0 if none may be written now. */
   private int nextBufferSize() {
-    if (hasEnded || !channel.isActive()) {
+    if (hasEnded || hasFailed || !channel.isActive()) {
       return 0;
     }
     if (memory.accounts().hasCapacity(Account.OUTPUT, BUFFER_BYTES)) {
@@ -270,7 +272,7 @@ final class ConnectionWriter {
     frozenBytes = slow.frozenBytes();
     call.compute(
         shared.slowReads(),
-        () -> call.connection().isOpen() ? slow.read().get() : Reply.NIL,
+        () -> call.connection().takesReplies() ? slow.read().get() : Reply.NIL,
         read -> endSlowRead(call, read));
   }
 
@@ -327,18 +329,20 @@ final class ConnectionWriter {
     memory.add(Account.OUTPUT, held);
     unsentBytes += bytes;
     credit -= bytes;
-    ChannelFuture written = channel.write(out).addListener(done -> sent(bytes, held));
+    ChannelFuture written =
+        channel.write(out).addListener(done -> sent(bytes, held, done.isSuccess()));
     receipts.follow(written);
     if (hasEnded) {
       written.addListener(done -> receipts.afterAll(() -> LingeringClose.begin(channel)));
     }
   }
 
-  private void sent(long bytes, long held) {
+  private void sent(long bytes, long held, boolean isSuccess) {
+    hasFailed |= !isSuccess;
     lastProgressAt = loop.now();
     unsentBytes -= bytes;
     memory.add(Account.OUTPUT, -held);
-    if (waitsForNetwork && unsentBytes == 0) {
+    if ((waitsForNetwork || hasFailed) && unsentBytes == 0) {
       waitsForNetwork = false;
       goOn.run();
     }
@@ -351,5 +355,10 @@ final class ConnectionWriter {
 
   boolean hasEnded() {
     return hasEnded;
+  }
+
+  /** Whether a write has failed, so that the client gets nothing more. */
+  boolean hasFailed() {
+    return hasFailed;
   }
 }

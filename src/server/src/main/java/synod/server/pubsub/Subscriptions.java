@@ -16,6 +16,7 @@ import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
 import synod.server.call.Connection;
 import synod.server.call.Feed;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
 
@@ -82,6 +83,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     if (!isClosed) {
       isClosed = true;
       LOG.warn("closed the connection of the subscriber {}: {}", connection.client().label(), why);
+      connection.guarded(Guard.SUBSCRIBER);
       connection.close();
     }
   }

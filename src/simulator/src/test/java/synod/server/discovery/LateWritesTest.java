@@ -1,6 +1,7 @@
 package synod.server.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,5 +102,27 @@ final class LateWritesTest extends SimulatedFixture {
     client.closeItsSide();
 
     assertEquals("+OK", client.reply());
+  }
+
+  @Test
+  void aDroppedWriteIsCountedLoggedAndAnswered() {
+    TestClient client = connect();
+    machine.pause(1_000 * PAUSE_MS);
+    client.call("SET", "k", "old").call("SET", "k", "older").closeItsSide();
+
+    assertTrue(client.reply().startsWith("-BUSY the client had closed during a pause"));
+    assertTrue(ask("INFO", "stats").contains("guard_pause:1"));
+    assertTrue(takeLog().toString().contains("dropped the writes of a client"));
+    assertEquals("nil", ask("GET", "k"));
+  }
+
+  @Test
+  void theRestOfAResetPipelineDoesNotOutlastAPause() {
+    TestClient client = connect();
+    assertEquals("+OK", ask("CLIENT", "PAUSE", "500", "WRITE"));
+    client.call("SET", "k", "old").reset();
+    machine.pause(1_000 * PAUSE_MS);
+
+    assertANewerWriteStays();
   }
 }
