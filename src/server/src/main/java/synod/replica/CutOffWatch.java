@@ -34,7 +34,9 @@ final class CutOffWatch {
 
     @Override
     public boolean reaches(ReplicaId replica) {
-      return board.reaches(replica) || router.busyReplicas().isInGracePeriod(replica);
+      return board.reaches(replica)
+          || router.busyReplicas().isInGracePeriod(replica)
+          || router.hasAnsweredWithin(replica, parts.settings().liveness().suspect());
     }
 
     /** A replica that is no member, or is diverged, hears nobody, and tells its clients why. */

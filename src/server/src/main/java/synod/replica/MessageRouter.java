@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.base.Rules;
@@ -50,6 +51,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   private final KvStateMachine machine;
   private final TraceRecorder trace;
   private final TokenPaths tokenPaths = new TokenPaths();
+  private final Map<ReplicaId, Long> pongAt = new ConcurrentHashMap<>();
   private final LongSlots longSlots;
   private final LargeMessages largeMessages = new LargeMessages();
   private volatile List<ReplicaId> cutPeers = List.of();
@@ -85,6 +87,15 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
 
   BusyReplicas busyReplicas() {
     return longSlots;
+  }
+
+  /**
+   * Whether a pong of this peer has arrived lately. The elector ignores a pong that has waited long
+   * behind large messages, but such a pong shows that there is no cut.
+   */
+  boolean hasAnsweredWithin(ReplicaId peer, Duration time) {
+    Long at = pongAt.get(peer);
+    return at != null && loop.nowMs() - at < time.toMillis();
   }
 
   /** Tells the peers at once that this replica applies a long slot. */
@@ -188,6 +199,9 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
       wakeTicker.run();
     }
     RoleInput<?> input = trace.arrived(envelope, connection, position);
+    if (message instanceof Message.Pong) {
+      pongAt.put(envelope.from(), loop.nowMs());
+    }
     boolean isNotice = longSlots.heard(envelope.from(), message);
     if (!isNotice && !(message instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
       roles.deliver(message, input);
@@ -242,6 +256,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   @Override
   public void stopped(ReplicaId peer) {
     longSlots.forget(peer);
+    pongAt.remove(peer);
     if (!isCut(peer)) {
       wakeTicker.run();
       deliver(new Envelope<>(self, self, new Message.Gone(peer)));

@@ -33,8 +33,11 @@ public final class RightsHold implements Hold, AutoCloseable {
   /** The wait of {@link Freshness#PREFERRED}. */
   private static final int CHECKS = 20;
 
-  /** The same during an election. The console gives a replica half a second to answer. */
-  private static final int CHECKS_WITHOUT_LEADER = 3;
+  /**
+   * The same during an election, and for a log-in. The console gives a replica half a second to
+   * answer, and libraries give a sentinel a second.
+   */
+  private static final int URGENT_CHECKS = 3;
 
   private final ReplicatedStore store;
   private final Diagnostics replica;
@@ -86,7 +89,7 @@ public final class RightsHold implements Hold, AutoCloseable {
       read();
     }
     // Under a lease, or at a replica that serves no client, the read has ended already.
-    if (isConfirmed(call.arrivedAt()) || failureOf(call).isPresent() || isExcused(missing)) {
+    if (isConfirmed(call.arrivedAt()) || failureOf(call).isPresent() || isExcused(call, missing)) {
       return true;
     }
     waiting.add(call.connection());
@@ -99,7 +102,7 @@ public final class RightsHold implements Hold, AutoCloseable {
       return Optional.empty();
     }
     Freshness missing = missing(call);
-    return missing == Freshness.PREFERRED || isExcused(missing)
+    return missing == Freshness.PREFERRED || isExcused(call, missing)
         ? Optional.empty()
         : failureOf(call);
   }
@@ -129,12 +132,11 @@ public final class RightsHold implements Hold, AutoCloseable {
     return time - confirmedUpTo <= 0;
   }
 
-  private boolean isExcused(Freshness missing) {
-    boolean isElecting = replica.leader().isEmpty() && !wasPaused;
+  private boolean isExcused(Call call, Freshness missing) {
+    boolean isUrgent = (replica.leader().isEmpty() || call.has(Trait.LOGS_IN)) && !wasPaused;
     return switch (missing) {
       case ANY -> true;
-      case PREFERRED ->
-          checks >= (isElecting ? CHECKS_WITHOUT_LEADER : CHECKS) || replica.lacksQuorum();
+      case PREFERRED -> checks >= (isUrgent ? URGENT_CHECKS : CHECKS) || replica.lacksQuorum();
       case UNLESS_REPAIR -> replica.lacksQuorum();
       case OF_LOGIN, REQUIRED -> false;
     };

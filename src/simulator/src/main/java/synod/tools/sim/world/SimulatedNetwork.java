@@ -41,6 +41,7 @@ public final class SimulatedNetwork {
   private final TreeSet<Link> cuts = new TreeSet<>();
   private long messages;
   private boolean calm;
+  private long pingDelay;
 
   /** The two ways to a peer. Each has a port of its own. */
   enum Path {
@@ -79,6 +80,11 @@ public final class SimulatedNetwork {
 
   public void heal() {
     cuts.clear();
+  }
+
+  /** From now on pings are late by so many microseconds, as behind large messages. */
+  public void queuePings(long micros) {
+    pingDelay = micros;
   }
 
   /** From now on no message is lost, doubled or late, and no link is cut. */
@@ -137,7 +143,10 @@ public final class SimulatedNetwork {
             receiver.get().receive(read, path, number);
           }
         };
-    world.timeline().at(calm ? inOrder(sent) : world.timeline().now() + delay(), arrival);
+    long queued = sent.message() instanceof Message.Ping ? pingDelay : 0;
+    world
+        .timeline()
+        .at(queued + (calm ? inOrder(sent) : world.timeline().now() + delay()), arrival);
     if (chance(Knob.DOUBLE)) {
       long late = random.nextBoolean() ? delay() : random.nextLong(MUCH_LATER);
       world.timeline().in(late, arrival);
