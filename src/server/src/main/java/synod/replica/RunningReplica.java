@@ -1,6 +1,7 @@
 package synod.replica;
 
 import akka.actor.BootstrapSetup;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
@@ -54,12 +55,13 @@ public final class RunningReplica implements AutoCloseable {
   private final ActorSystem<Void> system;
   private final StartedReplica replica;
   private volatile boolean isClosed;
+  private volatile boolean hasFailed;
 
   private RunningReplica(ReplicaAssembly assembly, EventLoopThread loop) {
     this.parts = assembly.parts();
     Settings settings = parts.settings();
     this.links = new RemoteLinks(assembly, codec, loop);
-    this.guardian = new Guardian(settings.supervision(), parts.platform().fatal());
+    this.guardian = new Guardian(settings.supervision(), this::fail);
     ActorSystemSetup setup =
         ActorSystemSetup.create(
             BootstrapSetup.create(
@@ -74,6 +76,8 @@ public final class RunningReplica implements AutoCloseable {
     this.replica = assembly.start(links, roles);
     system.systemActorOf(
         AkkaCluster.watcher(parts::settings, assembly.board()), "synod-membership", Props.empty());
+    system.systemActorOf(AkkaCluster.quarantineLog(), "synod-quarantines", Props.empty());
+    var unused = guardian.ended().thenRun(this::actorsEnded);
     joinClusterBy(loop.nowMs() + JOIN_AFTER_START_MS);
   }
 
@@ -119,6 +123,30 @@ public final class RunningReplica implements AutoCloseable {
   /** The interface for the server. */
   public Replica service() {
     return replica.service();
+  }
+
+  ActorSystem<Void> system() {
+    return system;
+  }
+
+  private void fail(String reason) {
+    hasFailed = true;
+    parts.platform().fatal().accept(reason);
+  }
+
+  /**
+   * Without its roles, the process would still answer {@code PING}, and no supervisor would restart
+   * it.
+   */
+  private void actorsEnded() {
+    if (!isClosed && !hasFailed) {
+      fail(
+          "its ActorSystem has ended: "
+              + CoordinatedShutdown.get(system)
+                  .getShutdownReason()
+                  .map(Object::toString)
+                  .orElse("see the errors of Akka in the log"));
+    }
   }
 
   /** {@code latest}: in ms of the loop. */

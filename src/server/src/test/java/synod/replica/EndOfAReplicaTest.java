@@ -64,6 +64,16 @@ class EndOfAReplicaTest {
   }
 
   @Test
+  void aReplicaWhoseActorSystemEndsSaysSo() {
+    CountingClients clients = load();
+
+    cluster.running(leader).system().terminate();
+
+    assertTrue(awaitFatal().startsWith("its ActorSystem has ended"));
+    endAndCheckTheOthers(clients);
+  }
+
+  @Test
   void aJournalFailureEndsItsReplicaAtOnce() {
     CountingClients clients = load();
 

@@ -236,7 +236,7 @@ final class TestCluster implements RealCluster, AutoCloseable {
     return running(id).service();
   }
 
-  private RunningReplica running(int id) {
+  RunningReplica running(int id) {
     return Objects.requireNonNull(running.get(id), () -> "replica " + id + " does not run");
   }
 

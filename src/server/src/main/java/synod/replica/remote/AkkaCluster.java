@@ -4,12 +4,14 @@ import akka.actor.Address;
 import akka.actor.AddressFromURIString;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.eventstream.EventStream;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.ClusterEvent;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.JoinSeedNodes;
 import akka.cluster.typed.Subscribe;
+import akka.remote.artery.QuarantinedEvent;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
@@ -17,6 +19,7 @@ import com.typesafe.config.ConfigValueFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 import synod.config.HostAddress;
 import synod.config.Settings;
 import synod.diagnostics.StatusBoard;
@@ -76,6 +79,28 @@ public final class AkkaCluster {
             .map(member -> AddressFromURIString.parse(address(settings, member)))
             .toList();
     Cluster.get(system).manager().tell(new JoinSeedNodes(seeds));
+  }
+
+  /**
+   * Logs a quarantine, which would look like a firewall. The shipped settings hide Artery's own
+   * warnings.
+   */
+  public static Behavior<QuarantinedEvent> quarantineLog() {
+    return Behaviors.setup(
+        context -> {
+          context
+              .getSystem()
+              .eventStream()
+              .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, context.getSelf()));
+          return Behaviors.receiveMessage(
+              event -> {
+                LoggerFactory.getLogger(AkkaCluster.class)
+                    .warn(
+                        "Akka has quarantined {}: the token cannot reach that replica until it restarts",
+                        event.uniqueAddress().address());
+                return Behaviors.same();
+              });
+        });
   }
 
   /** Copies the state of each member to the status board. */
