@@ -33,6 +33,8 @@ package synod.base;
  *       recently used ones are evicted. A full store serves the owner and the waiters of a
  *       lock, and each free lock reaches its waiter. A script carries its budget. Users have
  *       generations. Long strings cost their changed pages, and tags are evicted one by one.</td></tr>
+ *   <tr><td>12</td><td>The rules of version 0.6. A script carries its seed, and the steps of its
+ *       first attempt.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -182,6 +184,9 @@ public final class Level {
   /** A script has a small budget in the log, until a trial has shown that it ends. */
   public static final int SCRIPT_TRIALS = 11;
 
+  /** A grant has the seed of its scripts, and can give their first attempt more steps. */
+  public static final int SEEDED_GRANTS = 12;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
@@ -190,7 +195,7 @@ public final class Level {
    * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
    * reached the new level.
    */
-  public static final int NEWEST = 11;
+  public static final int NEWEST = 12;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

@@ -290,7 +290,8 @@ public final class Pipeline {
       }
       Optional<FrozenState> copy =
           atItsPlace instanceof Later later ? Optional.of(later.state()) : state.freeze(time);
-      return copy.map(keys -> keys.trial(query, limits.with(Optional.of(grant))));
+      Optional<ScriptGrant> larger = limits.grant().map(first -> grant.with(first.terms()));
+      return copy.map(keys -> keys.trial(query, limits.with(larger)));
     }
 
     /** The client has its reply or its error. Reads end in their order. */

@@ -45,6 +45,15 @@ public record Rights(Selector main, List<Selector> others) {
             .allMatch(name -> !name.contains("|") || commands.contains(name));
   }
 
+  /** Whether one of these commands may write some key. */
+  public boolean allowAWrite(List<Usage> writes) {
+    return all()
+        .filter(
+            selector ->
+                selector.keys().stream().anyMatch(keys -> keys.access().contains(KeyAccess.WRITE)))
+        .anyMatch(selector -> writes.stream().anyMatch(selector.commands()::allow));
+  }
+
   private Stream<Selector> all() {
     return Stream.concat(Stream.of(main), others.stream());
   }

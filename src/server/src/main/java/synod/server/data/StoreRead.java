@@ -18,7 +18,6 @@ import synod.server.scripts.Trials;
 import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Outcome;
-import synod.store.log.ScriptGrant;
 import synod.transport.Clock;
 
 /**
@@ -63,7 +62,7 @@ public final class StoreRead {
       Trials trials) {
     void begin(Call call, Query query, CallLimits limits) {
       CallLimits granted =
-          call.has(Trait.RUNS_SCRIPT) ? limits.with(Optional.of(ScriptGrant.INITIAL)) : limits;
+          call.has(Trait.RUNS_SCRIPT) ? limits.with(Optional.of(trials.grantOfRead())) : limits;
       Pipeline.Read read = new StoreRead(call, query, granted, this).read;
       call.afterAnswer(read::end);
       replica.read(read);

@@ -19,8 +19,8 @@ import synod.server.net.Demand.Order;
  * <p>After these gates, a write passes the following ones, in order:
  *
  * <ol>
- *   <li>{@code server.scripts.Probation} delays a script that may run long while another is in
- *       flight. Otherwise many endless scripts could delay all writes.
+ *   <li>{@code server.scripts.FirstAttempts} delays a script that may be endless while another is
+ *       in flight. Otherwise many endless scripts could delay all writes.
  *   <li>{@code waiting.AttemptWindow} delays a blocking pop while too many are in flight. Otherwise
  *       pops of large elements could time out.
  *   <li>{@code replica.resources.LargeWriteQuota} answers {@code OOM} if the store is full and

@@ -1,6 +1,7 @@
 package synod.server.scripts;
 
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -11,8 +12,8 @@ import synod.server.call.Call;
 import synod.store.log.Command;
 
 /**
- * How the last runs of each kind of script have ended at this replica. It is a cache by hash, and a
- * collision forgets the older kind.
+ * What this replica knows of each script. It is a cache by hash, and a collision forgets the older
+ * script.
  */
 final class ScriptHistory {
   private static final int KINDS = 4096;
@@ -21,33 +22,24 @@ final class ScriptHistory {
   private long failures;
 
   /** In the order in which waiting scripts are served. */
-  enum Length {
-    /** It has ended within its initial budget. */
-    SHORT,
+  enum Standing {
+    /** Its last run has ended, and none has exceeded the full budget of a first attempt. */
+    ORDINARY,
     UNKNOWN,
-    /** It has needed a trial. */
-    MEDIUM,
-    /** It has needed a long trial. */
+    /** A run has exceeded that budget. */
     LONG,
-    /** Its long trial has failed, or it was killed. */
+    /** Its last trial has failed, or was killed. */
     FAILED
   }
 
   /** {@code failure}: the value of {@link #failures} after its last failure, or 0. */
-  private record Entry(int kind, Length length, long failure) {}
+  private record Entry(int kind, Standing standing, long failure) {}
 
   /** Hashes the texts or names of the scripts in a command. 0 if there are none. */
   static int kindOf(Call call, Command command) {
-    if (!(command instanceof Command.Transaction transaction)) {
-      return kindOf(call);
-    }
-    int kind = 0;
-    for (List<Bytes> each : transaction.calls()) {
-      if (each.size() > 1 && runsScript(each)) {
-        kind = add(kind, each.get(1));
-      }
-    }
-    return kind;
+    return command instanceof Command.Transaction all
+        ? hash(all.calls(), words -> words.get(1))
+        : kindOf(call);
   }
 
   static int kindOf(Call call) {
@@ -59,17 +51,22 @@ final class ScriptHistory {
    * SHA-1, so it is only for requests that need a trial.
    */
   static int identityOf(Call call, Command command) {
-    List<List<Bytes>> calls =
-        command instanceof Command.Transaction all ? all.calls() : List.of(call.arguments());
-    int identity = 0;
+    return hash(
+        command instanceof Command.Transaction all ? all.calls() : List.of(call.arguments()),
+        words ->
+            words.get(0).utf8().matches("(?i)eval(_ro)?")
+                ? Sha1.hex(words.get(1))
+                : Arguments.lowerCase(words.get(1)));
+  }
+
+  private static int hash(List<List<Bytes>> calls, Function<List<Bytes>, Bytes> name) {
+    int kind = 0;
     for (List<Bytes> each : calls) {
       if (each.size() > 1 && runsScript(each)) {
-        boolean hasText = each.get(0).utf8().matches("(?i)eval(_ro)?");
-        Bytes name = hasText ? Sha1.hex(each.get(1)) : each.get(1);
-        identity = add(identity, name);
+        kind = add(kind, name.apply(each));
       }
     }
-    return identity;
+    return kind;
   }
 
   private static boolean runsScript(List<Bytes> call) {
@@ -82,31 +79,35 @@ final class ScriptHistory {
     return (31 * kind + script.hashCode()) | Integer.MIN_VALUE;
   }
 
-  Length lengthOf(int kind) {
-    return find(kind).length();
+  Standing of(int kind) {
+    return find(kind).standing();
   }
 
-  boolean hasNeededTrial(int kind) {
-    return lengthOf(kind).compareTo(Length.UNKNOWN) > 0;
+  boolean isLong(int kind) {
+    return of(kind).compareTo(Standing.LONG) >= 0;
   }
 
-  /** A script has ended by itself. */
-  void ended(int kind, Length length) {
-    Entry last = find(kind);
-    if (last.length() != length) {
-      put(new Entry(kind, length, last.failure()));
+  /** A run has ended by itself. */
+  void ended(int kind) {
+    set(kind, isLong(kind) ? Standing.LONG : Standing.ORDINARY);
+  }
+
+  /** A run has exceeded the full budget, or only a small one. */
+  void exceeded(int kind, boolean isFull) {
+    if (!isLong(kind)) {
+      set(kind, isFull ? Standing.LONG : Standing.UNKNOWN);
     }
   }
 
-  /** A script that has not ended yet has at least this length. */
-  void reached(int kind, Length length) {
-    if (lengthOf(kind).compareTo(length) < 0) {
-      ended(kind, length);
+  private void set(int kind, Standing standing) {
+    Entry last = find(kind);
+    if (last.standing() != standing) {
+      put(new Entry(kind, standing, last.failure()));
     }
   }
 
   void failed(int kind) {
-    put(new Entry(kind, Length.FAILED, ++failures));
+    put(new Entry(kind, Standing.FAILED, ++failures));
   }
 
   /** Counts the failures of all kinds. */
@@ -121,7 +122,7 @@ final class ScriptHistory {
 
   private Entry find(int kind) {
     Entry entry = entries[Math.floorMod(kind, KINDS)];
-    return entry != null && entry.kind() == kind ? entry : new Entry(kind, Length.UNKNOWN, 0);
+    return entry != null && entry.kind() == kind ? entry : new Entry(kind, Standing.UNKNOWN, 0);
   }
 
   private void put(Entry entry) {

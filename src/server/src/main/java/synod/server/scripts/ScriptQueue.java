@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import synod.store.log.Outcome.Cause;
 
 /**
- * Scripts that wait, those of the shortest kinds first.
+ * Scripts that wait, in the order of their {@link ScriptHistory.Standing}.
  *
  * <p>A script stays if its client leaves, so a backlog drains although each attempt times out. It
  * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run.
@@ -38,7 +38,7 @@ final class ScriptQueue<T extends ScriptRequest> {
   }
 
   private int compare(T one, T other) {
-    return history.lengthOf(one.kind).compareTo(history.lengthOf(other.kind));
+    return history.of(one.kind).compareTo(history.of(other.kind));
   }
 
   List<T> removeAll(Predicate<T> isWanted) {
@@ -59,6 +59,6 @@ final class ScriptQueue<T extends ScriptRequest> {
   }
 
   private boolean isAbandoned(T request) {
-    return request.hasClientLeft() && history.hasNeededTrial(request.kind);
+    return request.hasClientLeft() && history.isLong(request.kind);
   }
 }

@@ -27,7 +27,7 @@ final class ScriptRead extends ScriptRequest {
 
   @Override
   Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
-    if (!call.connection().isOpen()) {
+    if (!call.connection().takesReplies()) {
       return Optional.empty();
     }
     Optional<ScriptTrial> trial = read.trial(state, grant);

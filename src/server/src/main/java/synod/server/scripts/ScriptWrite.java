@@ -1,6 +1,5 @@
 package synod.server.scripts;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import synod.acl.User;
 import synod.commands.Reply;
 import synod.gateway.PiggybackedReads;
 import synod.server.call.Call;
+import synod.server.call.Guards;
 import synod.server.scripts.UnusedGrants.Measured;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
@@ -19,11 +19,8 @@ import synod.store.log.ScriptGrant;
 
 /** A write with scripts, or one behind such a write, until it has its outcome. */
 final class ScriptWrite extends ScriptRequest {
-  /** A script may outgrow its grant again and again, if its work depends on chance. */
+  /** A script may outgrow its grant again and again, if its data keeps growing. */
   private static final int MAX_TRIALS = 3;
-
-  /** A client that has left sooner has probably closed only its side, and waits for replies. */
-  private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Answer OUTGROWN =
       new Answer.Refused(
@@ -39,7 +36,10 @@ final class ScriptWrite extends ScriptRequest {
   private final ScriptWrites shared;
   private final Consumer<Outcome> then;
   private int trials;
-  private long sentAt;
+  private ScriptGrant.Terms terms;
+
+  /** The steps of the last run that has exceeded its budget. */
+  private long wastedSteps;
 
   /** A write as its connection has started it. {@code kind} is 0 if it has no script. */
   record Started(Call call, Command command, int kind, Consumer<Outcome> then) {}
@@ -53,6 +53,7 @@ final class ScriptWrite extends ScriptRequest {
     this.number = number;
     this.order = order;
     this.shared = shared;
+    this.terms = kind == 0 ? ScriptGrant.Terms.NONE : shared.newTerms();
   }
 
   boolean needsTrial() {
@@ -61,16 +62,21 @@ final class ScriptWrite extends ScriptRequest {
 
   /** Sends it with the initial budget. {@link WriteOrder} hears if it is postponed. */
   void send(long generation, Runnable afterOutcome) {
-    sentAt = call.connection().loop().now();
+    boolean isFull =
+        terms.seed() != 0
+            && user.isPresent()
+            && shared.firstAttempts.getsFullBudget(kind, user.get().rights());
+    terms = new ScriptGrant.Terms(terms.seed(), isFull ? FirstAttempts.FULL_STEPS : 0);
     send(
         ScriptGrant.initial(generation),
         outcome -> {
           Answer answer = answerOf(outcome);
           if (answer instanceof Answer.Postponed later) {
+            wastedSteps = ((Outcome.Done) outcome).cost();
             postponed(later);
           } else {
             if (kind != 0 && answer instanceof Answer.Replied) {
-              shared.trials.history.ended(kind, ScriptHistory.Length.SHORT);
+              shared.trials.history.ended(kind);
             }
             end(outcome);
           }
@@ -79,15 +85,15 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   private void send(ScriptGrant grant, Consumer<Outcome> next) {
-    shared.send(call, grant.addTo(command), piggybacked, next);
+    shared.send(call, grant.with(terms).addTo(command), piggybacked, next);
   }
 
   private void postponed(Answer.Postponed later) {
     shared.closed(later.closed());
     if (later.hasRun()) {
       trials++;
-      shared.trials.history.reached(kind, ScriptHistory.Length.MEDIUM);
-      shared.probation.pause(call.connection().loop().now() - sentAt);
+      shared.trials.history.exceeded(kind, terms.initialSteps() > 0);
+      shared.firstAttempts.wasted(this);
     }
     order.postponed(this);
   }
@@ -96,11 +102,18 @@ final class ScriptWrite extends ScriptRequest {
     return outcome instanceof Outcome.Done done ? done.answer() : null;
   }
 
+  /** Another copy of this numbered command has ended, so the log probably has its answer. */
+  void retry() {
+    trials = 0;
+    order.postponed(this);
+  }
+
   /** Sends it with a grant that an earlier attempt has not used, or else queues its trial. */
   void obtainGrant() {
+    shared.retries.lead(this);
     Optional<Measured> unused =
         hasClientLeft() ? Optional.empty() : shared.unusedGrants.take(owner());
-    unused.ifPresentOrElse(this::runWith, () -> shared.trials.add(this));
+    unused.ifPresentOrElse(this::runWith, () -> shared.trials.add(this, wastedSteps));
   }
 
   private UnusedGrants.Owner owner() {
@@ -109,7 +122,7 @@ final class ScriptWrite extends ScriptRequest {
 
   @Override
   Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
-    Optional<ScriptTrial> trial = shared.trials.state().trial(grant.addTo(command));
+    Optional<ScriptTrial> trial = shared.trials.state().trial(grant.with(terms).addTo(command));
     if (trial.isEmpty()) {
       refuse(Cause.LOADING);
     }
@@ -118,6 +131,7 @@ final class ScriptWrite extends ScriptRequest {
 
   @Override
   void endTrial(ScriptTrial.Result result) {
+    shared.firstAttempts.settle(this, result.end() != ScriptTrial.End.FAILED);
     if (result.end() == ScriptTrial.End.WROTE) {
       runWith(new Measured(result.grant(), result.work(), call.connection().loop().now()));
     } else {
@@ -142,7 +156,7 @@ final class ScriptWrite extends ScriptRequest {
     if (!(answerOf(outcome) instanceof Answer.Postponed)) {
       end(outcome);
     } else if (trials++ < MAX_TRIALS) {
-      shared.trials.add(this);
+      shared.trials.add(this, wastedSteps);
     } else {
       answer(OUTGROWN, 0);
     }
@@ -166,20 +180,23 @@ final class ScriptWrite extends ScriptRequest {
     }
   }
 
+  /** The later requests of a pipeline may depend on a dropped script, so they are dropped too. */
   @Override
   void refuse(Cause cause) {
-    end(NotDone.of(cause));
-  }
-
-  /** Later writes of a client that has timed out could overwrite what it has written since. */
-  private void end(Outcome outcome) {
-    if (needsTrial()
-        && hasClientLeft()
-        && call.connection().loop().now() - call.arrivedAt() > SHORTEST_TIMEOUT.toNanos()) {
+    if (cause == Cause.SCRIPT_DROPPED) {
+      call.connection().guarded(Guards.Guard.SCRIPT);
       order.abandon();
       if (call.connection().isOpen()) {
         call.afterAnswer(call.connection().endInput());
       }
+    }
+    end(NotDone.of(cause));
+  }
+
+  private void end(Outcome outcome) {
+    if (needsTrial()) {
+      shared.firstAttempts.settle(this, answerOf(outcome) instanceof Answer.Replied);
+      shared.retries.ended(this);
     }
     then.accept(outcome);
     order.ended();

@@ -2,6 +2,7 @@ package synod.server.scripts;
 
 import java.util.IdentityHashMap;
 import java.util.function.Consumer;
+import synod.base.Level;
 import synod.base.Rules;
 import synod.gateway.PiggybackedReads;
 import synod.replica.api.ReplicatedStore;
@@ -11,6 +12,7 @@ import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
+import synod.store.log.ScriptGrant;
 import synod.transport.EventLoop;
 
 /**
@@ -18,7 +20,8 @@ import synod.transport.EventLoop;
  */
 public final class ScriptWrites {
   final Trials trials;
-  final Probation probation;
+  final FirstAttempts firstAttempts;
+  final Retries retries = new Retries();
   final UnusedGrants unusedGrants;
 
   private final ReplicatedStore replica;
@@ -30,7 +33,7 @@ public final class ScriptWrites {
   public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
     this.replica = replica;
     this.trials = trials;
-    this.probation = new Probation(trials, loop);
+    this.firstAttempts = new FirstAttempts(trials.history, loop);
     this.unusedGrants = new UnusedGrants(loop::now);
   }
 
@@ -54,7 +57,7 @@ public final class ScriptWrites {
 
   /** Ends the scripts of clients that have left, which may have written elsewhere since. */
   public void giveUpAbandoned() {
-    probation.giveUpAbandoned();
+    firstAttempts.giveUpAbandoned();
     trials.refuse(ScriptRequest::hasClientLeft, Cause.SCRIPT_DROPPED);
   }
 
@@ -64,6 +67,13 @@ public final class ScriptWrites {
             ? new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command))
             : command;
     replica.write(sent, piggybacked, then);
+  }
+
+  /** Replicas of an earlier version could not decode them. */
+  ScriptGrant.Terms newTerms() {
+    return replica.level() < Level.SEEDED_GRANTS
+        ? ScriptGrant.Terms.NONE
+        : new ScriptGrant.Terms(trials.nextSeed(), 0);
   }
 
   /** The lowest generation that is not known to be closed. */

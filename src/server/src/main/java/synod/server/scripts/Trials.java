@@ -13,17 +13,18 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.LongScript;
 import synod.server.call.StoreEvents;
-import synod.server.scripts.ScriptHistory.Length;
+import synod.server.scripts.ScriptHistory.Standing;
 import synod.store.StoreReader;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.ScriptGrant;
+import synod.store.tables.Hash64;
 import synod.transport.EventLoop;
 
 /**
- * Runs the trials of a replica on two threads. Each script first gets a short trial, with the steps
- * of one command. Only if that fails does it wait for a long one. So an endless script delays only
- * other long ones.
+ * Runs the trials of a replica on two threads. A script that has had only a small budget gets a
+ * short trial, with the steps of one command. Only if that fails does it wait for a long one. So an
+ * endless script delays only other long ones.
  */
 public final class Trials implements AutoCloseable {
   /** A short trial runs beside a long one, and gets this part of its memory. */
@@ -36,10 +37,12 @@ public final class Trials implements AutoCloseable {
   private final LongScript shown;
   private final Stage shortTrials;
   private final Stage longTrials;
+  private long seed;
   private boolean isClosed;
 
   public Trials(ReplicatedStore replica, StoreEvents events, LongScript shown) {
     this.shown = shown;
+    this.seed = Hash64.mix(events.loop().timeOfDayMs(), replica.self().number());
     this.replica = replica;
     this.events = events;
     this.shortTrials = new Stage(events.loop().worker("short-scripts"), false);
@@ -53,14 +56,14 @@ public final class Trials implements AutoCloseable {
    */
   public Reply readAtOnce(Call call, Pipeline.Read read) {
     int kind = ScriptHistory.kindOf(call);
-    if (isBusy() && history.lengthOf(kind) != Length.SHORT) {
+    if (isBusy() && history.of(kind) != Standing.ORDINARY) {
       return Reply.NEEDS_TRIAL;
     }
     Reply reply = read.reply(state());
     if (reply instanceof Reply.NeedsTrial) {
-      history.reached(kind, Length.MEDIUM);
+      history.exceeded(kind, false);
     } else {
-      history.ended(kind, Length.SHORT);
+      history.ended(kind);
     }
     return reply;
   }
@@ -70,16 +73,26 @@ public final class Trials implements AutoCloseable {
     shortTrials.add(new ScriptRead(call, read, this, then));
   }
 
+  public ScriptGrant grantOfRead() {
+    return ScriptGrant.INITIAL.with(new ScriptGrant.Terms(nextSeed(), 0));
+  }
+
+  /** Positive, and different for each request. */
+  long nextSeed() {
+    seed = Hash64.mix(seed, 1);
+    return (seed >>> Byte.SIZE) | 1;
+  }
+
   StoreReader state() {
     return replica.state();
   }
 
-  void add(ScriptRequest request) {
-    history.reached(request.kind, Length.MEDIUM);
-    shortTrials.add(request);
+  /** {@code steps}: so many were too few. */
+  void add(ScriptRequest request, long steps) {
+    (steps < state().capacity().commands().maxSteps() ? shortTrials : longTrials).add(request);
   }
 
-  boolean isBusy() {
+  private boolean isBusy() {
     return shortTrials.running != null || longTrials.running != null;
   }
 
@@ -176,11 +189,11 @@ public final class Trials implements AutoCloseable {
 
     private void ended(ScriptRequest request, ScriptTrial.Result result) {
       if (result.end() != ScriptTrial.End.FAILED) {
-        history.ended(request.kind, isLong ? Length.LONG : lengthAfterShortTrial(request));
+        history.ended(request.kind);
       } else if (isLong) {
         history.failed(request.kind);
       } else {
-        history.reached(request.kind, Length.LONG);
+        history.exceeded(request.kind, true);
         longTrials.add(request);
         return;
       }
@@ -188,11 +201,6 @@ public final class Trials implements AutoCloseable {
         events.scriptsCalled(OptionalLong.empty(), result.called());
       }
       request.endTrial(result);
-    }
-
-    /** A read that has skipped the event loop gets its chance there the next time. */
-    private Length lengthAfterShortTrial(ScriptRequest request) {
-      return history.hasNeededTrial(request.kind) ? Length.MEDIUM : Length.SHORT;
     }
 
     /** Returns the requests, which the caller has to end. */

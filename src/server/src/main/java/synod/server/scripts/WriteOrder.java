@@ -13,7 +13,7 @@ import synod.store.log.Outcome.Cause;
  *   <li>All writes in flight have the same generation. So the log postpones all that follow a
  *       postponed one.
  *   <li>After that, none is sent until all have returned.
- *   <li>A write on probation or in a trial is the only active one.
+ *   <li>A write in the queue of {@link FirstAttempts} or in a trial is the only active one.
  * </ol>
  */
 final class WriteOrder {
@@ -75,18 +75,20 @@ final class WriteOrder {
   }
 
   private boolean runsAlone(ScriptWrite write) {
-    return write.needsTrial() || shared.probation.isNeeded(write.kind);
+    return write.needsTrial() || shared.firstAttempts.mustQueue(write.kind);
   }
 
   private void start(ScriptWrite write) {
     generation = active++ == 0 ? shared.generation() : generation;
     isHeld = runsAlone(write);
-    if (write.needsTrial()) {
+    if (shared.retries.join(write)) {
+      isHeld = true;
+    } else if (write.needsTrial()) {
       write.obtainGrant();
     } else if (isAbandoned || !connection.isOpen()) {
       write.refuse(Cause.SCRIPT_DROPPED);
     } else if (isHeld) {
-      shared.probation.add(write);
+      shared.firstAttempts.add(write);
     } else {
       write.send(generation, () -> {});
     }

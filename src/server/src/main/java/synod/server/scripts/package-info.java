@@ -13,7 +13,8 @@
  *   <li>The writes of a connection take effect in their order. The log postpones those that are in
  *       flight behind a postponed script, and {@code WriteOrder} sends them again.
  *   <li>A postponed command has had no effect. Only this answer lets a command be sent again.
- *   <li>Scripts that may be long enter the log one at a time ({@code Probation}).
+ *   <li>An ordinary script runs once. {@code FirstAttempts} bounds the work that the others waste.
+ *   <li>All runs of a request draw the same random numbers, and its retries share one trial.
  *   <li>If a script does not use its measured budget, its next attempt gets that budget without a
  *       trial ({@code UnusedGrants}).
  * </ol>

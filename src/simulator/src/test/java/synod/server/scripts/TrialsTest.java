@@ -167,6 +167,7 @@ final class TrialsTest extends SimulatedFixture {
     pass(500);
 
     assertTrue(ask("INFO", "stats").contains("script_limits_met:1"));
+    assertTrue(ask("INFO", "stats").contains("guard_script:3"));
   }
 
   @Test
@@ -203,6 +204,21 @@ final class TrialsTest extends SimulatedFixture {
     assertEquals(":1 :2 :2 :3 :4 :5 :5", replies(client, 7));
   }
 
+  @ParameterizedTest
+  @CsvSource({"EVAL_RO, get", "EVAL, get", "EVAL, incr"})
+  void aLongBranchRunsAsOftenAsItsChance(String command, String call) {
+    String script =
+        "if math.random() >= 0.2 then return 0 end " + WORK + "redis.call(ARGV[1], 'n') return 1";
+
+    long runs =
+        Stream.generate(() -> ask(command, script, "0", call))
+            .limit(200)
+            .filter(":1"::equals)
+            .count();
+
+    assertEquals(40, runs, 17);
+  }
+
   @Test
   void aLongReadSeesNoLaterWriteOfItsPipeline() {
     String read = frame("EVAL_RO", WORK + "return redis.call('strlen', 'k')", "0");
@@ -213,13 +229,14 @@ final class TrialsTest extends SimulatedFixture {
   }
 
   @Test
-  void aBacklogDrainsAfterItsClientHasLeftButNoLaterWriteRuns() {
-    inTrial(frame("EVAL", WORK + APPEND, "0", "a") + frame("DEL", "k")).close();
+  void aBacklogDrainsAfterItsClientHasLeftAndItsPipelineFollows() {
+    inTrial(frame("EVAL", WORK + APPEND, "0", "a") + frame("APPEND", "k", "b")).close();
     pass(15_000);
+
     releaseTrials();
     pass(100);
 
-    assertEquals(":1", ask("STRLEN", "k"));
+    assertEquals("ab", ask("GET", "k"));
   }
 
   @Test
@@ -384,6 +401,17 @@ final class TrialsTest extends SimulatedFixture {
 
     clients.forEach(client -> assertEquals(":1", client.reply()));
     assertEquals(":1", ask("STRLEN", "k"));
+  }
+
+  @Test
+  void retriesShareOneTrial() {
+    String request = numbered(ENDLESS);
+    List<TestClient> clients = List.of(inTrial(request), inTrial(request), inTrial(request));
+
+    releaseTrials();
+
+    clients.forEach(client -> assertStarts(TOO_LONG, client.reply()));
+    assertTrue(ask("INFO", "stats").contains("script_limits_met:1"));
   }
 
   @Test

@@ -38,8 +38,13 @@ final class GrantedCredit extends Credit {
 
   private long allSteps() {
     return grant.isInitial()
-        ? Math.min(limits.maxSteps(), keys.isReadOnly() ? INITIAL_STEPS_OF_READ : INITIAL_STEPS)
+        ? Math.min(limits.maxSteps(), initialSteps())
         : Math.min(prices.times() * limits.maxSteps(), grant.steps());
+  }
+
+  private long initialSteps() {
+    return Math.max(
+        grant.terms().initialSteps(), keys.isReadOnly() ? INITIAL_STEPS_OF_READ : INITIAL_STEPS);
   }
 
   @Override

@@ -109,8 +109,8 @@ public final class Keyspace extends CommandContext {
     CommandClock time = CommandClock.forRead(last, reading.time(), reading.age());
     Keyspace keys = new Keyspace(tables, helpers, last, rules, time);
     keys.isFrozen = reading.isFrozen() && keys.rules.takesLargeCommands();
-    keys.begin(limits);
     keys.random = reading.seed();
+    keys.begin(limits);
     return keys;
   }
 
@@ -170,6 +170,8 @@ public final class Keyspace extends CommandContext {
 
   /** A command begins that has these limits. */
   void begin(CallLimits limits) {
+    long seed = limits.grant().isPresent() ? limits.grant().get().terms().seed() : 0;
+    random = seed == 0 ? random : seed;
     rights.use(limits, limit.room());
     beginOutput();
     side.beginCommand();

@@ -47,6 +47,7 @@ final class CallCodec {
   private static final int HAS_DATABASE = 16;
   private static final int HAS_COUNT = 32;
   private static final int HAS_GRANT = 64;
+  private static final int HAS_TERMS = 128;
 
   private CallCodec() {}
 
@@ -161,6 +162,7 @@ final class CallCodec {
   private static void encode(CallLimits limits, ByteSink to) {
     to.varint(limits.maxKeyBytes()).varint(limits.maxValueBytes());
     ScriptGrant grant = limits.grant().orElse(null);
+    boolean hasTerms = grant != null && !grant.terms().equals(ScriptGrant.Terms.NONE);
     boolean hasUser = limits.user().size() > 0;
     boolean hasDatabase = limits.database() != 0;
     boolean hasCount = limits.databases() != Databases.DEFAULT_COUNT;
@@ -169,7 +171,8 @@ final class CallCodec {
             + (hasUser ? HAS_USER : 0)
             + (hasDatabase ? HAS_DATABASE : 0)
             + (hasCount ? HAS_COUNT : 0)
-            + (grant != null ? HAS_GRANT : 0));
+            + (grant != null ? HAS_GRANT : 0)
+            + (hasTerms ? HAS_TERMS : 0));
     if (hasUser) {
       to.bytes(limits.user());
     }
@@ -180,17 +183,25 @@ final class CallCodec {
       to.varint(limits.databases());
     }
     if (grant != null) {
-
       to.varint(grant.generation())
           .varint(grant.steps())
           .varint(grant.heap())
           .bytes(grant.answer());
+      if (hasTerms) {
+        to.varint(grant.terms().seed()).varint(grant.terms().initialSteps());
+      }
     }
   }
 
-  private static ScriptGrant grant(ByteReader from) {
+  private static ScriptGrant grant(ByteReader from, int flags) {
     return new ScriptGrant(
-        from.readVarint(), from.readVarint(), from.readVarint(), from.readBytes());
+        from.readVarint(),
+        from.readVarint(),
+        from.readVarint(),
+        from.readBytes(),
+        (flags & HAS_TERMS) != 0
+            ? new ScriptGrant.Terms(from.readVarint(), from.readVarint())
+            : ScriptGrant.Terms.NONE);
   }
 
   private static CallLimits limits(ByteReader from) {
@@ -204,7 +215,7 @@ final class CallCodec {
         (flags & HAS_USER) != 0 ? from.readBytes() : Bytes.EMPTY,
         (flags & HAS_DATABASE) != 0 ? upTo(Databases.MAX_COUNT - 1, from) : 0,
         (flags & HAS_COUNT) != 0 ? upTo(Databases.MAX_COUNT, from) : Databases.DEFAULT_COUNT,
-        (flags & HAS_GRANT) != 0 ? Optional.of(grant(from)) : Optional.empty());
+        (flags & HAS_GRANT) != 0 ? Optional.of(grant(from, flags)) : Optional.empty());
   }
 
   private static int flagOf(Room room) {

@@ -15,21 +15,38 @@ import synod.base.Bytes;
  * @param heap the bytes that the slot needs. Caches give way for them before the command runs
  * @param answer unless it is empty, the command does not run and gets this encoded answer of a
  *     trial that changed nothing
+ * @param terms what level 12 adds
  */
-public record ScriptGrant(long generation, long steps, long heap, Bytes answer) {
+public record ScriptGrant(long generation, long steps, long heap, Bytes answer, Terms terms) {
+  /**
+   * What is the same in each run of a command.
+   *
+   * @param seed of its random numbers, so that a long branch which chance has chosen is chosen
+   *     again in the trial. With 0, they follow from the slot
+   * @param initialSteps the steps of the initial budget, up to the limit of a command; 0 for the
+   *     small default
+   */
+  public record Terms(long seed, long initialSteps) {
+    public static final Terms NONE = new Terms(0, 0);
+  }
+
   /** The initial budget, in no generation. */
   public static final ScriptGrant INITIAL = initial(0);
 
   public static ScriptGrant initial(long generation) {
-    return new ScriptGrant(generation, 0, 0, Bytes.EMPTY);
+    return new ScriptGrant(generation, 0, 0, Bytes.EMPTY, Terms.NONE);
   }
 
   public static ScriptGrant of(long steps, long heap) {
-    return new ScriptGrant(0, steps, heap, Bytes.EMPTY);
+    return new ScriptGrant(0, steps, heap, Bytes.EMPTY, Terms.NONE);
   }
 
   public static ScriptGrant answered(Answer answer) {
-    return new ScriptGrant(0, 0, 0, AnswerCodec.encode(answer));
+    return new ScriptGrant(0, 0, 0, AnswerCodec.encode(answer), Terms.NONE);
+  }
+
+  public ScriptGrant with(Terms other) {
+    return new ScriptGrant(generation, steps, heap, answer, other);
   }
 
   public boolean isInitial() {

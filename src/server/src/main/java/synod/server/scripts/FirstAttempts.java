@@ -1,0 +1,114 @@
+package synod.server.scripts;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+import synod.acl.Rights;
+import synod.commands.table.RedisCommands;
+import synod.commands.usage.Category;
+import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Usage;
+import synod.store.log.Outcome.Cause;
+import synod.transport.EventLoop;
+
+/**
+ * Decides the budget of each first attempt, and so bounds the work that endless scripts waste in
+ * the log.
+ *
+ * <p>A first attempt normally gets the full budget. A token bucket holds one such budget. An
+ * attempt that exceeds it empties the bucket, until a trial shows that its script ends, or for
+ * {@link #REFILL}. Meanwhile only scripts that are known to be ordinary get the full budget. The
+ * others get the small one, and enter the log one at a time.
+ */
+final class FirstAttempts {
+  /** About 100,000 calls of simple commands. */
+  static final long FULL_STEPS = 25_000_000;
+
+  static final Duration REFILL = Duration.ofSeconds(30);
+
+  /** After a small budget was wasted, the log serves other commands for about as long. */
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  private static final List<Usage> WRITES =
+      RedisCommands.all().stream()
+          .map(RedisCommand::usage)
+          .filter(usage -> usage.isIn(Category.WRITE) && !usage.isIn(Category.SCRIPTING))
+          .toList();
+
+  private final ScriptHistory history;
+  private final EventLoop loop;
+  private final ScriptQueue<ScriptWrite> queue;
+
+  /** Saves a search of all commands for each script. */
+  private final Map<Rights, Boolean> writers = new WeakHashMap<>();
+
+  private long emptyUntil;
+  private @Nullable ScriptWrite emptiedBy;
+  private boolean isInFlight;
+
+  FirstAttempts(ScriptHistory history, EventLoop loop) {
+    this.history = history;
+    this.loop = loop;
+    this.queue = new ScriptQueue<>(history);
+    this.emptyUntil = loop.now();
+  }
+
+  /** A user that may only read must not be able to hold up the writes. */
+  boolean getsFullBudget(int kind, Rights rights) {
+    return !mustQueue(kind)
+        && (rights.areUnlimited()
+            || writers.computeIfAbsent(rights, each -> each.allowAWrite(WRITES)));
+  }
+
+  boolean mustQueue(int kind) {
+    return kind != 0
+        && switch (history.of(kind)) {
+          case ORDINARY -> false;
+          case UNKNOWN, LONG -> loop.now() - emptyUntil < 0;
+          case FAILED -> true;
+        };
+  }
+
+  /** An attempt has exceeded its budget, and was undone. */
+  void wasted(ScriptWrite attempt) {
+    if (loop.now() - emptyUntil >= 0) {
+      emptiedBy = attempt;
+      emptyUntil = loop.now() + REFILL.toNanos();
+    }
+  }
+
+  /** A script that has ended by itself has done more work than it has wasted, and gets a refund. */
+  void settle(ScriptWrite attempt, boolean hasEnded) {
+    if (attempt.equals(emptiedBy)) {
+      emptiedBy = null;
+      emptyUntil = hasEnded ? loop.now() : emptyUntil;
+    }
+  }
+
+  void add(ScriptWrite write) {
+    queue.add(write);
+    sendNext();
+  }
+
+  void giveUpAbandoned() {
+    queue
+        .removeAll(ScriptWrite::hasClientLeft)
+        .forEach(write -> write.refuse(Cause.SCRIPT_DROPPED));
+  }
+
+  private void sendNext() {
+    queue.dropAbandoned();
+    if (!isInFlight && !queue.isEmpty()) {
+      isInFlight = true;
+      ScriptWrite write = queue.poll().orElseThrow();
+      write.send(0, () -> loop.after(write.needsTrial() ? PAUSE : Duration.ZERO, this::returned));
+    }
+  }
+
+  private void returned() {
+    isInFlight = false;
+    sendNext();
+  }
+}

@@ -1,0 +1,131 @@
+package synod.server.scripts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.server.RawClient.frame;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import synod.base.Level;
+import synod.commands.CommandLimits;
+import synod.paxos.ReplicaId;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+import synod.store.log.Command;
+
+/**
+ * An ordinary script runs once (rule 42). No trial ends here, so a reply shows that there was none.
+ */
+final class FirstAttemptsTest extends SimulatedFixture {
+  private static final String COUNT =
+      "for i = 1, ARGV[1] + 0 do redis.call('get', 'n') end return redis.call('exists', 'lock')";
+  private static final String ORDINARY = "3000";
+  private static final String ENDLESS = "1e15";
+
+  /** The full budget is then about 10,000 calls, and the small one 2,500. */
+  @BeforeEach
+  void lowerTheLimitAndHoldTrials() {
+    var limits = new CommandLimits(2_000_000, 8 * MIB, 64 * MIB);
+    write(
+        new Command.Announce(
+            new ReplicaId(9), new Command.Capacity(300 * MIB, 1024 * MIB, 8 * MIB, limits)));
+    holdTrials();
+  }
+
+  private void holdTrials() {
+    machine.process().orElseThrow().loop().hangWorkers("short-scripts", "long-scripts");
+  }
+
+  @AfterEach
+  void endTrials() {
+    await("no trial is left", () -> ask("SCRIPT", "KILL").startsWith("-"));
+    machine.process().orElseThrow().loop().hangWorkers();
+  }
+
+  private boolean runsAtOnce(String name, String calls) {
+    TestClient client = connect().call("EVAL", COUNT + " --" + name, "0", calls);
+    pass(50);
+    return client.hasReply();
+  }
+
+  @Test
+  @Tag("slow")
+  void aHundredThousandWritesNeedNoTrial() {
+    startAnew(worldSettings());
+    holdTrials();
+
+    assertEquals("nil", ask("EVAL", "for i = 1, 100000 do redis.call('incr', 'n') end", "0"));
+  }
+
+  @Test
+  void manyClientsSeeTheirShortLockAndKeepTheirWatch() {
+    String requests =
+        frame("SET", "lock", "1", "PX", "100")
+            + frame("WATCH", "n")
+            + frame("MULTI")
+            + frame("EVAL", COUNT, "0", ORDINARY)
+            + frame("EXEC");
+    List<TestClient> clients = Stream.generate(() -> connect().send(requests)).limit(10).toList();
+    pass(50);
+    ask("INCR", "n");
+
+    for (TestClient client : clients) {
+      assertEquals(
+          List.of("+OK", "+OK", "+OK", "+QUEUED", "[:1]"),
+          Stream.generate(client::reply).limit(5).toList());
+    }
+  }
+
+  @Test
+  void anEndlessScriptLeavesTheFullBudgetOnlyToKnownOnesUntilTheRefill() {
+    assertTrue(runsAtOnce("known", ORDINARY));
+
+    assertFalse(runsAtOnce("faulty", ENDLESS));
+
+    assertTrue(runsAtOnce("known", ORDINARY));
+    assertTrue(runsAtOnce("new and short", "10"));
+    assertFalse(runsAtOnce("new", ORDINARY));
+    assertTrue(runsAtOnce("faulty", "10"));
+    assertFalse(runsAtOnce("faulty", ORDINARY));
+    pass(FirstAttempts.REFILL.toMillis());
+    assertTrue(runsAtOnce("newer", ORDINARY));
+  }
+
+  @Test
+  void aLongScriptThatEndsCostsLaterOnesNothing() {
+    endTrials();
+    assertEquals(":0", ask("EVAL", COUNT + " --long", "0", "15000"));
+    holdTrials();
+
+    assertTrue(runsAtOnce("long", ORDINARY));
+    assertTrue(runsAtOnce("new", ORDINARY));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"~* +@read +@scripting, false", "%R~* +@all, false", "~* +@read +eval +lpush, true"})
+  void onlyAUserThatMayWriteGetsTheFullBudget(String rules, boolean getsIt) {
+    TestClient client = connect();
+    client.ask("ACL SETUSER app on nopass " + rules);
+    assertEquals("+OK", client.ask("AUTH app x"));
+
+    client.call("EVAL", COUNT, "0", ORDINARY);
+    pass(50);
+
+    assertEquals(getsIt, client.hasReply());
+  }
+
+  @Test
+  void beforeTheUpgradeTheBudgetStaysSmall() {
+    startAtLevel(Level.SEEDED_GRANTS - 1);
+    holdTrials();
+
+    assertFalse(runsAtOnce("any", ORDINARY));
+  }
+}
