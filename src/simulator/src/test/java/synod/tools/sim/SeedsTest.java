@@ -121,7 +121,7 @@ class SeedsTest {
             case OUTAGE -> 50;
             case MISTAKES -> 24;
             case DATABASES, LIMITS -> 12;
-            case DISTANT_QUORUM, HABITS -> 8;
+            case DISTANT_QUORUM, HABITS, ORDINARY_DAY -> 8;
             case PIPELINES, LEASES, LOCKS, DRIFT -> 6;
             default -> 2;
           };

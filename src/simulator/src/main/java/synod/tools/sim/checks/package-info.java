@@ -91,6 +91,8 @@
  *   <li>I42: a replica that wakes from a pause grants nothing by rights that were taken meanwhile.
  *       Checked in the scenario {@code old-rights}.
  *   <li>I43: it starts no write of a client that has left. Checked in {@code late-writes}.
+ *   <li>I44: without a fault, each request that has arrived whole is executed once and in order, no
+ *       guard acts, and there is no election. Checked in {@code ordinary-day}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

@@ -3,6 +3,7 @@ package synod.tools.sim.habits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.base.Invariant;
 import synod.tools.sim.net.ClientNetwork;
@@ -36,6 +37,10 @@ public final class Habits {
 
   /** Lets time pass until the faults end, at this time in microseconds. */
   public void tryUntil(long end) {
+    if (world.settings().is(Knob.ORDINARY_DAY)) {
+      new OrdinaryDay(world, random.split()).run(steps -> run(steps, Long.MAX_VALUE));
+      return;
+    }
     Timeline timeline = world.timeline();
     int count = world.settings().is(Knob.HABITS) ? MOST_DURING_FAULTS : 0;
     for (int left = count; left > 0 && timeline.now() < end; left--) {
@@ -74,10 +79,14 @@ public final class Habits {
 
   private void run(Habit habit, long end) {
     world.log(() -> "-- " + habit);
+    run(habit::run, end);
+  }
+
+  private void run(Consumer<Program> steps, long end) {
     try (Program program =
         new Program(network, random.split(), "habit" + ++runs + ":", keys, end)) {
       program.deleteEarlierKeys();
-      habit.run(program);
+      steps.accept(program);
     }
   }
 }

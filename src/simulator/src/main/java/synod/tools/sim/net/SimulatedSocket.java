@@ -112,7 +112,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
     if (!hasInput()) {
       return;
     }
-    if (wire.isReset()) {
+    if (wire.isReset() && !wire.inbound.isReadable()) {
       pipeline().fireExceptionCaught(new IOException("Connection reset"));
       close();
       return;

@@ -18,7 +18,8 @@ import synod.tools.sim.world.World;
  * client <--------------- outbound (one window) <----- server
  * }</pre>
  *
- * Each side stops when the window is full. A reset loses all bytes that are on their way.
+ * Each side stops when the window is full. A reset loses all bytes that are on their way. As on
+ * Linux, the server can still read what had arrived before its client closed.
  */
 public final class Wire {
   /** Tiny segments would make the run of a large request too long. */
@@ -228,7 +229,9 @@ public final class Wire {
       isReset = true;
       hasServerEnded = true;
       unsent.clear();
-      inbound.clear();
+      if (!hasClientGone || hasServerGone) {
+        inbound.clear();
+      }
       outbound.clear();
       socket.mayRead();
       planDelivery(line.latency());

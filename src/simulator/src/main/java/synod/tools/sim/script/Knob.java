@@ -55,6 +55,8 @@ public enum Knob {
   HABITS(0),
   /** These habits must work as well: see {@link synod.tools.sim.habits.Habit#bit}. */
   CHOSEN_HABITS(0),
+  /** 1: the run begins with an {@link synod.tools.sim.habits.OrdinaryDay}. */
+  ORDINARY_DAY(0),
   /** Bytes that are added to each value. */
   PADDING(0),
   /** How many keys the clients share. */

@@ -110,4 +110,14 @@ final class ClientScenarios {
     draft.set(Knob.BATCH_BYTES, 4 << 10, 64 << 10).set(Knob.SYNC, 5_000);
     return draft.set(Knob.TIMEOUT, 10_000).set(Knob.SLOW_SOCKETS, 0, 50).until(200);
   }
+
+  static Script ordinaryDay(long seed) {
+    Script calm = habits(seed);
+    return calm.with(
+        calm.settings()
+            .with(Knob.ORDINARY_DAY, 1)
+            .with(Knob.HEAP, 256)
+            .with(Knob.PENDING_BYTES, 32 << 20)
+            .with(Knob.WAITING_BYTES, 32 << 20));
+  }
 }

@@ -55,6 +55,8 @@ public enum Scenario {
       seed ->
           ClientScenarios.habits(
               seed, FEWER_JOBS_THAN_WORKERS, CONSUMER_THAT_HAS_GONE, WORKER_THAT_HAS_VANISHED)),
+  /** No fault, but slow scripts, and clients that close early. */
+  ORDINARY_DAY(ClientScenarios::ordinaryDay),
   /** Many clients get large replies from a small heap. */
   LARGE_REPLIES(seed -> ClientScenarios.habits(seed, FAN_OUT, LARGE_ANSWERS)),
   /** A client sends a long pipeline before it reads. */

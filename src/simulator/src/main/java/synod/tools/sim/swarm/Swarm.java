@@ -37,6 +37,9 @@ public final class Swarm {
       List<Scenario> all = List.of(Scenario.values());
       return all.get(own.nextInt(all.size())).draw(seed);
     }
+    if (new SplittableRandom(seed + 42).nextInt(25) == 0) {
+      return Scenario.ORDINARY_DAY.draw(seed);
+    }
     Script drawn =
         switch (new SplittableRandom(seed + 99).nextInt(10)) {
           case 0, 1 -> drawWithPipelines(seed);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -160,6 +161,12 @@ public final class SimulatedLoop implements EventLoop {
   @Override
   public boolean isCurrent() {
     return isCurrent;
+  }
+
+  /** The running task computes for so long, and the process does nothing else meanwhile. */
+  public void work(long micros) {
+    workedMicros += micros;
+    scheduler.pause(clock.work(micros));
   }
 
   /** The workers with these names run no task until the next call. */

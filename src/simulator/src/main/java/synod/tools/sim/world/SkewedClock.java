@@ -26,6 +26,7 @@ final class SkewedClock implements Clock {
   private long offset;
   private long wallOffset;
   private long wallAhead;
+  private long busyUntil;
 
   SkewedClock(Timeline timeline, WorldSettings settings, SplittableRandom random) {
     this.timeline = timeline;
@@ -40,7 +41,16 @@ final class SkewedClock implements Clock {
   }
 
   long micros() {
-    return timeline.now() * rate / 1_000 + offset;
+    return Math.max(timeline.now(), busyUntil) * rate / 1_000 + offset;
+  }
+
+  /**
+   * The monotonic clock advances within a task. Returns by how many microseconds it is now ahead of
+   * the world.
+   */
+  long work(long micros) {
+    busyUntil = Math.max(timeline.now(), busyUntil) + micros;
+    return busyUntil - timeline.now();
   }
 
   /** The microseconds that pass at least while this clock advances by so many. */
