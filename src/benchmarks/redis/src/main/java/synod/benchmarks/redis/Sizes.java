@@ -20,10 +20,10 @@ final class Sizes implements Benchmark {
   private static final long TURN_NANOS = 500_000_000;
 
   /**
-   * The largest size is the last power of two within the default limit. A pipeline has no limit.
+   * The largest size is the last power of two within the default limits. A pipeline has no limit.
    */
   private enum Kind {
-    SCRIPT("calls", 1 << 23),
+    SCRIPT("calls", 1 << 20),
     PIPELINE("commands", 1 << 18),
     TRANSACTION("commands", 1 << 16),
     VALUE("KiB", 1 << 14);
