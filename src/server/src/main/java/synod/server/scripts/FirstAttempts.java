@@ -23,8 +23,11 @@ import synod.transport.EventLoop;
  * others get the small one, and enter the log one at a time.
  */
 final class FirstAttempts {
-  /** About 100,000 calls of simple commands. */
-  static final long FULL_STEPS = 25_000_000;
+  /** About 15,000 calls of simple commands. */
+  private static final long LEAST_STEPS = 3_500_000;
+
+  /** About 100,000 such calls. */
+  private static final long MOST_STEPS = 25_000_000;
 
   static final Duration REFILL = Duration.ofSeconds(30);
 
@@ -60,6 +63,14 @@ final class FirstAttempts {
     return !mustQueue(kind)
         && (rights.areUnlimited()
             || writers.computeIfAbsent(rights, each -> each.allowAWrite(WRITES)));
+  }
+
+  /**
+   * Twice what the script is known to need. An endless loop of {@code SCAN} would hold up replicas
+   * that share their cores for seconds, if it got the most at once.
+   */
+  long fullSteps(int kind) {
+    return Math.max(LEAST_STEPS, Math.min(MOST_STEPS, 2 * history.mostSteps(kind)));
   }
 
   boolean mustQueue(int kind) {

@@ -32,8 +32,13 @@ final class ScriptHistory {
     FAILED
   }
 
-  /** {@code failure}: the value of {@link #failures} after its last failure, or 0. */
-  private record Entry(int kind, Standing standing, long failure) {}
+  /**
+   * What is known of one script.
+   *
+   * @param failure the value of {@link #failures} after its last failure, or 0
+   * @param steps of its longest run that has ended since then
+   */
+  private record Entry(int kind, Standing standing, long failure, long steps) {}
 
   /** Hashes the texts or names of the scripts in a command. 0 if there are none. */
   static int kindOf(Call call, Command command) {
@@ -88,26 +93,30 @@ final class ScriptHistory {
   }
 
   /** A run has ended by itself. */
-  void ended(int kind) {
-    set(kind, isLong(kind) ? Standing.LONG : Standing.ORDINARY);
+  void ended(int kind, long steps) {
+    set(kind, isLong(kind) ? Standing.LONG : Standing.ORDINARY, steps);
+  }
+
+  long mostSteps(int kind) {
+    return find(kind).steps();
   }
 
   /** A run has exceeded the full budget, or only a small one. */
   void exceeded(int kind, boolean isFull) {
     if (!isLong(kind)) {
-      set(kind, isFull ? Standing.LONG : Standing.UNKNOWN);
+      set(kind, isFull ? Standing.LONG : Standing.UNKNOWN, 0);
     }
   }
 
-  private void set(int kind, Standing standing) {
+  private void set(int kind, Standing standing, long steps) {
     Entry last = find(kind);
-    if (last.standing() != standing) {
-      put(new Entry(kind, standing, last.failure()));
+    if (last.standing() != standing || steps > last.steps()) {
+      put(new Entry(kind, standing, last.failure(), Math.max(steps, last.steps())));
     }
   }
 
   void failed(int kind) {
-    put(new Entry(kind, Standing.FAILED, ++failures));
+    put(new Entry(kind, Standing.FAILED, ++failures, 0));
   }
 
   /** Counts the failures of all kinds. */
@@ -122,7 +131,7 @@ final class ScriptHistory {
 
   private Entry find(int kind) {
     Entry entry = entries[Math.floorMod(kind, KINDS)];
-    return entry != null && entry.kind() == kind ? entry : new Entry(kind, Standing.UNKNOWN, 0);
+    return entry != null && entry.kind() == kind ? entry : new Entry(kind, Standing.UNKNOWN, 0, 0);
   }
 
   private void put(Entry entry) {

@@ -66,7 +66,7 @@ final class ScriptWrite extends ScriptRequest {
         terms.seed() != 0
             && user.isPresent()
             && shared.firstAttempts.getsFullBudget(kind, user.get().rights());
-    terms = new ScriptGrant.Terms(terms.seed(), isFull ? FirstAttempts.FULL_STEPS : 0);
+    terms = new ScriptGrant.Terms(terms.seed(), isFull ? shared.firstAttempts.fullSteps(kind) : 0);
     send(
         ScriptGrant.initial(generation),
         outcome -> {
@@ -76,7 +76,7 @@ final class ScriptWrite extends ScriptRequest {
             postponed(later);
           } else {
             if (kind != 0 && answer instanceof Answer.Replied) {
-              shared.trials.history.ended(kind);
+              shared.trials.history.ended(kind, ((Outcome.Done) outcome).cost());
             }
             end(outcome);
           }

@@ -63,7 +63,7 @@ public final class Trials implements AutoCloseable {
     if (reply instanceof Reply.NeedsTrial) {
       history.exceeded(kind, false);
     } else {
-      history.ended(kind);
+      history.ended(kind, 0);
     }
     return reply;
   }
@@ -189,7 +189,7 @@ public final class Trials implements AutoCloseable {
 
     private void ended(ScriptRequest request, ScriptTrial.Result result) {
       if (result.end() != ScriptTrial.End.FAILED) {
-        history.ended(request.kind);
+        history.ended(request.kind, result.steps());
       } else if (isLong) {
         history.failed(request.kind);
       } else {

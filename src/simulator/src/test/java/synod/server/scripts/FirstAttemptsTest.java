@@ -57,11 +57,26 @@ final class FirstAttemptsTest extends SimulatedFixture {
 
   @Test
   @Tag("slow")
-  void aHundredThousandWritesNeedNoTrial() {
+  void theBudgetGrowsWithAScriptToAHundredThousandWrites() {
     startAnew(worldSettings());
     holdTrials();
+    for (String calls : List.of("15000", "28000", "53000", "100000")) {
+      assertEquals(
+          "nil", ask("EVAL", "for i = 1, ARGV[1] + 0 do redis.call('incr', 'n') end", "0", calls));
+    }
+  }
 
-    assertEquals("nil", ask("EVAL", "for i = 1, 100000 do redis.call('incr', 'n') end", "0"));
+  @Test
+  @Tag("slow")
+  void aNewScriptOfManyCallsNeedsOneTrial() {
+    startAnew(worldSettings());
+    holdTrials();
+    assertFalse(runsAtOnce("held", "30000"));
+    endTrials();
+    assertEquals(":0", ask("EVAL", COUNT + " --tried", "0", "30000"));
+    holdTrials();
+
+    assertTrue(runsAtOnce("tried", "30000"));
   }
 
   @Test
