@@ -20,7 +20,7 @@ final class IdleTicker {
   private volatile boolean awake = true;
   private volatile boolean idle;
   private Runnable cancel = () -> {};
-  private int quietTicks;
+  private long quietTicks;
   private boolean stopped;
 
   /** The thread that ticks. All methods but {@link #wake} do their work on it. */

@@ -36,16 +36,22 @@ final class BPlusTree {
   private long steps;
   private long merges;
 
+  /**
+   * Each long read takes a generation, so a replica can reach this one within weeks. Starting here
+   * makes every test cross the range of an {@code int}.
+   */
+  private static final long FIRST_GENERATION = Integer.MAX_VALUE - 2;
+
   /** Counts the changes that may move records, so that a scan notices them. */
   private int edits;
 
   /** Nodes of another generation may belong to a {@linkplain #freeze frozen} tree too. */
-  private int generation;
+  private long generation = FIRST_GENERATION;
 
   /**
    * Leaves of this generation or a later one belong to no other tree but a {@link #lend lent} one.
    */
-  private int ownSince;
+  private long ownSince;
 
   /** The memory of all leaves and pages that were left to frozen trees. */
   private long unshared;

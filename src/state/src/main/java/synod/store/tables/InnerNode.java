@@ -43,12 +43,12 @@ final class InnerNode implements Node {
   private long size;
 
   /** See {@link BPlusTree#freeze}. */
-  private int generation;
+  private long generation;
 
   private InnerNode() {}
 
   /** Returns this node if it is of that generation, else a copy that is. */
-  InnerNode in(int wanted) {
+  InnerNode in(long wanted) {
     if (generation == wanted) {
       return this;
     }

@@ -63,7 +63,7 @@ final class LeafNode implements BPlusTree.Node {
   private int prefix;
 
   /** See {@link BPlusTree#freeze}. */
-  private int generation;
+  private long generation;
 
   private LeafNode() {}
 
@@ -190,12 +190,12 @@ final class LeafNode implements BPlusTree.Node {
     other.count = ownCount;
   }
 
-  boolean isOf(int someGeneration) {
+  boolean isOf(long someGeneration) {
     return generation == someGeneration;
   }
 
   /** Returns this leaf in another generation, or a copy if it is older than {@code ownSince}. */
-  LeafNode in(int wanted, int ownSince) {
+  LeafNode in(long wanted, long ownSince) {
     LeafNode own = generation >= ownSince ? this : copy();
     own.generation = wanted;
     own.shared = longValue == null ? null : new SharedPages(longValue);

@@ -312,6 +312,8 @@ public final class Swarm {
   }
 
   private WorldSettings clients(WorldSettings settings) {
+    // Born old: just below 2^31 or 2^32.
+    long edge = (1L << (31 + (settings.seed() & 1))) - 1;
     return settings
         .with(Knob.CLIENTS, pick(1, 2, 4, 6))
         .with(Knob.KEYS, pick(1, 2, 4))
@@ -320,8 +322,8 @@ public final class Swarm {
         .with(Knob.SESSION_TIME, pick(300, 2_000, 60_000, 60_000))
         .with(Knob.SESSION_COUNT, pick(1, 3, 100, 100))
         .with(Knob.PADDING, random.nextInt(40) == 0 ? 40_000 : 0)
-        .with(Knob.ROUND, random.nextInt(8) == 0 ? Integer.MAX_VALUE - 2 : 0)
-        .with(Knob.SLOT, random.nextInt(12) == 0 ? Integer.MAX_VALUE - 20 : 0)
+        .with(Knob.ROUND, random.nextInt(8) == 0 ? edge - 2 : 0)
+        .with(Knob.SLOT, random.nextInt(12) == 0 ? edge - 20 : 0)
         .with(Knob.ORDEAL, random.nextInt(12) == 0 ? pick(1, 2) : 0);
   }
 
