@@ -34,7 +34,7 @@ package synod.base;
  *       lock, and each free lock reaches its waiter. A script carries its budget. Users have
  *       generations. Long strings cost their changed pages, and tags are evicted one by one.</td></tr>
  *   <tr><td>12</td><td>The rules of version 0.6. A script carries its seed, and the steps of its
- *       first attempt.</td></tr>
+ *       first attempt. Clean-up keeps pace with the writes of a slot.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -186,6 +186,12 @@ public final class Level {
 
   /** A grant has the seed of its scripts, and can give their first attempt more steps. */
   public static final int SEEDED_GRANTS = 12;
+
+  /** A slot removes more expired and flushed keys than its commands add. */
+  public static final int PACED_CLEANUP = 12;
+
+  /** A key that an LFU cache does not track has the frequency 0. */
+  public static final int ALL_FREQUENCIES = 12;
 
   /**
    * The highest level that this version knows. It stamps its batches with this one.

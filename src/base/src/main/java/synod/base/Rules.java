@@ -155,6 +155,18 @@ public record Rules(int level, Prices prices) {
     return level >= Level.LONG_SCRIPTS && !postponesScripts();
   }
 
+  /**
+   * After its commands, a slot removes expired and flushed keys for the data that they have added.
+   */
+  public boolean pacesCleanup() {
+    return level >= Level.PACED_CLEANUP;
+  }
+
+  /** {@code OBJECT FREQ} answers for each key of an LFU cache, also if it cannot be evicted. */
+  public boolean tellsAllFrequencies() {
+    return level >= Level.ALL_FREQUENCIES;
+  }
+
   /** A command can carry the budget of its scripts, and is postponed if they exceed it. */
   public boolean postponesScripts() {
     return level >= Level.SCRIPT_TRIALS;

@@ -163,6 +163,7 @@ final class LogApplier {
     exactlyOnce.limitTo(capacities.agreed(), storage.tables().footprint());
     exactlyOnce.beginSlot(keys.now(), keys.rules());
     List<CommandResult> results = new CommandLoop(slot, hooks, reads).runAll(commands, exactlyOnce);
+    slot.cleanUpForWrites();
     slot.endOrphans(exactlyOnce::isSuperseded);
     return results;
   }

@@ -127,6 +127,12 @@ public final class Caches {
                     counts ? OptionalInt.of(entry.frequency(now)) : OptionalInt.empty()));
   }
 
+  /** Whether the key belongs to a cache that counts uses, even if that cache never evicts it. */
+  public static boolean countsUses(Tables tables, DatabaseKey key) {
+    Cache cache = read(tables).of(key.database(), key.name());
+    return cache != null && cache.policy().inRedis().order() == EvictionPolicy.Order.FREQUENCY;
+  }
+
   Optional<Cache> find(int database, Bytes prefix) {
     return Optional.ofNullable(of(database, prefix)).filter(cache -> cache.prefix().equals(prefix));
   }

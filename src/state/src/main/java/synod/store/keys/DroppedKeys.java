@@ -16,14 +16,15 @@ final class DroppedKeys {
     this.budget = prices.quotas().flushedBytes();
   }
 
-  /** Runs before the commands of a slot. */
-  static void deleteSome(StagedDatabases databases, Prices prices) {
+  /** Runs between commands. Returns whether it has used all of its budget. */
+  static boolean deleteSome(StagedDatabases databases, Prices prices) {
     DroppedKeys sweep = new DroppedKeys(prices);
     Optional<StagedSpace> next = databases.droppedAfter(-1);
     while (next.isPresent() && sweep.budget > 0) {
       sweep.deleteFrom(next.get());
       next = databases.droppedAfter(next.get().space().id());
     }
+    return sweep.budget <= 0;
   }
 
   private void deleteFrom(StagedSpace space) {

@@ -19,6 +19,10 @@ final class ExpiredFields implements BiPredicate<Space, Bytes> {
             * keys.prices().quotas().expiredFieldBytes();
   }
 
+  boolean isExhausted() {
+    return budget <= 0;
+  }
+
   /** Returns false if the hash keeps expired fields, since the slot has removed enough. */
   @Override
   public boolean test(Space space, Bytes name) {

@@ -16,6 +16,10 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
             * keys.prices().quotas().expiredKeyBytes();
   }
 
+  boolean isExhausted() {
+    return budget <= 0;
+  }
+
   /** Removes the key, or returns false if the slot has removed enough. */
   @Override
   public boolean test(Space space, Bytes name) {

@@ -3,6 +3,7 @@ package synod.store.keys;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -393,7 +394,11 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public Optional<Use> useOf(Bytes name) {
-    return Caches.useOf(tables(), new DatabaseKey(databases.selected(), name), now());
+    DatabaseKey key = new DatabaseKey(databases.selected(), name);
+    Optional<Use> use = Caches.useOf(tables(), key, now());
+    return use.isEmpty() && rules.tellsAllFrequencies() && Caches.countsUses(tables(), key)
+        ? Optional.of(new Use(0, OptionalInt.of(0)))
+        : use;
   }
 
   // ---------------------------------------------------------------- calls

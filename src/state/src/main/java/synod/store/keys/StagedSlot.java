@@ -18,6 +18,7 @@ import synod.store.members.StoredEpoch;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.LimitExceeded;
+import synod.store.tables.MemoryBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
@@ -43,6 +44,13 @@ public final class StagedSlot {
   private @Nullable LockHandOver locks;
   private int commands;
   private boolean wasCrowdedOut;
+
+  /** Whether the last round of expiries, or of flushed keys, has ended at its quota. */
+  private boolean hasExpiredLeft;
+
+  private boolean hasDroppedLeft;
+
+  private long growthBeforeCommands;
 
   /** The bytes of garbage that the slot has deleted since its caches last made room. */
   private long deletedGarbage;
@@ -83,7 +91,7 @@ public final class StagedSlot {
     }
     long used = keys.limit().used();
     if (keys.tables().size(Table.SPACES) > 0) {
-      DroppedKeys.deleteSome(keys.databases(), keys.prices());
+      hasDroppedLeft = DroppedKeys.deleteSome(keys.databases(), keys.prices());
     }
     if (garbage > 0) {
       keys.elements().deleteGarbage(garbage);
@@ -92,14 +100,49 @@ public final class StagedSlot {
     if (cached != null) {
       cached.makeRoom(used - keys.limit().used(), true);
     }
+    growthBeforeCommands = keys.budget().growth();
+  }
+
+  /**
+   * Follows the commands, and removes further expired and flushed keys until they make up for twice
+   * the data that the commands have added. One transaction or script can add any number of keys, so
+   * no quota for each slot or command could keep pace.
+   */
+  public void cleanUpForWrites() {
+    MemoryBudget budget = keys.budget();
+    long added = budget.growth() - growthBeforeCommands;
+    if (added <= 0
+        || !(hasExpiredLeft || hasDroppedLeft)
+        || !keys.rules().pacesCleanup()
+        || commands >= MOST_OWN_VERSIONS) {
+      return;
+    }
+    long version = StoredValue.version(slotOfVersions(), commands++);
+    keys.useVersion(version);
+    for (long goal = budget.growth() - 2 * added;
+        (hasExpiredLeft || hasDroppedLeft)
+            && budget.growth() > goal
+            && budget.needed() < budget.room(); ) {
+      keys.writeKeys();
+      if (hasExpiredLeft) {
+        expire(version, 0);
+      }
+      hasDroppedLeft = hasDroppedLeft && DroppedKeys.deleteSome(keys.databases(), keys.prices());
+    }
+    endCommand();
+    makeRoom();
+    handOverLocks();
   }
 
   private void expire(long version, int commandsInSlot) {
     SlotEvents.Collector events = keys.events();
-    expiry.removeExpired(keys.now(), new ExpiredKeys(keys, commandsInSlot));
+    ExpiredKeys ofKeys = new ExpiredKeys(keys, commandsInSlot);
+    ExpiredFields ofFields = new ExpiredFields(keys, commandsInSlot);
+    expiry.removeExpired(keys.now(), ofKeys);
     keys.useVersion(version);
     events.end(version, SlotEvents.KeyChange.EXPIRED);
-    expiry.removeExpiredFields(keys.now(), new ExpiredFields(keys, commandsInSlot));
+    expiry.removeExpiredFields(keys.now(), ofFields);
+    hasExpiredLeft = ofKeys.isExhausted() || ofFields.isExhausted();
     events.end(version, HashFields.EXPIRED);
     events.notifications().forgetCommand();
     countGarbage();
