@@ -101,24 +101,64 @@ public final class StreamInfoCommands {
     return new Reply.Array(all);
   }
 
+  /**
+   * The command has no count, so a read on a frozen state builds the entries only as they are sent.
+   */
   private static Reply consumers(Arguments arguments, Database database) {
     ConsumerGroup group =
         GroupCommands.group(StreamCommands.existing(arguments.get(2), database), arguments);
     MemoryLimit limit = MemoryLimit.ofEntries(database);
+    if (database.isFrozen()) {
+      LazyConsumers all = new LazyConsumers(database);
+      group.scanConsumers(consumer -> all.keep(consumer, limit));
+      return new Reply.Array(all);
+    }
     List<Reply> all = new ArrayList<>();
-    group.scanConsumers(
-        consumer ->
-            all.add(
-                Fields.named(consumer.name(), limit)
-                    .with("pending", consumer.pending())
-                    .with("idle", since(consumer.seenAt(), database))
-                    .with("inactive", since(consumer.activeAt(), database))
-                    .reply()));
+    group.scanConsumers(consumer -> all.add(describe(consumer, database.now(), limit)));
     return new Reply.Array(all);
   }
 
-  private static long since(long time, Database database) {
-    return time == Consumer.NEVER ? -1 : Math.max(0, database.now() - time);
+  private static Reply describe(Consumer consumer, long now, MemoryLimit limit) {
+    return Fields.named(consumer.name(), limit)
+        .with("pending", consumer.pending())
+        .with("idle", since(consumer.seenAt(), now))
+        .with("inactive", since(consumer.activeAt(), now))
+        .reply();
+  }
+
+  private static final class LazyConsumers extends Reply.LazyItems {
+    private final List<Consumer> consumers = new ArrayList<>();
+    private final long now;
+    private long bytes;
+
+    LazyConsumers(Database database) {
+      this.now = database.now();
+    }
+
+    boolean keep(Consumer consumer, MemoryLimit limit) {
+      limit.add(consumer.name());
+      bytes += MEMBER_BYTES + consumer.name().size();
+      return consumers.add(consumer);
+    }
+
+    @Override
+    public Reply get(int index) {
+      return describe(consumers.get(index), now, MemoryLimit.none());
+    }
+
+    @Override
+    public int size() {
+      return consumers.size();
+    }
+
+    @Override
+    public long memory() {
+      return bytes;
+    }
+  }
+
+  private static long since(long time, long now) {
+    return time == Consumer.NEVER ? -1 : Math.max(0, now - time);
   }
 
   private static Reply stream(Arguments arguments, Database database) {
@@ -213,7 +253,8 @@ public final class StreamInfoCommands {
     private long timeOfDay(long time) {
       return time == Consumer.NEVER
           ? -1
-          : database.timeOfDay().orElseThrow(CommandError::noTimeOfDay) - since(time, database);
+          : database.timeOfDay().orElseThrow(CommandError::noTimeOfDay)
+              - since(time, database.now());
     }
   }
 }
