@@ -2,6 +2,7 @@ package synod.tools.certificates;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.base.TextInput;
 import synod.system.FilePermissions;
 
 /**
@@ -53,8 +55,18 @@ public final class Authority {
           List.of("-ext", "bc:critical=ca:true,pathlen:0", "-ext", "ku:critical=keyCertSign"));
       FilePermissions.set(authority.store, "rw-------");
     }
-    authority.write("ca.pem", "CERTIFICATE", authority.keys().getCertificate(OWN).getEncoded());
+    authority.addToTrusted();
     return authority;
+  }
+
+  /** During a change of the authority, {@code ca.pem} has a second one. That must stay. */
+  private void addToTrusted() throws IOException, GeneralSecurityException {
+    Path file = directory.resolve("ca.pem");
+    String others = Files.exists(file) ? text(Files.readAllBytes(file)) : "";
+    byte[] own = keys().getCertificate(OWN).getEncoded();
+    if (!others.replaceAll("\\s", "").contains(Base64.getEncoder().encodeToString(own))) {
+      write("ca.pem", pem("CERTIFICATE", own) + others);
+    }
   }
 
   /** Writes {@code NAME.pem} and {@code NAME.key}, for these hosts. */
@@ -71,8 +83,9 @@ public final class Authority {
     }
     keytool(name, DAYS, options);
     KeyStore keys = keys();
-    write(name + ".key", "PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded());
-    write(name + ".pem", "CERTIFICATE", keys.getCertificate(name).getEncoded());
+    write(
+        name + ".key", pem("PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded()));
+    write(name + ".pem", pem("CERTIFICATE", keys.getCertificate(name).getEncoded()));
   }
 
   /** The first host in the certificate that was last issued with this name. */
@@ -128,19 +141,25 @@ public final class Authority {
     }
   }
 
+  private static String pem(String type, byte[] content) {
+    return String.format(
+        Locale.ROOT,
+        "-----BEGIN %s-----%n%s%n-----END %s-----%n",
+        type,
+        Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content),
+        type);
+  }
+
   /** A replica that reads meanwhile finds the old file or the new one, never a part. */
-  private void write(String name, String type, byte[] content) throws IOException {
-    String pem =
-        String.format(
-            Locale.ROOT,
-            "-----BEGIN %s-----%n%s%n-----END %s-----%n",
-            type,
-            Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content),
-            type);
+  private void write(String name, String pem) throws IOException {
     Path fresh = directory.resolve(name + ".new");
     Files.deleteIfExists(fresh);
     FilePermissions.createFile(fresh, name.endsWith(".key") ? "rw-------" : "rw-r--r--").close();
     Files.writeString(fresh, pem);
     Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static String text(byte[] file) throws IOException {
+    return TextInput.decoder(file).decode(ByteBuffer.wrap(file)).toString().replace("\uFEFF", "");
   }
 }

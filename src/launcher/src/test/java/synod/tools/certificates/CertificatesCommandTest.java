@@ -44,4 +44,19 @@ final class CertificatesCommandTest {
 
     assertTrue(warning.contains("replica 3 was for 10.0.1.3, and is now for 10.0.0.3"), warning);
   }
+
+  @Test
+  void aRenewalKeepsASecondAuthority() throws Exception {
+    warningsFor("10.0.1.3");
+    Authority.in(directory.resolve("next"));
+    Path trusted = directory.resolve("made/ca.pem");
+    String both =
+        (Files.readString(directory.resolve("next/ca.pem")) + Files.readString(trusted))
+            .replace("\n", "\r\n");
+    Files.writeString(trusted, both);
+
+    warningsFor("10.0.1.3");
+
+    assertEquals(both, Files.readString(trusted));
+  }
 }
