@@ -3,7 +3,6 @@ package synod.replica;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
-import akka.io.TcpMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import synod.paxos.RoleInput;
 import synod.replica.peers.Membership;
 import synod.replica.platform.Links;
 import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.WireCodec;
 import synod.tls.PemFiles;
 import synod.transport.EventLoopThread;
@@ -118,18 +118,9 @@ final class RemoteLinks implements Links, AutoCloseable {
     }
   }
 
-  /**
-   * Artery has no command for this, but each of its connections is an actor of Akka IO. They do not
-   * tell their peers, so all are closed. Elections allow for lost messages.
-   */
   @Override
   public void reconnectElectors() {
-    system.ifPresent(
-        actors ->
-            actors
-                .classicSystem()
-                .actorSelection("/system/IO-TCP/selectors/*/*")
-                .tell(TcpMessage.abort(), akka.actor.ActorRef.noSender()));
+    system.ifPresent(ArteryConnections::closeAll);
   }
 
   @Override

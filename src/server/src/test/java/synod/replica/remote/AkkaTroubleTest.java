@@ -1,6 +1,7 @@
 package synod.replica.remote;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import akka.actor.CoordinatedShutdown;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -11,6 +12,9 @@ import akka.cluster.typed.Cluster;
 import akka.cluster.typed.JoinSeedNodes;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,5 +107,29 @@ class AkkaTroubleTest {
         .join();
 
     assertFalse(kit.system().getWhenTerminated().toCompletableFuture().isDone());
+  }
+
+  @Test
+  void connectionsWhoseOtherEndHasGoneAreClosedOnceTheyOutnumberThePeers() throws IOException {
+    ActorTestKit kit = start("");
+    kit.spawn(ArteryConnections.closingSurplus(() -> 1, Duration.ofMillis(100)));
+    int port = kit.system().address().getPort().orElseThrow();
+    List<Socket> silent = new ArrayList<>();
+    try {
+      while (silent.size() < 4) {
+        silent.add(new Socket("127.0.0.1", port));
+      }
+      silent.get(0).setSoTimeout(1_000);
+      assertThrows(SocketTimeoutException.class, silent.get(0).getInputStream()::read);
+
+      silent.add(new Socket("127.0.0.1", port));
+
+      silent.get(0).setSoTimeout(60_000);
+      assertThrows(SocketException.class, silent.get(0).getInputStream()::read);
+    } finally {
+      for (Socket socket : silent) {
+        socket.close();
+      }
+    }
   }
 }
