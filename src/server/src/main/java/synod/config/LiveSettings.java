@@ -2,6 +2,7 @@ package synod.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +17,8 @@ import synod.heap.HeapPlan;
  * The settings that can change while a replica runs.
  *
  * @param idleTimeout a client that is idle for so long is closed; zero for never
- * @param slowerThan SLOWLOG and LATENCY report slower commands, and LATENCY slower syncs; or {@link
- *     #NEVER}
+ * @param slowerThan SLOWLOG reports slower commands; or {@link #NEVER}
+ * @param ownLatencyThreshold see {@link #latencyThreshold}; empty if it is that of SLOWLOG
  * @param monitor whether MONITOR may show the commands of all clients
  */
 public record LiveSettings(
@@ -26,6 +27,7 @@ public record LiveSettings(
     int maxConnections,
     Duration idleTimeout,
     Duration slowerThan,
+    Optional<Duration> ownLatencyThreshold,
     int slowlogLength,
     boolean monitor,
     LogLevel logLevel,
@@ -34,6 +36,7 @@ public record LiveSettings(
   public static final String MAX_CONNECTIONS = "clients.max-connections";
   public static final String IDLE_TIMEOUT = "clients.idle-timeout";
   public static final String SLOWER_THAN = "clients.slowlog-slower-than";
+  public static final String LATENCY = "clients.latency-slower-than";
   public static final String SLOWLOG_LENGTH = "clients.slowlog-max-length";
   public static final String MONITOR = "clients.monitor";
   public static final String LOG_LEVEL = "logging.level";
@@ -107,6 +110,7 @@ public record LiveSettings(
         keys.count(MAX_CONNECTIONS, 4096, 1, 1_000_000),
         keys.duration(IDLE_TIMEOUT, "0 s", "0 s", "24 d"),
         threshold(keys),
+        latency(keys),
         keys.count(SLOWLOG_LENGTH, 128, 0, 10_000),
         keys.flag(MONITOR, false),
         choice(keys, LOG_LEVEL, LogLevel.NOTICE, "debug, verbose, notice, warning or nothing"),
@@ -134,14 +138,35 @@ public record LiveSettings(
         keys.read(
             SLOWER_THAN,
             Duration.ofMillis(100),
-            value ->
-                Quantities.flag(value).equals(Optional.of(false))
-                    ? Optional.of(NEVER)
-                    : Quantities.duration(value)
-                        .filter(time -> time.compareTo(Duration.ofHours(1)) <= 0),
+            LiveSettings::parseThreshold,
             "off, or a time from 0 ms to 1 h");
     keys.show(SLOWER_THAN, text(threshold));
     return threshold;
+  }
+
+  private static Optional<Duration> latency(ConfigKeys keys) {
+    Optional<Duration> own =
+        keys.read(
+            LATENCY,
+            Optional.<Duration>empty(),
+            value ->
+                "auto".equals(value.unwrapped())
+                    ? Optional.of(Optional.empty())
+                    : parseThreshold(value).map(Optional::of),
+            "auto, off, or a time from 0 ms to 1 h");
+    keys.show(LATENCY, own.map(LiveSettings::text).orElse("auto"));
+    return own;
+  }
+
+  private static Optional<Duration> parseThreshold(ConfigValue value) {
+    return Quantities.flag(value).equals(Optional.of(false))
+        ? Optional.of(NEVER)
+        : Quantities.duration(value).filter(time -> time.compareTo(Duration.ofHours(1)) <= 0);
+  }
+
+  /** LATENCY reports slower commands and syncs; or {@link #NEVER}. */
+  public Duration latencyThreshold() {
+    return ownLatencyThreshold.orElse(slowerThan);
   }
 
   private static <T extends Enum<T>> T choice(
@@ -171,6 +196,7 @@ public record LiveSettings(
     values.put(MAX_CONNECTIONS, String.valueOf(maxConnections));
     values.put(IDLE_TIMEOUT, Quantities.show(idleTimeout));
     values.put(SLOWER_THAN, text(slowerThan));
+    values.put(LATENCY, ownLatencyThreshold.map(LiveSettings::text).orElse("auto"));
     values.put(SLOWLOG_LENGTH, String.valueOf(slowlogLength));
     values.put(MONITOR, String.valueOf(monitor));
     values.put(LOG_LEVEL, text(logLevel));

@@ -87,8 +87,10 @@ public record Status(
    * @param full the resource for whose lack the replica refuses commands that add data: {@code
    *     memory} or {@code disk}; empty if it refuses none
    * @param pauses how often and how long it did not run; empty if it did
+   * @param certificate when it expires; empty unless that is soon
    */
-  public record Resources(long memory, long maxMemory, String disk, String full, String pauses) {}
+  public record Resources(
+      long memory, long maxMemory, String disk, String full, String pauses, String certificate) {}
 
   /**
    * {@code state} is one word, such as leading, idle, preparing, following, catching-up,

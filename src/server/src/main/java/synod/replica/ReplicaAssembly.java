@@ -62,7 +62,7 @@ public final class ReplicaAssembly {
         new FlightRecorder(
             settings.members().replicas(),
             microsSince1970(parts.loop()),
-            settings.live().slowerThan());
+            settings.live().latencyThreshold());
     recorder.watchDisk(parts.storage().disk()::waitsForDisk);
     return recorder;
   }

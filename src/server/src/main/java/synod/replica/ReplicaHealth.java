@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.backup.writer.BackupThread;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.CertificateExpiry;
 import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
@@ -37,6 +38,7 @@ final class ReplicaHealth {
   private final Pauses pauses;
   private final LeaderlessWarning leaderless;
   private final Optional<BackupThread> backupThread;
+  private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
 
   /** {@code certificateEnds}: see {@link Upkeep}. */
@@ -68,6 +70,7 @@ final class ReplicaHealth {
   void checkResources() {
     space.check();
     largeWrites.refill();
+    certificateEnds.get().ifPresent(end -> certificate.check(end, loop.timeOfDay()));
     refusals.check(
         memory
             .shortage()
@@ -118,7 +121,11 @@ final class ReplicaHealth {
         memory.limit(),
         diskHealth(),
         memory.isFull() ? "memory" : space.isShort() ? "disk" : "",
-        pauses.describe(loop.nowMs()));
+        pauses.describe(loop.nowMs()),
+        certificateEnds
+            .get()
+            .map(end -> CertificateExpiry.describe(end, loop.timeOfDay()))
+            .orElse(""));
   }
 
   /** {@code right}, or a description of the problem. */

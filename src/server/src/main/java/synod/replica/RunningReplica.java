@@ -27,6 +27,7 @@ import synod.replica.platform.Hooks;
 import synod.replica.platform.Platform;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.ArteryTls;
 import synod.replica.remote.ElectionWarmUp;
 import synod.replica.remote.WireCodec;
@@ -77,6 +78,11 @@ public final class RunningReplica implements AutoCloseable {
     system.systemActorOf(
         AkkaCluster.watcher(parts::settings, assembly.board()), "synod-membership", Props.empty());
     system.systemActorOf(AkkaCluster.quarantineLog(), "synod-quarantines", Props.empty());
+    system.systemActorOf(
+        ArteryConnections.closingSurplus(
+            () -> parts.settings().replicas().size() - 1, ArteryConnections.COUNT_INTERVAL),
+        "synod-connections",
+        Props.empty());
     var unused = guardian.ended().thenRun(this::actorsEnded);
     joinClusterBy(loop.nowMs() + JOIN_AFTER_START_MS);
   }

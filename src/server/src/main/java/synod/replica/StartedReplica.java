@@ -42,7 +42,7 @@ public final class StartedReplica implements AutoCloseable {
    * now. The gateway then announces them as soon as it can.
    */
   public CompletableFuture<?> apply(LiveSettings settings) {
-    service.flightRecorder().setSlow(settings.slowerThan());
+    service.flightRecorder().setSlow(settings.latencyThreshold());
     if (!parts.capacity().apply(settings) || service.level() < Level.APPLIED_LIMITS) {
       return CompletableFuture.completedFuture(settings);
     }

@@ -181,7 +181,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     if (!(cause instanceof IOException)
         && channel.remoteAddress() instanceof InetSocketAddress at) {
       Throwable reason = cause.getCause() instanceof SSLException tls ? tls : cause;
-      String problem = at.getHostString() + ": " + reason.getMessage();
+      String problem = at.getHostString() + ": " + Tls.reason(reason);
       if (network.isNew(problem)) {
         LOG.warn("closed the connection from {}", problem);
       }

@@ -238,7 +238,7 @@ final class OutgoingConnection {
       return;
     }
     if (failure instanceof SSLException) {
-      compatibility.refuse(peer.id(), "no TLS with it: " + failure.getMessage());
+      compatibility.refuse(peer.id(), "no TLS with it: " + Tls.reason(failure));
     }
     opened.close();
     reconnect();

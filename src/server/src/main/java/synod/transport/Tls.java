@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -197,6 +198,16 @@ public final class Tls implements AutoCloseable {
   /** When the certificate in use, or one that it depends on, expires. */
   public Instant expires() {
     return expires;
+  }
+
+  /** Why a handshake has failed. The JDK calls an expiry a failed "validity check". */
+  static String reason(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateExpiredException) {
+        return "its certificate has expired (" + cause.getMessage() + ")";
+      }
+    }
+    return String.valueOf(failure.getMessage());
   }
 
   // ---------------------------------------------------------------- names

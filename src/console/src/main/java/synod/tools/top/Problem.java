@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * Something that is wrong with a replica although it answers.
  *
- * @param kind one word: state, clock, disk, memory, pauses or busy
+ * @param kind one word: state, clock, disk, memory, certificate, pauses or busy
  */
 public record Problem(String kind, int replica, String text) {
   private static final long MEBIBYTE = 1 << 20;
@@ -19,7 +19,8 @@ public record Problem(String kind, int replica, String text) {
   public static List<Problem> of(Map<Integer, ReplicaStatus> statuses) {
     List<Problem> problems = new ArrayList<>();
     for (String field :
-        List.of("state", "clock", "clock_rate", "disk", "memory", "pauses", "busy")) {
+        List.of(
+            "state", "clock", "clock_rate", "disk", "memory", "certificate", "pauses", "busy")) {
       String kind = field.equals("clock_rate") ? "clock" : field;
       new TreeMap<>(statuses)
           .forEach(

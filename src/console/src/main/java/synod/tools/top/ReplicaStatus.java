@@ -176,6 +176,7 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
   /** Whether it has the state of the others, and stores what clients send. */
   boolean isSound() {
     return !refusesAny()
+        && !field("certificate").contains("has expired")
         && Stream.of("full", "diverged", "differs_from").allMatch(name -> field(name).isEmpty());
   }
 

@@ -90,6 +90,7 @@ public final class StatusFields {
     fields.put("disk", status.resources().disk());
     fields.put("full", status.resources().full());
     fields.put("pauses", status.resources().pauses());
+    fields.put("certificate", status.resources().certificate());
     fields.put("diverged", status.comparison().diverged());
     fields.put("differs_from", ReplicaId.join(" ", status.comparison().differsFrom()));
     status.refused().forEach((replica, why) -> fields.put(REFUSED + replica, why));

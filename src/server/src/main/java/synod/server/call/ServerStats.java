@@ -2,6 +2,7 @@ package synod.server.call;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 import synod.base.UserText;
@@ -42,6 +43,16 @@ public final class ServerStats {
   /** A script can invent codes. Those beyond this number are counted together, as in Valkey. */
   private static final int MAX_CODES = 128;
 
+  /** The server's own codes always have a counter. */
+  static final Set<String> OWN_CODES =
+      Set.of(
+          """
+  ANSWERLOST BUSY BUSYGROUP BUSYKEY DENIED DIVERGED ELSEWHERE ERR EXECABORT EXPIRED
+  FORGOTTEN IMPORTING INVALIDOBJ LOADING MASTERDOWN MISCONF NOAUTH NOGROUP NOPERM NOPROTO
+  NOSCRIPT NOTBUSY NOTDONE NOTMEMBER NOTVOTING OOM OTHERCOMMAND TESTFAILED TOOOLD TRYAGAIN
+  UNBLOCKED UNKNOWN WRONGPASS WRONGTYPE"""
+              .split("\\s", -1));
+
   private static final String OTHER_CODES = "ERRORSTATS_OVERFLOW";
 
   private final long startedAt;
@@ -78,7 +89,8 @@ public final class ServerStats {
     // A script chooses its code, which INFO and the metrics show.
     String code =
         blank < 0 || blank >= MAX_CODE ? "ERR" : UserText.inLine(text.substring(0, blank));
-    boolean isNew = !errors.containsKey(code) && errors.size() >= MAX_CODES;
+    boolean isNew =
+        !errors.containsKey(code) && errors.size() >= MAX_CODES && !OWN_CODES.contains(code);
     errors.merge(isNew ? OTHER_CODES : code, 1L, Long::sum);
   }
 
@@ -103,7 +115,7 @@ public final class ServerStats {
     private final Count counter;
     private final long[] counts = new long[SAMPLES];
     private final long[] times = new long[SAMPLES];
-    private int taken;
+    private long taken;
     private long perSecond;
 
     private Rate(Count counter) {
@@ -111,7 +123,7 @@ public final class ServerStats {
     }
 
     private void sample(long now) {
-      int next = taken % SAMPLES;
+      int next = (int) (taken % SAMPLES);
       int oldest = taken < SAMPLES ? 0 : next;
       long count = counter.sum();
       if (taken > 0 && now - times[oldest] > 0) {

@@ -3,6 +3,7 @@ package synod.server.monitoring;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,9 +39,20 @@ import synod.transport.Clock;
  * and the clients that {@code MONITOR}.
  */
 public final class CommandMonitor implements StoreEvents.Listener {
-  /** A command in the slow log, with truncated arguments and the time of its arrival. */
+  /**
+   * A command in the slow log, with truncated arguments and the time of its arrival. {@code
+   * isCostly}: it has worked, and not only waited.
+   */
   record SlowCommand(
-      long id, long unixSeconds, long micros, List<Bytes> arguments, Client client) {}
+      long id,
+      long unixSeconds,
+      long micros,
+      List<Bytes> arguments,
+      Client client,
+      boolean isCostly) {}
+
+  /** The order of magnitude for a warm JVM. */
+  private static final long NANOS_PER_STEP = 20;
 
   private final ReplicaId self;
   private final Clock clock;
@@ -53,6 +65,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
   private long nextId;
   private LiveSettings settings = LiveSettings.DEFAULTS;
   private long slowNanos = settings.slowerThan().toNanos();
+  private long spikeNanos = settings.latencyThreshold().toNanos();
 
   public CommandMonitor(ReplicaId self, ServerStats totals, CommandTable commands, Clock clock) {
     this.clock = clock;
@@ -65,6 +78,7 @@ public final class CommandMonitor implements StoreEvents.Listener {
   public void apply(LiveSettings other) {
     settings = other;
     slowNanos = other.slowerThan().toNanos();
+    spikeNanos = other.latencyThreshold().toNanos();
     trim();
   }
 
@@ -72,9 +86,19 @@ public final class CommandMonitor implements StoreEvents.Listener {
     return settings;
   }
 
+  /** A costly command makes many others slow. They must not push it out of the log. */
   private void trim() {
     while (slow.size() > settings.slowlogLength()) {
-      slow.removeLast();
+      Iterator<SlowCommand> oldestFirst = slow.descendingIterator();
+      int spared = 0;
+      while (oldestFirst.next().isCostly() && spared <= slow.size() / 2 && oldestFirst.hasNext()) {
+        spared++;
+      }
+      if (spared < slow.size() / 2) {
+        oldestFirst.remove();
+      } else {
+        slow.removeLast();
+      }
     }
   }
 
@@ -182,6 +206,11 @@ public final class CommandMonitor implements StoreEvents.Listener {
     if (nanos >= slowNanos) {
       addSlow(call, micros);
     }
+    if (nanos >= spikeNanos) {
+      spikes.add(
+          new LatencySpikes.Spike(
+              TimeUnit.MILLISECONDS.toSeconds(clock.timeOfDayMs()), micros / 1000));
+    }
   }
 
   /** Each command of a {@code SYNOD CALL} has the latency of the whole request. */
@@ -199,9 +228,10 @@ public final class CommandMonitor implements StoreEvents.Listener {
     long now = clock.timeOfDayMs();
     long arrived = TimeUnit.MILLISECONDS.toSeconds(now - TimeUnit.MICROSECONDS.toMillis(micros));
     List<Bytes> arguments = shown(call);
-    slow.addFirst(new SlowCommand(nextId++, arrived, micros, arguments, call.client()));
+    long worked = call.profile().readNanos() + call.profile().steps() * NANOS_PER_STEP;
+    boolean isCostly = slowNanos > 0 && worked > slowNanos / 10;
+    slow.addFirst(new SlowCommand(nextId++, arrived, micros, arguments, call.client(), isCostly));
     trim();
-    spikes.add(new LatencySpikes.Spike(TimeUnit.MILLISECONDS.toSeconds(now), micros / 1000));
   }
 
   List<SlowCommand> latestSlow(long count) {

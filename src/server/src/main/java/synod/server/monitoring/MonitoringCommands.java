@@ -153,9 +153,15 @@ public final class MonitoringCommands {
   }
 
   private String summary(String event, LatencySpikes spikes) {
-    Duration slow = monitor.settings().slowerThan();
+    Duration slow = monitor.settings().latencyThreshold();
     if (slow.equals(LiveSettings.NEVER)) {
-      return "No " + event + " is measured: " + LiveSettings.SLOWER_THAN + " is off.\n";
+      return "No "
+          + event
+          + " is measured: "
+          + (monitor.settings().ownLatencyThreshold().isPresent()
+              ? LiveSettings.LATENCY
+              : LiveSettings.SLOWER_THAN)
+          + " is off.\n";
     }
     long threshold = slow.toMillis();
     int seconds = spikes.all().size();

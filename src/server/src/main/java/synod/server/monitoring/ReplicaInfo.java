@@ -1,5 +1,6 @@
 package synod.server.monitoring;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -72,6 +73,14 @@ public final class ReplicaInfo {
     String run = settings.cluster() + " " + status.self() + " " + status.incarnation();
     lines.put("run_id", Sha1.hex(Bytes.utf8(run)).utf8());
     lines.put("tcp_port", settings.port());
+    replica
+        .upkeep()
+        .certificateEnds()
+        .ifPresent(
+            end ->
+                lines.put(
+                    "certificate_expires_in_seconds",
+                    Duration.between(loop.timeOfDay(), end).toSeconds()));
     lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, loop.timeOfDay()));
     lines.put("replica_id", status.self());
     lines.put("incarnation", status.incarnation());

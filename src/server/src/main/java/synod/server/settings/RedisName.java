@@ -19,6 +19,7 @@ enum RedisName {
   SLOWLOG_MAX_LEN(LiveSettings.SLOWLOG_LENGTH),
   COMMANDLOG_EXECUTION_SLOWER_THAN(LiveSettings.SLOWER_THAN),
   COMMANDLOG_SLOW_EXECUTION_MAX_LEN(LiveSettings.SLOWLOG_LENGTH),
+  LATENCY_MONITOR_THRESHOLD(LiveSettings.LATENCY),
   LOGLEVEL(LiveSettings.LOG_LEVEL);
 
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,18}(?:[.][0-9]+)?)(b|[kmg]b?)?");
@@ -57,6 +58,10 @@ enum RedisName {
           now.slowerThan().equals(LiveSettings.NEVER)
               ? "-1"
               : Long.toString(now.slowerThan().toNanos() / 1000);
+      case LiveSettings.LATENCY ->
+          now.latencyThreshold().equals(LiveSettings.NEVER)
+              ? "0"
+              : Long.toString(Math.max(1, now.latencyThreshold().toMillis()));
       default -> String.valueOf(now.values().get(key));
     };
   }
@@ -69,6 +74,7 @@ enum RedisName {
       case LiveSettings.IDLE_TIMEOUT -> isNumber ? value + " s" : value;
       case LiveSettings.SLOWER_THAN ->
           value.equals("-1") ? "off" : isNumber ? value + " us" : value;
+      case LiveSettings.LATENCY -> value.equals("0") ? "off" : isNumber ? value + " ms" : value;
       default -> value;
     };
   }

@@ -57,7 +57,12 @@ public final class StatusParser {
         value("clock"),
         fields.getOrDefault("clock_rate", "right"),
         new Status.Resources(
-            number("memory"), number("maxmemory"), value("disk"), value("full"), value("pauses")),
+            number("memory"),
+            number("maxmemory"),
+            value("disk"),
+            value("full"),
+            value("pauses"),
+            fields.getOrDefault("certificate", "")),
         refused(),
         new Status.Comparison(
             fields.getOrDefault("diverged", ""), ids(fields.getOrDefault("differs_from", ""))));

@@ -151,6 +151,7 @@ final class ReplicaConfiguration {
         CONNECTIONS,
         usual.idleTimeout(),
         usual.slowerThan(),
+        usual.ownLatencyThreshold(),
         usual.slowlogLength(),
         true,
         usual.logLevel(),

@@ -195,6 +195,7 @@ public final class SimulatedProcess {
             live.maxConnections(),
             live.idleTimeout(),
             live.slowerThan(),
+            live.ownLatencyThreshold(),
             live.slowlogLength(),
             live.monitor(),
             live.logLevel(),
