@@ -23,8 +23,8 @@ import synod.transport.EventLoop;
  * others get the small one, and enter the log one at a time.
  */
 final class FirstAttempts {
-  /** About 15,000 calls of simple commands. */
-  private static final long LEAST_STEPS = 3_500_000;
+  /** With what its calls add, this is enough for about 15,000 simple commands. */
+  private static final long LEAST_STEPS = 500_000;
 
   /** About 100,000 such calls. */
   private static final long MOST_STEPS = 25_000_000;

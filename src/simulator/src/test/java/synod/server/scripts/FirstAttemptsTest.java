@@ -143,4 +143,12 @@ final class FirstAttemptsTest extends SimulatedFixture {
 
     assertFalse(runsAtOnce("any", ORDINARY));
   }
+
+  @Test
+  void aNewLoopWithoutCallsGetsLittleMoreThanTheSmallBudget() {
+    TestClient client = connect().call("EVAL", "for i = 1, 700000 do end", "0");
+    pass(50);
+
+    assertFalse(client.hasReply());
+  }
 }

@@ -15,7 +15,16 @@ final class GrantedCredit extends Credit {
   /** A longer read runs on another thread, at no cost to other replicas. */
   private static final long INITIAL_STEPS_OF_READ = 200_000;
 
+  /**
+   * With the full budget, a call adds the steps of a simple command and of the code around it. A
+   * loop of costly calls, or of none, gains little from that.
+   */
+  private static final long STEPS_PER_CALL = 400;
+
+  private static final long MOST_FOR_CALLS = 3_500_000;
+
   private final ScriptGrant grant;
+  private long stepsForCalls;
   private boolean hasRun;
   private long usedSteps;
   private long mostMemory;
@@ -38,7 +47,7 @@ final class GrantedCredit extends Credit {
 
   private long allSteps() {
     return grant.isInitial()
-        ? Math.min(limits.maxSteps(), initialSteps())
+        ? Math.min(limits.maxSteps(), initialSteps() + stepsForCalls)
         : Math.min(prices.times() * limits.maxSteps(), grant.steps());
   }
 
@@ -57,7 +66,12 @@ final class GrantedCredit extends Credit {
 
   @Override
   public long earn(long work) {
-    return 0;
+    if (grant.terms().initialSteps() == 0) {
+      return 0;
+    }
+    long before = allSteps();
+    stepsForCalls = Math.min(MOST_FOR_CALLS, stepsForCalls + STEPS_PER_CALL);
+    return allSteps() - before;
   }
 
   @Override

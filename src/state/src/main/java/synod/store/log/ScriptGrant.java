@@ -24,7 +24,7 @@ public record ScriptGrant(long generation, long steps, long heap, Bytes answer, 
    * @param seed of its random numbers, so that a long branch which chance has chosen is chosen
    *     again in the trial. With 0, they follow from the slot
    * @param initialSteps the steps of the initial budget, up to the limit of a command; 0 for the
-   *     small default
+   *     small default. Otherwise the calls of a script add to them
    */
   public record Terms(long seed, long initialSteps) {
     public static final Terms NONE = new Terms(0, 0);
