@@ -105,6 +105,10 @@ public final class RunningSettings {
         .filter(setting -> !setting.getValue().equals(stored.get(setting.getKey())))
         .map(Map.Entry::getKey)
         .filter(key -> !key.equals(LiveSettings.MAX_MEMORY) || hasOtherMemory())
+        .filter(
+            key ->
+                !key.equals(LiveSettings.LATENCY)
+                    || !now.latencyThreshold().equals(ofFile.latencyThreshold()))
         .toList();
   }
 
