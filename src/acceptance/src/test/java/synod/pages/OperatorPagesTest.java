@@ -21,6 +21,7 @@ class OperatorPagesTest {
           Map.entry("journalctl ", "needs a running systemd"),
           Map.entry("systemctl status ", "needs a running systemd"),
           Map.entry("systemctl edit ", "opens an editor"),
+          Map.entry("java -jar target/synod.jar", "WindowsIT types it with the JDK for Windows"),
           Map.entry("chart=", "only helm reads it"),
           Map.entry("helm ", "needs Kubernetes; ChartTest renders the chart"),
           Map.entry("kubectl logs ", "needs Kubernetes"),

@@ -120,8 +120,9 @@ final class MetricsTest extends SimulatedFixture {
     stats.recordError("x".repeat(100) + " text");
     stats.recordError("CODE7 text");
 
-    assertEquals(129, stats.errors().size());
-    assertEquals(873, stats.errors().get("ERRORSTATS_OVERFLOW"));
+    assertEquals(130, stats.errors().size());
+    assertEquals(1, stats.errors().get("ERR"));
+    assertEquals(872, stats.errors().get("ERRORSTATS_OVERFLOW"));
     assertEquals(2, stats.errors().get("CODE7"));
   }
 
