@@ -52,6 +52,6 @@ final class CommandTable {
    * {@code restore KEY TTL PAYLOAD}. A payload has its version in two bytes, of which one is zero.
    */
   private static boolean restoresAKey(Words line) {
-    return line.is("restore") && line.keyword(3).indexOf(0) >= 0;
+    return line.is("restore") && (line.keyword(2) + line.keyword(3)).indexOf(0) >= 0;
   }
 }

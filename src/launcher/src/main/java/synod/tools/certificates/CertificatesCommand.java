@@ -1,6 +1,7 @@
 package synod.tools.certificates;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -46,6 +47,9 @@ public final class CertificatesCommand {
     } catch (BadSettings e) {
       System.err.println(e.getMessage());
       return BAD_ARGUMENTS;
+    } catch (FileAlreadyExistsException e) {
+      System.err.println("no certificates: " + e.getFile() + " is not a directory");
+      return CANNOT_WRITE;
     } catch (IOException | GeneralSecurityException e) {
       System.err.println("no certificates: " + e.getMessage());
       return CANNOT_WRITE;

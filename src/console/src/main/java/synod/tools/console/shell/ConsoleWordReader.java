@@ -25,6 +25,8 @@ final class ConsoleWordReader extends WordReader {
     /** A bracket outside quotes, as in JSON, XML or a call. */
     BRACKET,
     QUOTES,
+    /** Two quotes in a row, as in SQL's {@code 'it''s'}. */
+    DOUBLED_QUOTE,
     /** Quotes around a text that would mean the same without them. */
     NEEDLESS_QUOTES,
     /** An escaped blank or quote, which decides where the word ends. */
@@ -78,6 +80,9 @@ final class ConsoleWordReader extends WordReader {
       }
       note("the quotes within a word are dropped", typed);
     }
+    if (parts.contains(Part.DOUBLED_QUOTE)) {
+      note("a doubled quote is dropped", typed.substring(1, typed.length() - 1));
+    }
     boolean isPath = DRIVE.matcher(typed).matches();
     if (parts.contains(Part.PLAIN_BACKSLASH) || (isPath && takesFiles)) {
       boolean isMixed =
@@ -93,6 +98,9 @@ final class ConsoleWordReader extends WordReader {
             "a word may be a path, or have escapes that belong in double quotes", withBackslashes);
       }
       note("a backslash outside quotes stands for a control character", withBackslashes);
+    }
+    if (isPath && parts.contains(Part.QUOTED_ESCAPE)) {
+      note("the backslashes in double quotes are read as escapes", withBackslashes);
     }
     return decoded.toString();
   }
@@ -116,7 +124,11 @@ final class ConsoleWordReader extends WordReader {
 
   private void readQuoted(int closing) {
     char quote = line.charAt(at++);
-    parts.add(Part.QUOTES);
+    if (!parts.add(Part.QUOTES)
+        && line.charAt(at - 2) == quote
+        && !parts.contains(Part.ESCAPED_DELIMITER)) {
+      parts.add(Part.DOUBLED_QUOTE);
+    }
     if (IntStream.range(at, closing).noneMatch(i -> endsWord(i) || isOneOf(i, "'\"\\"))) {
       parts.add(Part.NEEDLESS_QUOTES);
     }

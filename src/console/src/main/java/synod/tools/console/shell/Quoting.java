@@ -35,7 +35,12 @@ public enum Quoting {
           ? withoutExample()
           : reason
               + "; to keep the text as typed, write "
-              + (fitsInSingleQuotes ? "'" + shown + "'" : RawText.quote(asTyped));
+              + (fitsInSingleQuotes ? "'" + shown + "'" : inDoubleQuotes());
+    }
+
+    private String inDoubleQuotes() {
+      String quoted = RawText.quote(asTyped);
+      return asTyped.contains("\\x27") ? quoted : quoted.replace("\\x27", "'");
     }
 
     public String withoutExample() {

@@ -13,6 +13,10 @@ abstract sealed class WordReader permits StoreWordReader, ConsoleWordReader {
 
   final String line;
   int at;
+
+  /** Where the first word begins that looks like JSON, or -1. */
+  private int json = -1;
+
   private Optional<Remark> note = Optional.empty();
   private Optional<Remark> error = Optional.empty();
 
@@ -29,6 +33,7 @@ abstract sealed class WordReader permits StoreWordReader, ConsoleWordReader {
       if (isSkipped(at)) {
         at++;
       } else {
+        json = json < 0 && isOneOf(at, "{[") && isOneOf(at + 1, "\"{[ ") ? at : json;
         String word = readWord();
         if (error.isEmpty()) {
           words.add(word);
@@ -80,7 +85,9 @@ abstract sealed class WordReader permits StoreWordReader, ConsoleWordReader {
 
   /** Ends the line with an error. Returns a word that is not used. */
   final String refuse(String reason, String asTyped) {
-    error = Optional.of(new Remark(reason, asTyped));
+    int end = Math.max(line.lastIndexOf('}'), line.lastIndexOf(']')) + 1;
+    boolean isWithinJson = json >= 0 && end > at;
+    error = Optional.of(new Remark(reason, isWithinJson ? line.substring(json, end) : asTyped));
     return "";
   }
 
