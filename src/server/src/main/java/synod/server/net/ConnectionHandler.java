@@ -265,7 +265,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     boolean hasWork = !requests.isIdle() || input.hasBacklog() || input.waitsForMemory();
-    isDraining = isOpen() && hasWork && !writer.hasEnded() && !client.isWaiting();
+    boolean isResetWhileBlocked = client.isWaiting() && !input.hasEnded() && !writer.hasFailed();
+    isDraining = isOpen() && hasWork && !writer.hasEnded() && !isResetWhileBlocked;
     if (!isDraining) {
       release();
       return;
@@ -273,6 +274,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if (!input.hasEnded()) {
       input.endAfter(Reply.NOTHING);
     }
+    unanswered().toList().forEach(Call::inputEnded);
     processLater();
   }
 

@@ -28,4 +28,16 @@ class ClosingSendersTest extends ServerFixture {
           () -> reader.call("CLIENT", "LIST").reply().lines().count() == 1);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BLPOP l 0", "BLMOVE l d LEFT LEFT 1"})
+  void requestsBehindABlockingCommandRunToo(String blocking) throws IOException {
+    for (int i = 0; i < 10; i++) {
+      new RawClient(server).send("RPUSH l 1\r\n" + blocking + "\r\nINCR n\r\n").close();
+    }
+
+    try (RawClient reader = new RawClient(server)) {
+      Waits.awaitUntil("all writes", () -> reader.call("GET", "n").reply().equals("10"));
+    }
+  }
 }
