@@ -1,8 +1,10 @@
 package synod.server.scripts;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import synod.store.log.Outcome.Cause;
 
@@ -13,6 +15,7 @@ import synod.store.log.Outcome.Cause;
  * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run.
  */
 final class ScriptQueue<T extends ScriptRequest> {
+  /** Of different scripts that have not been seen to end. Each may be endless. */
   private static final int MAX_ABANDONED = 16;
 
   private final ScriptHistory history;
@@ -49,10 +52,14 @@ final class ScriptQueue<T extends ScriptRequest> {
 
   /** A refusal may add the next script of its connection to this queue. */
   void dropAbandoned() {
-    int kept = 0;
+    Set<Integer> unproven = new HashSet<>();
     for (T request : waiting.stream().filter(this::isAbandoned).sorted(this::compare).toList()) {
       boolean isFutile = history.hasFailedSince(request.kind, request.failuresBefore);
-      if ((isFutile || ++kept > MAX_ABANDONED) && waiting.remove(request)) {
+      boolean isSurplus =
+          history.mostSteps(request.kind) == 0
+              && unproven.add(request.kind)
+              && unproven.size() > MAX_ABANDONED;
+      if ((isFutile || isSurplus) && waiting.remove(request)) {
         request.refuse(Cause.SCRIPT_DROPPED);
       }
     }

@@ -151,4 +151,18 @@ final class FirstAttemptsTest extends SimulatedFixture {
 
     assertFalse(client.hasReply());
   }
+
+  @Test
+  @Tag("slow")
+  void manyClientsThatHaveLeftLoseNoLongScript() {
+    for (int i = 0; i < 20; i++) {
+      connect()
+          .call("EVAL", "for i = 1, 700000 do end return redis.call('incr', 'n')", "0")
+          .close();
+    }
+    pass(1000);
+    machine.process().orElseThrow().loop().hangWorkers();
+
+    await("all have run", () -> ask("GET", "n").equals("20"));
+  }
 }
