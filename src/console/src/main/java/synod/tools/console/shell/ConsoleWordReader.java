@@ -35,6 +35,11 @@ final class ConsoleWordReader extends WordReader {
     QUOTED_ESCAPE,
     /** An escape such as {@code \n} outside quotes. */
     UNQUOTED_CONTROL,
+    /**
+     * A doubled backslash or a {@code \xHH} outside quotes, which the store's commands take as
+     * text.
+     */
+    UNQUOTED_ESCAPE,
     /** A backslash that begins no escape. */
     PLAIN_BACKSLASH
   }
@@ -99,6 +104,9 @@ final class ConsoleWordReader extends WordReader {
       }
       note("a backslash outside quotes stands for a control character", withBackslashes);
     }
+    if (parts.contains(Part.UNQUOTED_ESCAPE) && !takesFiles) {
+      note("a backslash outside quotes is read as an escape", withBackslashes);
+    }
     if (isPath && parts.contains(Part.QUOTED_ESCAPE)) {
       note("the backslashes in double quotes are read as escapes", withBackslashes);
     }
@@ -159,7 +167,8 @@ final class ConsoleWordReader extends WordReader {
     } else if (isOneOf(at + 1, " \t\r\n'\"")) {
       readEscape(Part.ESCAPED_DELIMITER);
     } else if (isOneOf(at + 1, "\\") || (isHexEscape(at) && !takesFiles)) {
-      readEscape(Part.TEXT_OUTSIDE_QUOTES);
+      parts.add(Part.TEXT_OUTSIDE_QUOTES);
+      readEscape(Part.UNQUOTED_ESCAPE);
     } else if (isOneOf(at + 1, "nrt0") && !takesFiles) {
       readEscape(Part.UNQUOTED_CONTROL);
     } else {

@@ -92,9 +92,11 @@ abstract sealed class WordReader permits StoreWordReader, ConsoleWordReader {
   }
 
   final String refuseOpenQuote(int opened, int wordStart) {
+    String rest = line.substring(wordStart);
+    boolean endsInBackslash = opened == wordStart && rest.endsWith("\\" + line.charAt(opened));
     return refuse(
         "the quote " + line.charAt(opened) + " at column " + column(opened) + " is not closed",
-        line.substring(wordStart));
+        endsInBackslash ? rest.substring(1, rest.length() - 1) : rest);
   }
 
   final int column(int index) {
