@@ -162,7 +162,7 @@ public final class Server implements AutoCloseable {
       return;
     }
     metrics.ifPresent(MetricsFile::close);
-    listeners.forEach(listener -> listener.close().awaitUninterruptibly());
+    listeners.forEach(Sockets::closeListener);
     loop.call(service::stop).join();
     tls.ifPresent(Tls::close);
   }

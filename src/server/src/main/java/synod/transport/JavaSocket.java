@@ -44,6 +44,11 @@ public final class JavaSocket extends NioSocketChannel {
 
   /** Accepts connections as {@link JavaSocket}s. */
   public static final class Listener extends NioServerSocketChannel {
+    /** A closed socket keeps its port until its selector has let go of it. */
+    boolean holdsPort() {
+      return javaChannel().isRegistered();
+    }
+
     @Override
     protected int doReadMessages(List<Object> accepted) throws IOException {
       SocketChannel socket = javaChannel().accept();

@@ -15,6 +15,7 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The socket implementation of an event loop: epoll where Netty's native library is available, else
@@ -80,6 +81,23 @@ public final class Sockets {
   public static void limitUnsentBytes(Channel channel, int most) {
     if (channel instanceof EpollSocketChannel socket) {
       socket.config().setTcpNotSentLowAt(most);
+    }
+  }
+
+  /** Closes a listening socket, and waits until its port is free. Not for its own event loop. */
+  public static void closeListener(Channel listener) {
+    listener.close().awaitUninterruptibly();
+    if (listener instanceof JavaSocket.Listener socket) {
+      boolean isHeld = true;
+      while (isHeld) {
+        isHeld =
+            Boolean.TRUE.equals(
+                socket
+                    .eventLoop()
+                    .schedule(socket::holdsPort, 1, TimeUnit.MILLISECONDS)
+                    .awaitUninterruptibly()
+                    .getNow());
+      }
     }
   }
 

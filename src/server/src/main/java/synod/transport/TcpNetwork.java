@@ -422,9 +422,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
           sideLinks.close();
           List.copyOf(incoming).forEach(IncomingConnection::close);
           frames.forget();
-          // A selector holds a closed socket until the next pass of the event loop.
-          loop.schedule(() -> closed.setSuccess(null), 1, TimeUnit.MILLISECONDS);
+          closed.setSuccess(null);
         });
-    closed.awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    if (closed.awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      Sockets.closeListener(serverChannel);
+    }
   }
 }
