@@ -56,7 +56,8 @@ final class BackupsTest {
             .toString(UTF_8)
             .replace(System.lineSeparator(), "\n")
             .replace(UserText.quoteForShell(history.folder().toString()), "HISTORY")
-            .replace(history.folder().toString(), "HISTORY");
+            .replace(history.folder().toString(), "HISTORY")
+            .replace("HISTORY\\", "HISTORY/");
     return code;
   }
 
