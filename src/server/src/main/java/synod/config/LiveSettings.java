@@ -18,7 +18,7 @@ import synod.heap.HeapPlan;
  *
  * @param idleTimeout a client that is idle for so long is closed; zero for never
  * @param slowerThan SLOWLOG reports slower commands; or {@link #NEVER}
- * @param ownLatencyThreshold see {@link #latencyThreshold}; empty if it is that of SLOWLOG
+ * @param ownLatencyThreshold see {@link #latencyThreshold}; empty to use {@code slowerThan}
  * @param monitor whether MONITOR may show the commands of all clients
  */
 public record LiveSettings(
