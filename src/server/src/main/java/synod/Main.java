@@ -153,9 +153,7 @@ public final class Main {
     haltLater(Signals.TERMINATED, "");
     try {
       synod.close();
-      if (!synod.failure().isDone()) {
-        LOG.info("replica {} has stopped in order", self.id());
-      }
+
     } catch (RuntimeException e) {
       LOG.warn("while closing: {}", rootCause(e));
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends signals to processes.
@@ -93,6 +94,7 @@ public final class Signals {
     while (!stopFile.toFile().delete()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
     }
+    LoggerFactory.getLogger(Signals.class).info("stops on request");
     System.exit(TERMINATED);
   }
 

@@ -126,7 +126,8 @@ class WindowsIT {
   private void catchUpBySnapshot() throws Exception {
     synod("stop", "3");
     Files.writeString(
-        wine.file("writes.txt"), ("incr n\r\n".repeat(300) + "snapshot\r\n").repeat(2));
+        wine.file("writes.txt"),
+        ("incr n\r\n".repeat(300) + "use 1\r\nsnapshot\r\nuse 2\r\nsnapshot\r\n").repeat(2));
     synod("console", "writes.txt");
     int logged = log(3).length();
 
@@ -140,7 +141,7 @@ class WindowsIT {
     Files.createDirectory(wine.file("../temp"));
     int logged = log(2).length();
     assertContains("stopped: 1 process", synod("exec", "restart 2"));
-    assertContains("has stopped in order", log(2).substring(logged));
+    assertContains("stops on request", log(2).substring(logged));
     synod("exec", "backup C:\\temp\\new.bak", "incr visits");
     assertEquals("stopped: 3 processes", synod("stop"));
 
