@@ -152,7 +152,7 @@ public record LiveSettings(
             value ->
                 "auto".equals(value.unwrapped())
                     ? Optional.of(Optional.empty())
-                    : parseThreshold(value).map(Optional::of),
+                    : Optional.of(parseThreshold(value)).filter(Optional::isPresent),
             "auto, off, or a time from 0 ms to 1 h");
     keys.show(LATENCY, own.map(LiveSettings::text).orElse("auto"));
     return own;
