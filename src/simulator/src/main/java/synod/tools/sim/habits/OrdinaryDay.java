@@ -59,7 +59,8 @@ public final class OrdinaryDay implements Observer {
     world.addObserver(this);
     isWatching = true;
     try {
-      Stream.generate(() -> Habit.values()[random.nextInt(Habit.values().length)])
+      List<Habit> habits = List.of(Habit.values());
+      Stream.generate(() -> habits.get(random.nextInt(habits.size())))
           .filter(habit -> !DISTURBING.contains(habit))
           .limit(OTHER_HABITS)
           .forEach(habit -> runner.accept(habit::run));
