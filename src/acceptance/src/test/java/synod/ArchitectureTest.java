@@ -399,7 +399,7 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage("synod.server..", "synod.waiting..")
         .and()
-        .implement(KvStateMachine.Follower.class)
+        .implement(KvStateMachine.ApplyListener.class)
         .should()
         .haveSimpleName("StoreEvents")
         .check(CLASSES);

@@ -50,7 +50,7 @@ import synod.transport.PeerPort;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class GuardedPortsTest {
-  private static final int PATIENCE_MS = (int) Waits.PATIENCE.toMillis();
+  private static final int TIMEOUT_MS = (int) Waits.TIMEOUT.toMillis();
   private static final byte[] WORDS = "SYNOD STATUS\r\n".getBytes(UTF_8);
 
   private static final int END = -1;
@@ -220,7 +220,7 @@ class GuardedPortsTest {
 
   private Socket connect(Port port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(0, port));
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     return socket;
   }
 }

@@ -41,7 +41,7 @@ public final class Main {
   private static final int HUNG_UP = 129;
 
   /** So long a start waits for other replicas before the service manager hears that it is done. */
-  private static final Duration START_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
   private Main() {}
 
@@ -128,7 +128,7 @@ public final class Main {
     synod.failure().thenAccept(reason -> endSoon(describe(self, reason), data));
     Optional<ServiceReport> report =
         Optional.ofNullable(System.getenv("NOTIFY_SOCKET"))
-            .map(socket -> synod.reportTo(socket, START_PATIENCE));
+            .map(socket -> synod.reportTo(socket, START_TIMEOUT));
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(

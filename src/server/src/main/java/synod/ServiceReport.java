@@ -35,7 +35,7 @@ final class ServiceReport {
   private final ReplicatedStore data;
   private final EventLoop loop;
   private final Consumer<List<String>> manager;
-  private final Duration patience;
+  private final Duration timeout;
   private final long begun;
 
   // Only the thread of the loop uses these.
@@ -45,18 +45,18 @@ final class ServiceReport {
   private String told = "";
 
   private ServiceReport(
-      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration patience) {
+      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration timeout) {
     this.replica = replica;
     this.data = replica;
     this.loop = loop;
     this.manager = manager;
-    this.patience = patience;
+    this.timeout = timeout;
     this.begun = loop.now();
   }
 
   static ServiceReport begin(
-      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration patience) {
-    ServiceReport report = new ServiceReport(replica, loop, manager, patience);
+      Replica replica, EventLoop loop, Consumer<List<String>> manager, Duration timeout) {
+    ServiceReport report = new ServiceReport(replica, loop, manager, timeout);
     loop.run(report::ask);
     loop.run(report::tell);
     return report;
@@ -119,7 +119,7 @@ final class ServiceReport {
         !isServing
             && voters().contains(replica.self())
             && status.leader().filter(leader -> !leader.equals(status.self())).isPresent();
-    return loop.now() - begun > TimeUnit.NANOSECONDS.convert(catchesUp ? CATCH_UP : patience);
+    return loop.now() - begun > TimeUnit.NANOSECONDS.convert(catchesUp ? CATCH_UP : timeout);
   }
 
   private boolean votesOrLearns(Status status) {

@@ -166,11 +166,11 @@ public final class Synod implements Extension, AutoCloseable {
    * Tells a service manager how this replica is.
    *
    * @param socket the value of {@code NOTIFY_SOCKET}
-   * @param patience see {@link ServiceReport}
+   * @param timeout see {@link ServiceReport}
    */
-  ServiceReport reportTo(String socket, Duration patience) {
+  ServiceReport reportTo(String socket, Duration timeout) {
     return ServiceReport.begin(
-        replica.service(), loop, new NotifySocket(loop, socket)::send, patience);
+        replica.service(), loop, new NotifySocket(loop, socket)::send, timeout);
   }
 
   /** Stops the replica gracefully. Its data stays. */

@@ -10,7 +10,7 @@ import synod.server.RawClient;
 /** Many clients at once, and clients that read late. */
 final class Crowds {
   /** Valkey disconnects a subscriber that has 32 MiB of unread messages. */
-  private static final int MOST_UNREAD = 24 << 20;
+  private static final int MAX_UNREAD = 24 << 20;
 
   private Crowds() {}
 
@@ -78,7 +78,7 @@ final class Crowds {
   static void slowReaders(Clients clients, HabitSizes sizes) throws IOException {
     Shape readers = sizes.shape(20, 200_000);
     Shape messages = sizes.shape(500, 10_000);
-    int published = Math.min(messages.count(), MOST_UNREAD / (messages.size() + 100));
+    int published = Math.min(messages.count(), MAX_UNREAD / (messages.size() + 100));
     RawClient worker = clients.connect();
     RawClient subscriber = clients.connect();
     clients.call(subscriber, "SUBSCRIBE", "events");

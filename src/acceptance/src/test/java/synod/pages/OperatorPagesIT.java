@@ -31,7 +31,7 @@ class OperatorPagesIT {
   /** The version in the names of the files that the pages install. */
   private static final String VERSION = Version.read();
 
-  private static final int PATIENCE_MINUTES = 15;
+  private static final int TIMEOUT_MINUTES = 15;
   private static final int CANNOT_MAKE_AN_IMAGE = 3;
 
   private static final Pattern COMMAND = Pattern.compile("(?m)^\\[\\d+ s] ");
@@ -57,7 +57,7 @@ class OperatorPagesIT {
     Process process = builder.redirectOutput(output.toFile()).start();
     try {
       process.getOutputStream().close();
-      boolean hasEnded = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);
+      boolean hasEnded = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
       assertTrue(hasEnded, () -> line + " does not end:\n" + OperatorPages.read(output));
       return new Ended(process.exitValue(), OperatorPages.read(output));
     } finally {

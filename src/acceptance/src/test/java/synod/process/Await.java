@@ -29,8 +29,8 @@ public final class Await {
   }
 
   private static void until(
-      String what, BooleanSupplier condition, Supplier<String> evidence, Duration mostPause) {
-    if (!Waits.holdsWithin(LONGEST, mostPause, condition::getAsBoolean)) {
+      String what, BooleanSupplier condition, Supplier<String> evidence, Duration maxPause) {
+    if (!Waits.holdsWithin(LONGEST, maxPause, condition::getAsBoolean)) {
       throw new AssertionError(
           "waited " + LONGEST.toSeconds() + " s for: " + what + "\n" + evidence.get());
     }

@@ -16,7 +16,7 @@ import synod.fixtures.FreePorts;
 /** One replica alone, which is a quorum, with bounds and a heap of the test's. */
 public record Lone(Optional<ReplicaProcess> process, int port) implements AutoCloseable {
   public static final Lone NONE = new Lone(Optional.empty(), 0);
-  private static final int PATIENCE_MS = 60_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   public static Lone start(Path directory, String settings, String... options) {
     return start(directory, settings, (conf, data) -> ReplicaProcess.start(conf, 1, data, options));
@@ -68,7 +68,7 @@ public record Lone(Optional<ReplicaProcess> process, int port) implements AutoCl
   }
 
   public Jedis connect() {
-    return new Jedis("127.0.0.1", port, PATIENCE_MS);
+    return new Jedis("127.0.0.1", port, TIMEOUT_MS);
   }
 
   public boolean isAlive() {

@@ -44,7 +44,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   private static final List<String> OPTIONS_ABROAD =
       List.of("-Duser.language=fa", "-Duser.country=IR");
   private static final int STARTS = 3;
-  private static final int PATIENCE_MS = 30_000;
+  private static final int TIMEOUT_MS = 30_000;
   private static final Duration YIELD = Duration.ofSeconds(1);
 
   private final Map<Integer, ReplicaProcess> running = new ConcurrentSkipListMap<>();
@@ -338,7 +338,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   @Override
   public Jedis connect(int id) {
     var config =
-        DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(PATIENCE_MS);
+        DefaultJedisClientConfig.builder().serverDefaultProtocol().timeoutMillis(TIMEOUT_MS);
     password.ifPresent(config::password);
     return new Jedis("127.0.0.1", clientPort(id), config.build());
   }

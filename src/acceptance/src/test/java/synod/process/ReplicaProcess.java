@@ -21,7 +21,7 @@ public final class ReplicaProcess implements AutoCloseable {
   static final String MAKES_ARCHIVE = "-XX:ArchiveClassesAtExit=";
 
   private static final int LAST_LINES = 25;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final Path HOME = Path.of(System.getProperty("synod.home", "."));
 
   private final int id;
@@ -178,7 +178,7 @@ public final class ReplicaProcess implements AutoCloseable {
   /** Waits for the end that is to come by itself. */
   public int exitCode() {
     try {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new AssertionError("replica " + id + " does not end\n" + lastLines());
       }
       return process.exitValue();

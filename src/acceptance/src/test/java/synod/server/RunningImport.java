@@ -21,7 +21,7 @@ import synod.tools.transfer.TransferCommands;
 
 /** A console that runs some lines on a thread of its own. */
 final class RunningImport implements AutoCloseable {
-  private static final int PATIENCE_SECONDS = 90;
+  private static final int TIMEOUT_SECONDS = 90;
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final FutureTask<Boolean> result;
@@ -69,11 +69,11 @@ final class RunningImport implements AutoCloseable {
   }
 
   void succeeds() throws Exception {
-    assertTrue(result.get(PATIENCE_SECONDS, TimeUnit.SECONDS), this::output);
+    assertTrue(result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS), this::output);
   }
 
   void failsWith(String... texts) throws Exception {
-    assertTrue(!result.get(PATIENCE_SECONDS, TimeUnit.SECONDS), this::output);
+    assertTrue(!result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS), this::output);
     assertTrue(
         List.of(texts).stream().allMatch(output().replaceAll(" +", " ")::contains), output());
   }

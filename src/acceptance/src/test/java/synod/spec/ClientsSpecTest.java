@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What clients are promised: reads in {@code Reads.tla}, exactly once in {@code Sessions.tla}. */
 @Tag("model")
 class ClientsSpecTest {
-  private static final long MOST_SECONDS = 3_600;
+  private static final long MAX_SECONDS = 3_600;
 
   private final Path directory;
 
@@ -25,7 +25,7 @@ class ClientsSpecTest {
   @ParameterizedTest
   @CsvSource({"Reads, 150000", "Sessions, 13000"})
   void allHolds(String module, long atLeast) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).fast().run(SpecModel.of(module), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).fast().run(SpecModel.of(module), MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -48,7 +48,7 @@ class ClientsSpecTest {
   })
   void eachBugBreaksSomething(String module, String bug, String violated)
       throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(SpecModel.of(module).withBug(bug), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of(module).withBug(bug), MAX_SECONDS);
 
     report.print(violated + " after " + report.states().size());
     assertEquals(Optional.of(violated), report.violated(), report::tail);

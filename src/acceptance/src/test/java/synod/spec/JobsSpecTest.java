@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Blocking pops: what {@code Jobs.tla} guarantees. */
 @Tag("model")
 class JobsSpecTest {
-  private static final long MOST_SECONDS = 3_600;
+  private static final long MAX_SECONDS = 3_600;
 
   private final Path directory;
 
@@ -59,6 +59,6 @@ class JobsSpecTest {
   }
 
   private Tlc.Report run(SpecModel model) throws IOException, InterruptedException {
-    return new Tlc(directory).run(model, MOST_SECONDS);
+    return new Tlc(directory).run(model, MAX_SECONDS);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Read leases: what {@code Leases.tla} guarantees, and what {@code Reads.tla} needs of it. */
 @Tag("model")
 class LeasesSpecTest {
-  private static final long MOST_SECONDS = 3_600;
+  private static final long MAX_SECONDS = 3_600;
 
   private final Path directory;
 
@@ -53,7 +53,7 @@ class LeasesSpecTest {
   @MethodSource("models")
   void noHigherBallotLeadsDuringALease(SpecModel model, int atLeast)
       throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -78,7 +78,7 @@ class LeasesSpecTest {
   @MethodSource("bugs")
   void eachBugBreaksSomething(SpecModel model, String violated)
       throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     report.print(violated + " after " + report.states().size());
     assertEquals(Optional.of(violated), report.violated(), report::tail);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("model")
 class MembersSpecTest {
-  private static final long MOST_SECONDS = 1_800;
+  private static final long MAX_SECONDS = 1_800;
 
   private final Path directory;
 
@@ -89,7 +89,7 @@ class MembersSpecTest {
   void nothingBreaksInRandomWalks() throws IOException, InterruptedException {
     SpecModel model = changing("Walk", "{1, 2, 3, 11, 12, 13, 21, 22, 23, 31}", 5, 2);
 
-    Tlc.Report report = new Tlc(directory).walking(120).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).walking(120).run(model, MAX_SECONDS);
 
     System.out.printf(
         Locale.ROOT,
@@ -112,7 +112,7 @@ class MembersSpecTest {
   }
 
   private void holds(SpecModel model, long atLeast) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).fast().run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).fast().run(model, MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -121,7 +121,7 @@ class MembersSpecTest {
 
   /** Without the other properties, of which one may be violated sooner. */
   private void violates(String property, SpecModel model) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(model.checking(property), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model.checking(property), MAX_SECONDS);
 
     report.print(property + " after " + report.states().size());
     assertEquals(Optional.of(property), report.violated(), report::tail);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The consensus in {@code Synod.tla}: what holds of it, and what does not hold of its bugs. */
 @Tag("model")
 class SynodSpecTest {
-  private static final long MOST_SECONDS = 3_600;
+  private static final long MAX_SECONDS = 3_600;
 
   private final Path directory;
 
@@ -44,7 +44,7 @@ class SynodSpecTest {
             .with("MaxCrashes", crashes)
             .with("Truncating", truncating);
 
-    Tlc.Report report = new Tlc(directory).fast().run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).fast().run(model, MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -61,7 +61,7 @@ class SynodSpecTest {
             .with("Quorum2", 1)
             .with("MaxCrashes", 1);
 
-    Tlc.Report report = new Tlc(directory).fast().run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).fast().run(model, MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -107,7 +107,7 @@ class SynodSpecTest {
   }
 
   private Tlc.Report walks(SpecModel model) throws IOException, InterruptedException {
-    return new Tlc(directory).walking(150).run(model, MOST_SECONDS);
+    return new Tlc(directory).walking(150).run(model, MAX_SECONDS);
   }
 
   @ParameterizedTest
@@ -132,7 +132,7 @@ class SynodSpecTest {
             .with("MaxCrashes", crashes)
             .with("Truncating", truncating);
 
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     report.print(violated + " after " + report.states().size());
     assertEquals(Optional.of(violated), report.violated(), report::tail);
@@ -151,7 +151,7 @@ class SynodSpecTest {
   void eachEndsAgreement(String bug) throws IOException, InterruptedException {
     SpecModel model = SpecModel.of("MCSynod").withBug(bug).checking("Agreement");
 
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     report.print("Agreement after " + report.states().size());
     assertEquals(Optional.of("Agreement"), report.violated(), report::tail);
@@ -166,7 +166,7 @@ class SynodSpecTest {
             .with("MaxCrashes", 0)
             .checking("Agreement");
 
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     report.print("Agreement after " + report.states().size());
     assertEquals(Optional.of("Agreement"), report.violated(), report::tail);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The time of the log: what {@code Time.tla} guarantees. */
 @Tag("model")
 class TimeSpecTest {
-  private static final long MOST_SECONDS = 3_600;
+  private static final long MAX_SECONDS = 3_600;
 
   private final Path directory;
 
@@ -25,7 +25,7 @@ class TimeSpecTest {
 
   @Test
   void noKeyEndsEarly() throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time"), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time"), MAX_SECONDS);
 
     report.print("holds");
     assertTrue(report.isSound(), report::tail);
@@ -36,7 +36,7 @@ class TimeSpecTest {
   void theTimeCanKeepUpAcrossLeaders() throws IOException, InterruptedException {
     SpecModel model = SpecModel.of("Time").checking("AlwaysLate");
 
-    Tlc.Report report = new Tlc(directory).run(model, MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(model, MAX_SECONDS);
 
     assertEquals(Optional.of("AlwaysLate"), report.violated(), report::tail);
   }
@@ -51,7 +51,7 @@ class TimeSpecTest {
         "noMargin"
       })
   void eachBugEndsAKeyEarly(String bug) throws IOException, InterruptedException {
-    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time").withBug(bug), MOST_SECONDS);
+    Tlc.Report report = new Tlc(directory).run(SpecModel.of("Time").withBug(bug), MAX_SECONDS);
 
     report.print("NeverEarly after " + report.states().size());
     assertEquals(Optional.of("NeverEarly"), report.violated(), report::tail);

@@ -14,7 +14,7 @@ import synod.tools.sim.spec.SpecTrace;
 /** Has TLC check traces of one group against {@code Trace.tla}. */
 final class Traces {
   private static final Pattern EVENT = Pattern.compile("<<\\s*\"event\", (\\d+), (\\d+)\\s*>>");
-  private static final long MOST_SECONDS = 300;
+  private static final long MAX_SECONDS = 300;
 
   private final List<SpecTrace> traces;
   private final Tlc.Report report;
@@ -38,7 +38,7 @@ final class Traces {
       throws IOException, InterruptedException {
     Files.writeString(directory.resolve("TraceData.tla"), data(traces), UTF_8);
     SpecModel model = SpecModel.of("Trace").named(traces.get(0).group());
-    return new Traces(traces, new Tlc(directory).run(model, MOST_SECONDS));
+    return new Traces(traces, new Tlc(directory).run(model, MAX_SECONDS));
   }
 
   private static String data(List<SpecTrace> traces) {

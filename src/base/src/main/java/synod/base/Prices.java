@@ -119,7 +119,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param smallCommand a command up to this size may use an eighth more than the room of the slot
    * @param creditPerRemoved the room grows by so much for each byte that the slot removes
    * @param leftForQueues what the state and a slot leave to queues, beside a quarter of the heap
-   * @param leastRoom the room of a slot, however full the heap is
+   * @param minRoom the room of a slot, however full the heap is
    * @param part a command that runs in parts makes a checkpoint when its changes take so much
    * @param copiedPerItem the room that each item of such a command needs
    * @param longString a record of this size is changed in place from its second change in a slot
@@ -142,7 +142,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int smallCommand,
       int creditPerRemoved,
       long leftForQueues,
-      long leastRoom,
+      long minRoom,
       long part,
       long copiedPerItem,
       int longString,
@@ -175,7 +175,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
 
     public long roomOfSlot(long heap, long state) {
       long left = heap - scale(heap, state) / 4 - leftForQueues - state - ofSnapshot(heap, state);
-      return Math.max(leastRoom, Math.min(heap / 2, left));
+      return Math.max(minRoom, Math.min(heap / 2, left));
     }
 
     /** A snapshot that is being written keeps a copy of the records that change meanwhile. */
@@ -330,11 +330,11 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    *     steps as Valkey does in five seconds
    * @param heapPerByte the room of the slot that a borrowed byte takes. The objects of small items
    *     are so much larger than their price
-   * @param leastLoan it borrows at least so many bytes at once
-   * @param mostReplyBytes borrowing makes no reply larger, since it may become one array
+   * @param minLoan it borrows at least so many bytes at once
+   * @param maxReplyBytes borrowing makes no reply larger, since it may become one array
    */
   public record Credit(
-      int steps, int bytes, int times, int heapPerByte, int leastLoan, int mostReplyBytes) {
+      int steps, int bytes, int times, int heapPerByte, int minLoan, int maxReplyBytes) {
     private static Credit of(int level) {
       return new Credit(
           /* steps= */ since(level, 10, 10_000, 0),

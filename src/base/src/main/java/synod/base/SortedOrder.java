@@ -16,7 +16,7 @@ public final class SortedOrder {
   /** Shorter runs, and those that are equal for more digits, are sorted by comparisons. */
   private static final int SHORT_RUN = 8;
 
-  private static final int MOST_DIGITS = 16;
+  private static final int MAX_DIGITS = 16;
 
   private final IntFunction<Bytes> strings;
 
@@ -32,7 +32,7 @@ public final class SortedOrder {
   /** Returns the positions of the strings in their order. Equal strings keep theirs. */
   public static int[] of(int count, IntFunction<Bytes> strings) {
     SortedOrder order = new SortedOrder(count, strings);
-    order.sort(0, count, 0, MOST_DIGITS);
+    order.sort(0, count, 0, MAX_DIGITS);
     return Arrays.stream(order.entries).mapToInt(entry -> (int) entry).toArray();
   }
 

@@ -66,7 +66,7 @@ final class ApplicationsIT {
   private static final int REPLICA = 1;
 
   private static final int LEADER = 2;
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int TIMEOUT_SECONDS = 180;
 
   private Processes processes;
   private final List<Program> programs = new ArrayList<>();
@@ -115,7 +115,7 @@ final class ApplicationsIT {
     threads.shutdown();
     try {
       assertTrue(
-          threads.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS),
+          threads.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS),
           () -> "only these have ended: " + outcomes.keySet());
     } finally {
       threads.shutdownNow();

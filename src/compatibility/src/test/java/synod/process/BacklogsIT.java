@@ -29,7 +29,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @Tag("limits")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class BacklogsIT {
-  private static final int PATIENCE_MS = 180_000;
+  private static final int TIMEOUT_MS = 180_000;
   private static final int FIRST = 1_000_000;
   private static final int PART = 50_000;
   private static final int HEAP_GIB = Integer.getInteger("backlog.heap", 2);
@@ -51,7 +51,7 @@ final class BacklogsIT {
     processes.startThree(home);
     leader = processes.awaitLeader(Processes.THREE);
     port = processes.clientPort(processes.others(leader).get(0));
-    jedis = new Jedis("127.0.0.1", processes.clientPort(leader), PATIENCE_MS);
+    jedis = new Jedis("127.0.0.1", processes.clientPort(leader), TIMEOUT_MS);
     // On a busy machine the first script loads classes for longer than a leader may be silent.
     repeat(1000, "redis.call('zadd', 'warm', i, struct.pack('L', i))", "");
     ballots = ballots();
@@ -62,7 +62,7 @@ final class BacklogsIT {
     return processes.ids().stream()
         .map(
             id -> {
-              try (Jedis at = new Jedis("127.0.0.1", processes.clientPort(id), PATIENCE_MS)) {
+              try (Jedis at = new Jedis("127.0.0.1", processes.clientPort(id), TIMEOUT_MS)) {
                 at.dbSize();
               }
               return processes.fields(id, "STATUS").get("ballot");

@@ -47,11 +47,11 @@ final class FollowTheLeaderIT {
     try (FollowingLibraries libraries = new FollowingLibraries(processes, hasTimeouts);
         FollowingPrograms programs = new FollowingPrograms(processes, directory)) {
       libraries.all().forEach(programs::startInJava);
-      String patience = hasTimeouts ? "timeouts" : "defaults";
+      String timeout = hasTimeouts ? "timeouts" : "defaults";
       for (String mode : List.of("sentinel", "cluster")) {
-        programs.startWriter("ioredis-" + mode, withPorts(processes, "node", node, mode, patience));
+        programs.startWriter("ioredis-" + mode, withPorts(processes, "node", node, mode, timeout));
         programs.startWriter(
-            "redis-py-" + mode, withPorts(processes, Programs.PYTHON, python, mode, patience));
+            "redis-py-" + mode, withPorts(processes, Programs.PYTHON, python, mode, timeout));
       }
 
       programs.survive(() -> faults.accept(programs));

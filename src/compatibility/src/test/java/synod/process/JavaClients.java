@@ -28,7 +28,7 @@ final class JavaClients implements LeaderTrouble.Clients {
   private static final Duration LEASE = Duration.ofSeconds(1);
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int LOCKERS = 3;
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
   private final AtomicBoolean isEnding = new AtomicBoolean();
   private final AtomicLong added = new AtomicLong();
@@ -157,8 +157,7 @@ final class JavaClients implements LeaderTrouble.Clients {
   private void lock() {
     try (SynodClient client = client()) {
       while (!isEnding.get()) {
-        HeldLock lock =
-            client.lock("lock", LEASE).acquire().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        HeldLock lock = client.lock("lock", LEASE).acquire().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         long from = System.nanoTime();
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         long until = System.nanoTime();

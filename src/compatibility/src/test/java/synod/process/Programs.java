@@ -25,7 +25,7 @@ final class Programs {
   static final Path SOURCES = HOME.resolve("src/compatibility");
   static final String PYTHON = "/usr/bin/python3";
 
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int TIMEOUT_SECONDS = 180;
 
   private Programs() {}
 
@@ -109,7 +109,7 @@ final class Programs {
   static String finish(Program program) {
     try (program) {
       program.process().getOutputStream().close();
-      assertTrue(program.process().waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), program::lastLines);
+      assertTrue(program.process().waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), program::lastLines);
       String said = Files.readString(program.output());
       assertEquals(0, program.process().exitValue(), said);
       return said;

@@ -175,13 +175,13 @@ abstract class QueuesUnderFaults {
     System.out.println(summary);
     for (int batch = 0; batch < FAULTS.size(); batch++) {
       assertTrue(
-          repeats.get(batch) <= mostRepeats(program, FAULTS.get(batch)),
+          repeats.get(batch) <= maxRepeats(program, FAULTS.get(batch)),
           () -> summary + "\n" + program.evidence());
     }
   }
 
   /** BullMQ itself repeats a job whose lock ends while its worker looks for the next leader. */
-  private static int mostRepeats(JobProgram program, Fault fault) {
+  private static int maxRepeats(JobProgram program, Fault fault) {
     boolean mayRepeat =
         program.library().equals(BULLMQ) || (isAtTheLeader(program) && fault != Fault.STOP);
     return mayRepeat ? program.library().workers() : 0;

@@ -43,7 +43,7 @@ import synod.testing.TestStore;
 @Tag("full")
 @Tag("libraries")
 final class StreamsOfLibrariesIT {
-  private static final int PATIENCE_S = 60;
+  private static final int TIMEOUT_S = 60;
   private static final Map<String, String> JOB = Map.of("send", "mail");
 
   private final TestStore store = TestStore.start();
@@ -54,7 +54,7 @@ final class StreamsOfLibrariesIT {
   }
 
   private Jedis jedis(RedisProtocol protocol) {
-    var config = DefaultJedisClientConfig.builder().timeoutMillis(PATIENCE_S * 1000);
+    var config = DefaultJedisClientConfig.builder().timeoutMillis(TIMEOUT_S * 1000);
     return new Jedis("127.0.0.1", store.port(1), config.protocol(protocol).build());
   }
 
@@ -86,7 +86,7 @@ final class StreamsOfLibrariesIT {
 
       streams.add("jobs", JOB);
 
-      assertEquals(JOB, got.get(PATIENCE_S, SECONDS).getValue());
+      assertEquals(JOB, got.get(TIMEOUT_S, SECONDS).getValue());
       assertEquals(1, streams.info("jobs").streamLength());
       assertEquals(1, streams.groups("jobs").get(0).pendingCount());
       assertEquals("a", streams.consumers("jobs", "workers").get(0).consumerName());
@@ -104,12 +104,12 @@ final class StreamsOfLibrariesIT {
     try {
       RStream<String, String> stream = client.getStream("jobs");
       stream.createGroup(StreamCreateGroupArgs.name("workers").makeStream());
-      var unread = StreamReadGroupArgs.neverDelivered().timeout(Duration.ofSeconds(PATIENCE_S));
+      var unread = StreamReadGroupArgs.neverDelivered().timeout(Duration.ofSeconds(TIMEOUT_S));
       var got = stream.readGroupAsync("workers", "a", unread);
       awaitWaiter();
       var id = stream.add(StreamAddArgs.entries(JOB));
 
-      assertEquals(Map.of(id, JOB), got.get(PATIENCE_S, SECONDS));
+      assertEquals(Map.of(id, JOB), got.get(TIMEOUT_S, SECONDS));
       assertEquals(id, stream.getInfo().getLastEntry().getId());
       assertEquals(1, stream.listGroups().get(0).getPending());
       assertEquals("a", stream.listConsumers("workers").get(0).getName());
@@ -122,7 +122,7 @@ final class StreamsOfLibrariesIT {
       awaitWaiter();
       queue.addAll(List.of("first", "second", "third"));
 
-      assertEquals("first", taken.get(PATIENCE_S, SECONDS));
+      assertEquals("first", taken.get(TIMEOUT_S, SECONDS));
       assertEquals(List.of("second", "third"), queue.poll(9));
     } finally {
       client.shutdown();
@@ -166,7 +166,7 @@ final class StreamsOfLibrariesIT {
           io.lettuce.core.Consumer.from("workers", "a"),
           XReadArgs.StreamOffset.lastConsumed("jobs"));
 
-      assertEquals(JOB, got.get(PATIENCE_S, SECONDS).get(0).getBody());
+      assertEquals(JOB, got.get(TIMEOUT_S, SECONDS).get(0).getBody());
       assertEquals(
           Set.of("a"), commands.xpending("jobs", "workers").getConsumerMessageCount().keySet());
       List<Object> info = commands.xinfoStream("jobs");

@@ -15,7 +15,7 @@ import synod.tools.certificates.Certificates;
 /** Three replicas as processes, whose clients need TLS and a password. */
 final class TlsCluster implements ClientPorts, AutoCloseable {
   private static final String PASSWORD = "only-for-operators";
-  private static final int PATIENCE_MS = 30_000;
+  private static final int TIMEOUT_MS = 30_000;
 
   private final List<Integer> ports = FreePorts.find(3 * Processes.THREE.size());
   private final SSLSocketFactory sockets;
@@ -63,7 +63,7 @@ final class TlsCluster implements ClientPorts, AutoCloseable {
     var config =
         DefaultJedisClientConfig.builder()
             .serverDefaultProtocol()
-            .timeoutMillis(PATIENCE_MS)
+            .timeoutMillis(TIMEOUT_MS)
             .ssl(true)
             .sslSocketFactory(sockets)
             .password(PASSWORD);

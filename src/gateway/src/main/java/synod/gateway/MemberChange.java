@@ -38,7 +38,7 @@ import synod.paxos.ReplicaId;
 final class MemberChange {
   private static final long ASK_MS = 1_500;
   private static final long RETRY_MS = 250;
-  private static final long PATIENCE_MS = 15_000;
+  private static final long TIMEOUT_MS = 15_000;
 
   private final MemberView view;
   private Optional<Request> request = Optional.empty();
@@ -105,7 +105,7 @@ final class MemberChange {
   }
 
   private void tick(Request pending, Ballot leader, Outbox out) {
-    if (now - pending.begunAt >= PATIENCE_MS) {
+    if (now - pending.begunAt >= TIMEOUT_MS) {
       giveUp(pending, "no leader has confirmed the change in time");
     } else if (pending.stage != Stage.ASKING) {
       propose(pending, leader, out);

@@ -42,7 +42,7 @@ import synod.paxos.acceptor.admission.StateComparison.Verdict;
  */
 final class RollCall {
   /** A member that lacks more slots is behind. */
-  private static final long MOST_BEHIND = 1_000;
+  private static final long MAX_BEHIND = 1_000;
 
   private final MemberView view;
   private final Epoch present;
@@ -231,7 +231,7 @@ final class RollCall {
           "replica %s does not answer: start it, or wait until it has started, and try again",
           id);
     }
-    if (highest - disk.applied() > MOST_BEHIND) {
+    if (highest - disk.applied() > MAX_BEHIND) {
       return refusal(
           Cause.BEHIND,
           "replica %s is still learning: it has slot %d of %d. Try again when it has caught up",

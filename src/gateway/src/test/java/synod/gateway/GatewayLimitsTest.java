@@ -144,14 +144,14 @@ class GatewayLimitsTest extends GatewayFixture {
       roomy.write(command("x".repeat(1_000_000)), outcomes::add);
     }
 
-    int mostOnTheirWay = 0;
+    int maxInFlight = 0;
     roomy.flush(out);
     for (out.release(); !sent.isEmpty(); out.release()) {
-      mostOnTheirWay = Math.max(mostOnTheirWay, sent.size());
+      maxInFlight = Math.max(maxInFlight, sent.size());
       applyOldestSubmit(roomy);
     }
 
-    assertEquals(3, mostOnTheirWay);
+    assertEquals(3, maxInFlight);
     assertEquals(20, outcomes.stream().filter(Outcome.Done.class::isInstance).count());
   }
 

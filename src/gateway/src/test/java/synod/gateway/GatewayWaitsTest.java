@@ -21,7 +21,7 @@ import synod.store.log.Outcome.Cause;
 /** The limits, the timeouts and the retries of a gateway. */
 class GatewayWaitsTest extends GatewayFixture {
   /** Four reads reach the limit of 1,000 bytes. */
-  private static final int MOST_READS = 4;
+  private static final int MAX_READS = 4;
 
   @BeforeEach
   void aLeaderIsKnown() {
@@ -86,7 +86,7 @@ class GatewayWaitsTest extends GatewayFixture {
 
   @Test
   void readsCountTowardsTheLimit() {
-    reads(MOST_READS);
+    reads(MAX_READS);
     assertEquals(0, busy());
 
     read();
@@ -97,7 +97,7 @@ class GatewayWaitsTest extends GatewayFixture {
 
   @Test
   void anAnsweredReadMakesRoom() {
-    reads(MOST_READS);
+    reads(MAX_READS);
     receive(index(1, 0));
 
     read();
@@ -107,10 +107,10 @@ class GatewayWaitsTest extends GatewayFixture {
 
   @Test
   void aReadThatTimesOutMakesRoom() {
-    reads(MOST_READS);
+    reads(MAX_READS);
     tick(GIVE_UP);
 
-    reads(MOST_READS);
+    reads(MAX_READS);
 
     assertEquals(0, busy());
   }

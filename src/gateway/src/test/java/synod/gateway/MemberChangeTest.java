@@ -30,7 +30,7 @@ import synod.paxos.acceptor.admission.StateComparison.Verdict;
 /** An operator asks replica 4 for a change. The members are 1, 2 and 4, and 5 is a newcomer. */
 class MemberChangeTest extends GatewayFixture {
   private static final int AFTER_ROLL_CALL = 1_500;
-  private static final int AFTER_PATIENCE = 15_000;
+  private static final int AFTER_TIMEOUT = 15_000;
   private static final Address ELSEWHERE = new Address("new", 2551, 2561, 7001);
 
   private final List<ChangeOutcome> told = new ArrayList<>();
@@ -283,7 +283,7 @@ class MemberChangeTest extends GatewayFixture {
   void isUnknownIfALeaderWasAskedInVain() {
     request(next(member(1), member(4)));
 
-    tick(AFTER_PATIENCE);
+    tick(AFTER_TIMEOUT);
 
     assertInstanceOf(ChangeOutcome.Unknown.class, told.get(0));
   }
@@ -302,7 +302,7 @@ class MemberChangeTest extends GatewayFixture {
     leader(Ballot.NONE);
     request(next(member(1), member(4)));
 
-    tick(AFTER_PATIENCE);
+    tick(AFTER_TIMEOUT);
 
     assertRefused(Cause.UNAVAILABLE);
   }

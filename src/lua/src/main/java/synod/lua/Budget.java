@@ -48,7 +48,7 @@ public class Budget {
   private LongConsumer listener = taken -> {};
   private LongUnaryOperator lender = missing -> 0;
   private long memory;
-  private long mostAllocated;
+  private long maxAllocated;
   private int depth;
   private int numbers;
 
@@ -171,7 +171,7 @@ public class Budget {
 
   /** Gives back memory that nothing can refer to any more. */
   final void release(long bytes) {
-    mostAllocated = mostAllocated();
+    maxAllocated = maxAllocated();
     memory += bytes;
   }
 
@@ -190,8 +190,8 @@ public class Budget {
   }
 
   /** The greatest value that {@link #allocated} has had. */
-  public final long mostAllocated() {
-    return Math.max(mostAllocated, allocated());
+  public final long maxAllocated() {
+    return Math.max(maxAllocated, allocated());
   }
 
   /** Counts frames on the Java stack. A successful call needs a call of {@link #leave}. */

@@ -73,8 +73,8 @@ final class Parser extends ExpressionParser {
   }
 
   private Declared reserve(String name, int ahead) {
-    if (scope.visible() + ahead >= Scope.MOST_LOCALS) {
-      throw error("function has more than " + Scope.MOST_LOCALS + " local variables");
+    if (scope.visible() + ahead >= Scope.MAX_LOCALS) {
+      throw error("function has more than " + Scope.MAX_LOCALS + " local variables");
     }
     return scope.declare(name, ahead);
   }

@@ -8,7 +8,7 @@ import synod.lua.Statement.Declared;
 
 /** The names that the parser knows inside one function, each with its place at run time. */
 final class Scope {
-  static final int MOST_LOCALS = 200;
+  static final int MAX_LOCALS = 200;
 
   final boolean hasVarargs;
 

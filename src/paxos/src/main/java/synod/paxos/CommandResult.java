@@ -7,13 +7,13 @@ import synod.base.Clearing;
 /**
  * The answer to one command, which (session, number) identifies.
  *
- * @param work in steps of a script; 0 if it was at most {@link #LEAST_WORK}
+ * @param work in steps of a script; 0 if it was at most {@link #MIN_WORK}
  * @param clearings what the command has done to whole databases, for the log of operators' acts
  */
 public record CommandResult(
     long session, long number, Bytes answer, long work, List<Clearing> clearings) {
   /** Less work holds up no other command. */
-  public static final long LEAST_WORK = 10_000;
+  public static final long MIN_WORK = 10_000;
 
   public CommandResult(long session, long number, Bytes answer, long work) {
     this(session, number, answer, work, List.of());
@@ -29,7 +29,7 @@ public record CommandResult(
   }
 
   public CommandResult withWork(long steps) {
-    return steps > LEAST_WORK ? new CommandResult(session, number, answer, steps, clearings) : this;
+    return steps > MIN_WORK ? new CommandResult(session, number, answer, steps, clearings) : this;
   }
 
   public CommandResult with(List<Clearing> done) {
@@ -39,7 +39,7 @@ public record CommandResult(
   /** The work, and a step for each 8 bytes of the answer; 0 if that is little. */
   public long cost() {
     long steps = work + answer.size() / 8;
-    return steps > LEAST_WORK ? steps : 0;
+    return steps > MIN_WORK ? steps : 0;
   }
 
   /** Whether this is no answer, and the command has to be sent again. */

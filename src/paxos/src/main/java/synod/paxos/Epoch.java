@@ -33,7 +33,7 @@ public record Epoch(
     Quorums quorums,
     boolean leases) {
   /** More members would not fit into a greeting, and no cluster needs them. */
-  public static final int MOST_MEMBERS = 100;
+  public static final int MAX_MEMBERS = 100;
 
   /** The number of the epoch at a replica that was started to join a cluster. */
   public static final int UNKNOWN = -1;
@@ -42,7 +42,7 @@ public record Epoch(
 
   public Epoch {
     members = List.copyOf(members);
-    Invariant.check(members.size() <= MOST_MEMBERS, "%s members", members.size());
+    Invariant.check(members.size() <= MAX_MEMBERS, "%s members", members.size());
   }
 
   /** An epoch without leases. */

@@ -13,11 +13,11 @@ import synod.base.Invariant;
  * copies of a directory therefore get different ones, whatever their clocks show.
  *
  * @param earlier the numbers of the earlier incarnations, the oldest first; none in the first of a
- *     directory. After {@link #MOST} incarnations the oldest are dropped
+ *     directory. After {@link #MAX} incarnations the oldest are dropped
  */
 public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
   /** At most so many earlier incarnations are kept. */
-  static final int MOST = 1_000;
+  static final int MAX = 1_000;
 
   public IncarnationHistory {
     earlier = List.copyOf(earlier);
@@ -38,7 +38,7 @@ public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
   public IncarnationHistory next(long number) {
     List<Long> numbers = new ArrayList<>(earlier);
     numbers.add(latest.number());
-    if (numbers.size() > MOST) {
+    if (numbers.size() > MAX) {
       numbers.remove(0);
     }
     return new IncarnationHistory(numbers, new Incarnation(latest.directory(), number));
@@ -47,7 +47,7 @@ public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
   /**
    * Whether this incarnation began with everything that the other one has left: the other one is
    * among the earlier ones. A number below all that are kept was dropped. It can only belong to
-   * another copy if that copy is more than {@link #MOST} incarnations old.
+   * another copy if that copy is more than {@link #MAX} incarnations old.
    */
   public boolean follows(Incarnation met) {
     long number = met.number();

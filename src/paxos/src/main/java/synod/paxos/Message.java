@@ -92,9 +92,10 @@ public sealed interface Message {
    * Phase 2a.
    *
    * @param chosen the prefix that the leader knows to be chosen
-   * @param pressing the acceptor is to accept the batch, and not just to pass it on to its learner
+   * @param requestsVote the acceptor is to accept the batch, and not just to pass it on to its
+   *     learner
    */
-  record Accept(Ballot ballot, long slot, Batch batch, long chosen, boolean pressing)
+  record Accept(Ballot ballot, long slot, Batch batch, long chosen, boolean requestsVote)
       implements ToAcceptor, AtBallot {
     public Accept(Ballot ballot, long slot, Batch batch, long chosen) {
       this(ballot, slot, batch, chosen, true);

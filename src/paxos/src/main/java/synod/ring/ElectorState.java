@@ -28,7 +28,7 @@ final class ElectorState {
   final WallClocks clocks;
   final Rounds rounds = new Rounds();
   private final int epoch;
-  private final long patienceMs;
+  private final long timeoutMs;
 
   private Ballot promised = Ballot.NONE;
   private long chosen;
@@ -44,7 +44,7 @@ final class ElectorState {
     this.timer = new SuspectTimer(settings, random);
     this.reach = new Reachability(self, ring, settings.detection());
     this.clocks = new WallClocks(self, ring, origin.clock());
-    this.patienceMs = settings.lap().takeoverMs() / 2;
+    this.timeoutMs = settings.lap().takeoverMs() / 2;
     this.epoch = origin.epoch();
     promised(origin.promised());
   }
@@ -115,7 +115,7 @@ final class ElectorState {
    */
   TokenEntry entry(long round, boolean forced, long now) {
     boolean suspects = forced || timer.agrees(now);
-    boolean answering = !leadership.isIgnored(patienceMs, now);
+    boolean answering = !leadership.isIgnored(timeoutMs, now);
     boolean current = hasFailedOften() || !behind;
     boolean eligible = round > barredRound && voting && answering && current;
     return new TokenEntry(self, suspects, promised, chosen, eligible, reach.at(now));

@@ -12,7 +12,7 @@ import synod.paxos.Outbox;
  */
 final class LeadershipRequest {
   /** It gives up after this time. */
-  static final long PATIENCE_MS = 5_000;
+  static final long TIMEOUT_MS = 5_000;
 
   /** The request is repeated after this time, since it or its answer may be lost. */
   private static final long ASK_MS = 250;
@@ -28,7 +28,7 @@ final class LeadershipRequest {
 
   void begin(long now, Outbox outbox) {
     wanted = true;
-    until = now + PATIENCE_MS;
+    until = now + TIMEOUT_MS;
     askAt = now;
     tick(now, outbox);
   }

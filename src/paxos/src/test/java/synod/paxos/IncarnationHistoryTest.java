@@ -74,12 +74,12 @@ class IncarnationHistoryTest {
   @Test
   void ofTooManyTheOldestAreDroppedAndFollowedAllTheSame() {
     IncarnationHistory history = IncarnationHistory.of(incarnation(100));
-    long last = 200 + IncarnationHistory.MOST;
+    long last = 200 + IncarnationHistory.MAX;
     for (long incarnation = 200; incarnation <= last; incarnation++) {
       history = history.next(incarnation);
     }
 
-    assertEquals(IncarnationHistory.MOST, history.earlier().size());
+    assertEquals(IncarnationHistory.MAX, history.earlier().size());
     assertEquals(200, history.earlier().get(0));
     assertTrue(history.follows(incarnation(100)));
     assertTrue(history.follows(incarnation(200)));

@@ -34,7 +34,7 @@ class ValuesTest {
         () -> new Snapshot(0, 7, -1),
         () -> new Quorums(1, 0),
         () -> new Sizes(0, 8, 16),
-        () -> new Sizes(ProposerSettings.MOST_OPEN + 1, 8, 16),
+        () -> new Sizes(ProposerSettings.MAX_OPEN + 1, 8, 16),
         () -> settings(new Quorums(1, 2)));
   }
 
@@ -54,7 +54,7 @@ class ValuesTest {
         () -> new Snapshot(0, 7, 0),
         () -> new Quorums(1, 1),
         () -> new Sizes(1, 8, 16),
-        () -> new Sizes(ProposerSettings.MOST_OPEN, 8, 16),
+        () -> new Sizes(ProposerSettings.MAX_OPEN, 8, 16),
         () -> settings(new Quorums(2, 2)));
   }
 

@@ -15,7 +15,7 @@ import synod.paxos.ReplicaId;
  */
 final class FakePaxos {
   static final long HEARTBEAT = 100;
-  static final long PATIENCE = 500;
+  static final long TIMEOUT = 500;
 
   /** Sends messages. */
   interface Sender {
@@ -71,7 +71,7 @@ final class FakePaxos {
     if (ballot.equals(Ballot.NONE)) {
       return;
     }
-    if (now - answeredAt >= PATIENCE) {
+    if (now - answeredAt >= TIMEOUT) {
       standDown(Ballot.NONE);
     } else if (now >= beatAt) {
       beat(now);

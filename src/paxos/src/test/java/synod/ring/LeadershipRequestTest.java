@@ -116,7 +116,7 @@ class LeadershipRequestTest extends ElectorFixture {
     receive(new Message.Progress(5, true));
 
     receive(new Message.TakeOver());
-    runFollowing(10, LeadershipRequest.PATIENCE_MS + 100);
+    runFollowing(10, LeadershipRequest.TIMEOUT_MS + 100);
 
     assertEquals(List.of(Reason.BEHIND), ends());
   }
@@ -126,7 +126,7 @@ class LeadershipRequestTest extends ElectorFixture {
     hear(THEIRS);
     receive(new Message.TakeOver());
 
-    run(10, LeadershipRequest.PATIENCE_MS + 10);
+    run(10, LeadershipRequest.TIMEOUT_MS + 10);
 
     assertEquals(
         List.of(new Event.TakeoverEnded(Reason.NO_QUORUM, List.of(new ReplicaId(2)))),
@@ -138,11 +138,11 @@ class LeadershipRequestTest extends ElectorFixture {
     givenAFollower();
     receive(new Message.TakeOver());
 
-    runFollowing(10, LeadershipRequest.PATIENCE_MS + 100);
+    runFollowing(10, LeadershipRequest.TIMEOUT_MS + 100);
 
     assertEquals(List.of(Reason.NOT_HANDED_OVER), ends());
     said.clear();
-    runFollowing(LeadershipRequest.PATIENCE_MS + 110, LeadershipRequest.PATIENCE_MS + 900);
+    runFollowing(LeadershipRequest.TIMEOUT_MS + 110, LeadershipRequest.TIMEOUT_MS + 900);
     assertTrue(said(Message.HandOver.class).isEmpty());
   }
 }

@@ -20,7 +20,7 @@ import synod.storage.files.DurableFiles;
  */
 public final class BackupHistory {
   /** A leader's first slots may have no time of their own. */
-  private static final int MOST_UNDATED_SLOTS = 1_000;
+  private static final int MAX_UNDATED_SLOTS = 1_000;
 
   private final long clusterId;
   private final Path path;
@@ -104,7 +104,7 @@ public final class BackupHistory {
   public Instant timeAfter(RestorePoint point) {
     try (SlotReader slots = slotsAfter(point.slot())) {
       return Stream.generate(slots::next)
-          .limit(MOST_UNDATED_SLOTS)
+          .limit(MAX_UNDATED_SLOTS)
           .takeWhile(Optional::isPresent)
           .map(slot -> slot.orElseThrow().time())
           .filter(point.time()::isBefore)

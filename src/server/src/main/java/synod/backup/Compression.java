@@ -19,7 +19,7 @@ import synod.store.encoding.MalformedException;
  */
 public final class Compression {
   /** A larger body stays as it is, since compressing would hold it in the heap twice. */
-  static final int MOST_BODY_BYTES = 8 << 20;
+  static final int MAX_BODY_BYTES = 8 << 20;
 
   /** The processor also serves clients. */
   private static final int EFFORT = Deflater.BEST_SPEED;
@@ -58,7 +58,7 @@ public final class Compression {
   /** The length of a body, from the first bytes of its compressed form. */
   static int plainBytes(byte[] compressed) {
     int bytes = compressed.length < Integer.BYTES ? 0 : ByteBuffer.wrap(compressed).getInt();
-    return Math.max(0, Math.min(bytes, MOST_BODY_BYTES));
+    return Math.max(0, Math.min(bytes, MAX_BODY_BYTES));
   }
 
   static byte[] expand(byte[] compressed) {

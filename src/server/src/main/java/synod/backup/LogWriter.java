@@ -59,7 +59,7 @@ public final class LogWriter implements AutoCloseable {
   /** Compresses the block if its level permits that. It is durable after the next {@link #sync}. */
   public void append(LogBlock block) throws IOException {
     int bytes = block.header().body().bytes();
-    if (block.isOfLevel(Level.COMPRESSED_BACKUPS) && bytes <= Compression.MOST_BODY_BYTES) {
+    if (block.isOfLevel(Level.COMPRESSED_BACKUPS) && bytes <= Compression.MAX_BODY_BYTES) {
       byte[] compressed = Compression.compress(LogBlock.body(block.slots()), bytes);
       if (compressed.length < bytes) {
         append(block, block.header().withCompressed(compressed), List.of(compressed));

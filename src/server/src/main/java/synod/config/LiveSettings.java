@@ -68,7 +68,7 @@ public record LiveSettings(
   /** The memory that the state may take: a percentage of the heap, or else bytes. */
   public record Memory(long amount, boolean isPercent) {
     /** The rest of the heap is needed to apply commands and to serve clients. */
-    public static final Memory MOST = new Memory(80, true);
+    public static final Memory MAX = new Memory(80, true);
 
     /** As much as the plan for the heap has room for. */
     public static final Memory AUTO = new Memory(0, true);
@@ -123,14 +123,14 @@ public record LiveSettings(
         Memory.AUTO,
         value ->
             Quantities.percent(value)
-                .filter(percent -> percent >= 1 && percent <= Memory.MOST.amount)
+                .filter(percent -> percent >= 1 && percent <= Memory.MAX.amount)
                 .map(percent -> new Memory(percent, true))
                 .or(() -> Quantities.size(value).filter(n -> n > 0).map(n -> new Memory(n, false)))
                 .or(
                     () ->
                         Optional.of(Memory.AUTO)
                             .filter(auto -> auto.toString().equals(value.unwrapped()))),
-        "auto, a size, or a whole number from 1 % to " + Memory.MOST);
+        "auto, a size, or a whole number from 1 % to " + Memory.MAX);
   }
 
   private static Duration threshold(ConfigKeys keys) {

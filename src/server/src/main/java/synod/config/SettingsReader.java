@@ -225,7 +225,7 @@ final class SettingsReader {
 
   private Proposing proposing() {
     return new Proposing(
-        keys.count("proposer.window", 8, 1, ProposerSettings.MOST_OPEN),
+        keys.count("proposer.window", 8, 1, ProposerSettings.MAX_OPEN),
         keys.size("proposer.max-batch", "64 KiB", "1 KiB", "16 MiB"),
         keys.size("proposer.max-waiting", "32 MiB", "64 KiB", "1 GiB"),
         keys.duration("proposer.retransmit", "300 ms", "5 ms", "60 s"),

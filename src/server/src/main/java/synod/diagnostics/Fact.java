@@ -10,13 +10,13 @@ import java.util.Optional;
 public sealed interface Fact {
 
   /** The message, if there is one. */
-  default Optional<Said> message() {
+  default Optional<MessageSummary> message() {
     return Optional.empty();
   }
 
   /** The slot; 0 if there is none. */
   default long slot() {
-    return message().map(Said::slot).orElse(0L);
+    return message().map(MessageSummary::slot).orElse(0L);
   }
 
   /** A fact about a message. */
@@ -27,10 +27,10 @@ public sealed interface Fact {
     /** The replica at the other end, which may be this one. */
     int peer();
 
-    Said said();
+    MessageSummary said();
 
     @Override
-    default Optional<Said> message() {
+    default Optional<MessageSummary> message() {
       return Optional.of(said());
     }
   }
@@ -41,7 +41,7 @@ public sealed interface Fact {
    * @param id unique in the whole trace; a message to several replicas counts as several messages
    * @param to the receiver, which may be this replica
    */
-  record Sent(String id, int to, Said said) implements OfMessage {
+  record Sent(String id, int to, MessageSummary said) implements OfMessage {
     @Override
     public int peer() {
       return to;
@@ -59,13 +59,13 @@ public sealed interface Fact {
   }
 
   /** The role has taken the message; twice if the network has duplicated it. */
-  record Received(String id, int from, Said said) implements Arrived {}
+  record Received(String id, int from, MessageSummary said) implements Arrived {}
 
   /** The message was dropped on arrival because the mailbox was full. */
-  record Dropped(String id, int from, Said said) implements Arrived {}
+  record Dropped(String id, int from, MessageSummary said) implements Arrived {}
 
   /** The message will not arrive: there is no connection, or its queue is full. */
-  record Lost(String id, int to, Said said) implements OfMessage {
+  record Lost(String id, int to, MessageSummary said) implements OfMessage {
     @Override
     public int peer() {
       return to;

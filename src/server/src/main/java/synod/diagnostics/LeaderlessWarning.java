@@ -9,16 +9,16 @@ import java.util.function.Consumer;
  */
 public final class LeaderlessWarning {
   /** In suspect timeouts. */
-  private static final int PATIENCE = 10;
+  private static final int TIMEOUT = 10;
 
-  private final long patienceMs;
+  private final long timeoutMs;
   private final Consumer<String> warn;
   private long fineAt;
   private boolean hasWarned;
 
   /** {@code now}: in ms; never falls. */
   public LeaderlessWarning(Duration suspect, long now, Consumer<String> warn) {
-    this.patienceMs = PATIENCE * suspect.toMillis();
+    this.timeoutMs = TIMEOUT * suspect.toMillis();
     this.warn = warn;
     this.fineAt = now;
   }
@@ -28,7 +28,7 @@ public final class LeaderlessWarning {
     if (!lacksLeader) {
       fineAt = now;
       hasWarned = false;
-    } else if (!hasWarned && now - fineAt >= patienceMs) {
+    } else if (!hasWarned && now - fineAt >= timeoutMs) {
       hasWarned = true;
       warn.accept(
           "no leader for "

@@ -78,7 +78,7 @@ public final class Lines {
   }
 
   private static void add(List<String> fields, String what, Fact.OfMessage fact) {
-    Said said = fact.said();
+    MessageSummary said = fact.said();
     fields.addAll(List.of(what, fact.id(), String.valueOf(fact.peer())));
     fields.addAll(List.of(said.kind(), said.from(), said.to(), said.ballot()));
     fields.addAll(List.of(String.valueOf(said.slot()), said.text(), text(said.commands())));
@@ -152,9 +152,9 @@ public final class Lines {
     };
   }
 
-  private static Said said(List<String> rest) {
+  private static MessageSummary said(List<String> rest) {
     List<String> said = rest.subList(2, rest.size());
-    return new Said(
+    return new MessageSummary(
             said.get(0),
             said.get(1),
             said.get(2),

@@ -22,7 +22,7 @@ import synod.store.log.CommandId;
 public final class MessageText {
   private MessageText() {}
 
-  public static Said of(Message message) {
+  public static MessageSummary of(Message message) {
     if (message instanceof Message.ToProposer m) {
       return toProposer(m);
     }
@@ -40,24 +40,24 @@ public final class MessageText {
 
   /** A message with the roles that send and receive it. */
   private record Route(Message message, String from, String to) {
-    Said says(String text) {
+    MessageSummary says(String text) {
       return says("", 0, text);
     }
 
-    Said says(Ballot ballot, String text) {
+    MessageSummary says(Ballot ballot, String text) {
       return says(ballot, 0, text);
     }
 
-    Said says(Ballot ballot, long slot, String text) {
+    MessageSummary says(Ballot ballot, long slot, String text) {
       return says(text(ballot), slot, text);
     }
 
-    Said says(long slot, String text) {
+    MessageSummary says(long slot, String text) {
       return says("", slot, text);
     }
 
-    private Said says(String ballot, long slot, String text) {
-      return new Said(kind(), from, to, ballot, slot, text);
+    private MessageSummary says(String ballot, long slot, String text) {
+      return new MessageSummary(kind(), from, to, ballot, slot, text);
     }
 
     /** {@code SlotChosen} becomes {@code slot-chosen}. */
@@ -73,7 +73,7 @@ public final class MessageText {
 
   // ---------------------------------------------------------------- to a proposer
 
-  private static Said toProposer(Message.ToProposer message) {
+  private static MessageSummary toProposer(Message.ToProposer message) {
     if (message instanceof Message.SlotChosen m) {
       return new Route(message, "learner", "proposer")
           .says(m.ballot(), m.slot(), "a quorum has accepted slot " + m.slot());
@@ -102,7 +102,7 @@ public final class MessageText {
     return acceptorToProposer(message);
   }
 
-  private static Said acceptorToProposer(Message.ToProposer message) {
+  private static MessageSummary acceptorToProposer(Message.ToProposer message) {
     Route route = new Route(message, "acceptor", "proposer");
     if (message instanceof Message.Promise m) {
       return route.says(m.ballot(), m.from(), promise(m));
@@ -128,7 +128,7 @@ public final class MessageText {
         more);
   }
 
-  private static Said electorToProposer(Message.ToProposer message) {
+  private static MessageSummary electorToProposer(Message.ToProposer message) {
     Route route = new Route(message, "elector", "proposer");
     if (message instanceof Message.Lead m) {
       return route.says("lead, with a round above " + Ballot.numberOf(m.above()));
@@ -142,9 +142,9 @@ public final class MessageText {
 
   // ---------------------------------------------------------------- to an acceptor
 
-  private static Said toAcceptor(Message.ToAcceptor message) {
+  private static MessageSummary toAcceptor(Message.ToAcceptor message) {
     if (message instanceof Message.Accept m) {
-      String what = m.pressing() ? "accept slot " : "for your learner alone: slot ";
+      String what = m.requestsVote() ? "accept slot " : "for your learner alone: slot ";
       return new Route(message, "proposer", "acceptor")
           .says(
               m.ballot(),
@@ -177,7 +177,7 @@ public final class MessageText {
     return admission(message);
   }
 
-  private static Said admission(Message.ToAcceptor message) {
+  private static MessageSummary admission(Message.ToAcceptor message) {
     Route route = new Route(message, "acceptor", "acceptor");
     if (message instanceof Message.Hello m) {
       return route.says(
@@ -199,7 +199,7 @@ public final class MessageText {
 
   // ---------------------------------------------------------------- to a learner
 
-  private static Said toLearner(Message.ToLearner message) {
+  private static MessageSummary toLearner(Message.ToLearner message) {
     if (message instanceof Message.Accepted m) {
       return new Route(message, "acceptor", "learner")
           .says(m.ballot(), m.slot(), "accepted slot " + m.slot());
@@ -228,7 +228,7 @@ public final class MessageText {
     return learnerToLearner(message);
   }
 
-  private static Said learnerToLearner(Message.ToLearner message) {
+  private static MessageSummary learnerToLearner(Message.ToLearner message) {
     Route route = new Route(message, "learner", "learner");
     if (message instanceof Message.Fetch m) {
       return route.says(m.from(), "what was chosen from slot " + m.from() + " on?");
@@ -253,7 +253,7 @@ public final class MessageText {
 
   // ---------------------------------------------------------------- to an elector
 
-  private static Said toElector(Message.ToElector message) {
+  private static MessageSummary toElector(Message.ToElector message) {
     Route route = new Route(message, "elector", "elector");
     if (message instanceof Message.CheckedPing ping) {
       return toElector(new Message.Ping(ping.at()));
@@ -293,7 +293,7 @@ public final class MessageText {
     return "token " + Ballot.numberOf(round) + " of " + initiator;
   }
 
-  private static Said ownReplicaToElector(Message.ToElector message) {
+  private static MessageSummary ownReplicaToElector(Message.ToElector message) {
     if (message instanceof Message.Heard m) {
       return new Route(message, "acceptor", "elector")
           .says(
@@ -313,7 +313,7 @@ public final class MessageText {
     return proposerToElector(message);
   }
 
-  private static Said proposerToElector(Message.ToElector message) {
+  private static MessageSummary proposerToElector(Message.ToElector message) {
     if (message instanceof Message.ProposerStarted) {
       return new Route(message, "proposer", "elector").says("restarted: should it lead?");
     }
@@ -343,7 +343,7 @@ public final class MessageText {
 
   // ---------------------------------------------------------------- to a gateway
 
-  private static Said toGateway(Message.ToGateway message) {
+  private static MessageSummary toGateway(Message.ToGateway message) {
     if (message instanceof Message.Applied m) {
       return new Route(message, "learner", "gateway")
           .says(m.slot(), "applied slot " + m.slot() + ", " + m.results().size() + " answers")

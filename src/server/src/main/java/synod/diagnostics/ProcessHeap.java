@@ -12,8 +12,8 @@ public final class ProcessHeap {
   /** The young generation, the libraries, and the history of changes. */
   private static final long BESIDE_THE_STATE = 144L << 20;
 
-  private static final String LEAST_FREE = "MinHeapFreeRatio";
-  private static final String MOST_FREE = "MaxHeapFreeRatio";
+  private static final String MIN_FREE = "MinHeapFreeRatio";
+  private static final String MAX_FREE = "MaxHeapFreeRatio";
 
   private ProcessHeap() {}
 
@@ -52,19 +52,19 @@ public final class ProcessHeap {
   }
 
   /** By default a collection leaves 40 to 70 % of the heap free. */
-  private static synchronized void collectLeavingFree(long leastPercent, long mostPercent) {
+  private static synchronized void collectLeavingFree(long minPercent, long maxPercent) {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    String least = jvm.getVMOption(LEAST_FREE).getValue();
-    String most = jvm.getVMOption(MOST_FREE).getValue();
-    setFree(jvm, Long.toString(leastPercent), Long.toString(mostPercent));
+    String least = jvm.getVMOption(MIN_FREE).getValue();
+    String most = jvm.getVMOption(MAX_FREE).getValue();
+    setFree(jvm, Long.toString(minPercent), Long.toString(maxPercent));
     System.gc();
     setFree(jvm, least, most);
   }
 
   /** The JVM refuses a lower bound above the upper one at each step. */
   private static void setFree(HotSpotDiagnosticMXBean jvm, String least, String most) {
-    jvm.setVMOption(LEAST_FREE, "0");
-    jvm.setVMOption(MOST_FREE, most);
-    jvm.setVMOption(LEAST_FREE, least);
+    jvm.setVMOption(MIN_FREE, "0");
+    jvm.setVMOption(MAX_FREE, most);
+    jvm.setVMOption(MIN_FREE, least);
   }
 }

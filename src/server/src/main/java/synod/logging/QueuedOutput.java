@@ -65,8 +65,8 @@ final class QueuedOutput extends OutputStream {
   }
 
   /** Waits until the reader has everything, but no longer than this. */
-  synchronized void drain(Duration patience) {
-    long end = System.nanoTime() + patience.toNanos();
+  synchronized void drain(Duration timeout) {
+    long end = System.nanoTime() + timeout.toNanos();
     try {
       while (!writes.isEmpty() && end - System.nanoTime() > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());

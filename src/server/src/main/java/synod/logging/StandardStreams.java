@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandardStreams {
   /** So long the end of the process waits for the reader of each stream. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final QueuedOutput out = queue("output", FileDescriptor.out);
   private final QueuedOutput err = queue("error", FileDescriptor.err);
@@ -40,10 +40,10 @@ public final class StandardStreams {
 
   /** Precedes the end of the process. Prints the reason, unless it is empty, after all else. */
   public void finish(String reason) {
-    out.drain(PATIENCE);
+    out.drain(TIMEOUT);
     if (!reason.isEmpty()) {
       System.err.println("synod: " + reason);
     }
-    err.drain(PATIENCE);
+    err.drain(TIMEOUT);
   }
 }

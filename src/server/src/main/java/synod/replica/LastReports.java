@@ -15,14 +15,14 @@ final class LastReports {
   private static final long QUIET_MS = 100;
 
   /** The pops never end if the other replicas keep running. */
-  private static final int MOST_LOOKS = 20;
+  private static final int MAX_CHECKS = 20;
 
   private LastReports() {}
 
   /** Blocks until nothing is held and no pop has come for a moment, or for two seconds. */
   static void await(StoreReader state) {
     try {
-      for (int looks = 0; looks < MOST_LOOKS; looks++) {
+      for (int looks = 0; looks < MAX_CHECKS; looks++) {
         List<Holding> before = state.holdings();
         TimeUnit.MILLISECONDS.sleep(QUIET_MS);
         if (state.heldPops() == 0 && state.holdings().equals(before)) {

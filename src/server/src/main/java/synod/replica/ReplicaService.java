@@ -77,7 +77,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final OldMemoryLimit oldLimit;
   private final ReplicaHealth health;
   private final StoreReader reader;
-  private final Auditor auditor;
+  private final StateVerifier verifier;
   private final CutOffWatch cuts;
   private final long startedAt;
 
@@ -105,10 +105,11 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.oldLimit =
         new OldMemoryLimit(parts.storage().machine(), () -> parts.capacities().own().maxMemory());
     this.reader = machine.reader(this::age);
-    this.auditor = new Auditor(machine, parts.loop().worker("audit"), parts.platform().fatal());
+    this.verifier =
+        new StateVerifier(machine, parts.loop().worker("audit"), parts.platform().fatal());
     this.cuts = timers.cuts();
     machine.follow(new ScriptLog());
-    machine.follow(auditor);
+    machine.follow(verifier);
   }
 
   @Override
@@ -207,12 +208,12 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Command.Room room() {
+  public Command.SpacePressure room() {
     return space.room().tighter(oldLimit.room());
   }
 
   @Override
-  public Subscription followStore(KvStateMachine.Follower follower) {
+  public Subscription followStore(KvStateMachine.ApplyListener follower) {
     machine.follow(follower);
     return () -> machine.unfollow(follower);
   }
@@ -308,8 +309,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public List<ReplicaId> leastMemory() {
-    return machine.capacities().leastMemory();
+  public List<ReplicaId> minMemory() {
+    return machine.capacities().minMemory();
   }
 
   /** The acceptor of a diverged replica does not know that it hears nobody. */
@@ -389,7 +390,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void audit(Consumer<Audit> then) {
-    auditor.audit(then);
+    verifier.audit(then);
   }
 
   @Override
@@ -510,6 +511,6 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void close() {
-    auditor.close();
+    verifier.close();
   }
 }

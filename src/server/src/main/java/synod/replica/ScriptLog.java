@@ -7,7 +7,7 @@ import synod.base.UserText;
 import synod.store.KvStateMachine;
 
 /** Writes the lines of {@code redis.log} to the log file. */
-final class ScriptLog implements KvStateMachine.Follower {
+final class ScriptLog implements KvStateMachine.ApplyListener {
   private static final Logger LOG = LoggerFactory.getLogger(ScriptLog.class);
 
   @Override

@@ -64,7 +64,7 @@ public final class ServerConfiguration {
 
   /** The connections of each port: fewer than configured if the limit of open files is too low. */
   private static int maxClients(int configured, int ports) {
-    int clients = Math.min(configured, OpenFiles.mostClients(ports));
+    int clients = Math.min(configured, OpenFiles.maxClients(ports));
     if (clients < configured) {
       LOG.warn(
           "takes at most {} clients, not {} (clients.max-connections): the system allows this process"

@@ -126,7 +126,7 @@ final class ServerParts implements AutoCloseable {
         new RunningSettings(
             settings,
             host,
-            OpenFiles.mostClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
+            OpenFiles.maxClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
             () -> replica.status().resources().maxMemory(),
             loop.worker("settings"));
     this.state = replica.state();

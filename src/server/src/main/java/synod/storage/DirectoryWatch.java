@@ -23,17 +23,17 @@ final class DirectoryWatch {
 
   private final Path data;
   private final OpenFile lock;
-  private final Duration patience;
+  private final Duration timeout;
   private final Consumer<String> warn;
 
   /** By {@link System#nanoTime}. All threads wait until the same moment. */
   private volatile OptionalLong missingSince = OptionalLong.empty();
 
   /** The caller holds the {@link DirectoryLock}. */
-  DirectoryWatch(Path data, Duration patience, Consumer<String> warn) {
+  DirectoryWatch(Path data, Duration timeout, Consumer<String> warn) {
     this.data = data;
     this.lock = OpenFile.at(data.resolve(DirectoryLock.FILE));
-    this.patience = patience;
+    this.timeout = timeout;
     this.warn = warn;
   }
 
@@ -75,9 +75,9 @@ final class DirectoryWatch {
               + data
               + " was moved or deleted: the replica writes nothing more, and ends unless it is back"
               + " within "
-              + patience.toSeconds()
+              + timeout.toSeconds()
               + " s");
     }
-    return System.nanoTime() - missingSince.getAsLong() < patience.toNanos();
+    return System.nanoTime() - missingSince.getAsLong() < timeout.toNanos();
   }
 }

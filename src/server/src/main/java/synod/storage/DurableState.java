@@ -56,7 +56,7 @@ final class DurableState implements KvStateMachine.Storage {
   private static final int REPLAY_FACTOR = 6;
 
   /** A larger state takes longer than people wait for a stop. */
-  private static final long MOST_AT_STOP = 512L << 20;
+  private static final long MAX_AT_STOP = 512L << 20;
 
   private static final int STOP_SECONDS = 10;
 
@@ -246,7 +246,7 @@ final class DurableState implements KvStateMachine.Storage {
     long again = truncatableBytes.get();
     long state = snapshots.newest().map(Snapshot::bytes).orElse(0L);
     boolean pays = again > QUICK_LOG_BYTES && again * REPLAY_FACTOR > state;
-    if (pays && state < MOST_AT_STOP && background.isUsable()) {
+    if (pays && state < MAX_AT_STOP && background.isUsable()) {
       CompletableFuture<Boolean> made = new CompletableFuture<>();
       snapshots.make((path, summary) -> made.complete(true), why -> made.complete(false));
       made.completeOnTimeout(false, STOP_SECONDS, TimeUnit.SECONDS).join();

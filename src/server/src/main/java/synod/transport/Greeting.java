@@ -31,14 +31,14 @@ import synod.paxos.ReplicaId;
  * @param connection a random name for this connection, which a trace uses at both ends
  */
 record Greeting(Sender sender, ReplicaId to, long connection) {
-  /** In bytes. Enough for {@link Epoch#MOST_MEMBERS} and long names. */
+  /** In bytes. Enough for {@link Epoch#MAX_MEMBERS} and long names. */
   static final int MAX_LENGTH = 8192;
 
   private static final byte[] MAGIC = "SYNOD".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * Increase it with a change of the protocol, or of constants that all replicas must share, such
-   * as {@link synod.paxos.proposer.ProposerSettings#MOST_OPEN}, if no {@link synod.base.Level}
+   * as {@link synod.paxos.proposer.ProposerSettings#MAX_OPEN}, if no {@link synod.base.Level}
    * covers it. Replicas with different numbers cannot work together.
    */
   private static final int VERSION = 10;

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import synod.store.log.CommandId;
 
 class LinesTest {
-  private static final Said SAID =
-      new Said("accept", "proposer", "acceptor", "7.4", 12, "a\ttab, a \\ and\r\nlines");
+  private static final MessageSummary SAID =
+      new MessageSummary("accept", "proposer", "acceptor", "7.4", 12, "a\ttab, a \\ and\r\nlines");
 
   private static final List<CommandId.Range> COMMANDS =
       List.of(new CommandId.Range(1L << 40, 7, 9), new CommandId.Range(2L << 40, 1, 1));

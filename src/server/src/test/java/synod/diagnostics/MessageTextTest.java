@@ -63,7 +63,7 @@ class MessageTextTest {
                 DynamicTest.dynamicTest(
                     each.getKey().getSimpleName(),
                     () -> {
-                      Said said = MessageText.of(Samples.of(each.getKey()));
+                      MessageSummary said = MessageText.of(Samples.of(each.getKey()));
 
                       assertEquals(lower(each.getValue()), "to" + said.to());
                       assertTrue(ROLES.contains(said.from()), said.from());
@@ -88,12 +88,12 @@ class MessageTextTest {
 
   @Test
   void anAcceptAndItsAnswerHaveABallotAndASlot() {
-    Said accept =
+    MessageSummary accept =
         MessageText.of(new Message.Accept(BALLOT, 12, new Batch(1, Bytes.utf8("abc")), 11));
-    Said accepted = MessageText.of(new Message.Accepted(BALLOT, 12));
+    MessageSummary accepted = MessageText.of(new Message.Accepted(BALLOT, 12));
 
     assertEquals(
-        new Said(
+        new MessageSummary(
             "accept",
             "proposer",
             "acceptor",
@@ -102,7 +102,8 @@ class MessageTextTest {
             "accept slot 12: 3 bytes of commands; chosen up to 11"),
         accept);
     assertEquals(
-        new Said("accepted", "acceptor", "learner", "7.4", 12, "accepted slot 12"), accepted);
+        new MessageSummary("accepted", "acceptor", "learner", "7.4", 12, "accepted slot 12"),
+        accepted);
   }
 
   @Test
@@ -110,8 +111,9 @@ class MessageTextTest {
     long session = new SessionId(new ReplicaId(2), 5).value();
     Bytes commands = CommandCodec.encode(new CommandId(session, 7, 7), Command.Call.of("ping"));
 
-    Said submit = MessageText.of(new Message.Submit(commands));
-    Said accept = MessageText.of(new Message.Accept(BALLOT, 12, new Batch(1, commands), 11));
+    MessageSummary submit = MessageText.of(new Message.Submit(commands));
+    MessageSummary accept =
+        MessageText.of(new Message.Accept(BALLOT, 12, new Batch(1, commands), 11));
 
     assertEquals(List.of(new CommandId.Range(session, 7, 7)), submit.commands());
     assertEquals(submit.commands(), accept.commands());

@@ -116,7 +116,8 @@ class AcceptorThreadsTest {
 
     @Override
     public void receive(Envelope<M> envelope, Outbox outbox) {
-      boolean passesOn = envelope.message() instanceof Message.Accept accept && !accept.pressing();
+      boolean passesOn =
+          envelope.message() instanceof Message.Accept accept && !accept.requestsVote();
       step(passesOn ? "Accept to pass on" : envelope.message().getClass().getSimpleName());
       inner.receive(envelope, outbox);
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
-import static synod.replica.TestCluster.PATIENT;
+import static synod.replica.TestCluster.LONG_TIMEOUTS;
 
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ class FiveReplicasTest {
   @Nested
   @TestInstance(TestInstance.Lifecycle.PER_CLASS)
   class WithoutFaults {
-    private final TestCluster cluster = TestCluster.ofFive(PATIENT);
+    private final TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS);
 
     @AfterAll
     void close() {
@@ -122,7 +122,7 @@ class FiveReplicasTest {
 
   @Test
   void serveWithTwoReplicasDownAndWaitWithThreeDown() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int first = cluster.awaitSettled();
       cluster.put(first, "a", "1");
 
@@ -148,7 +148,7 @@ class FiveReplicasTest {
 
   @Test
   void aLeaderInTheMinorityStepsDownAndTheMajorityServes() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       List<Integer> minority = List.of(leader, leader % 5 + 1);
       List<Integer> majority = ALL.stream().filter(id -> !minority.contains(id)).toList();
@@ -171,7 +171,7 @@ class FiveReplicasTest {
 
   @Test
   void allReplicasServeThoughOneDoesNotHearTheLeader() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       int deaf = leader % 5 + 1;
 
@@ -187,7 +187,7 @@ class FiveReplicasTest {
 
   @Test
   void aRestartedReplicaCatchesUpWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.withSteadyLeader(5, PATIENT)) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       int away = leader == 5 ? 4 : 5;
       cluster.kill(away);
@@ -205,7 +205,7 @@ class FiveReplicasTest {
 
   @Test
   void aCrashedProposerLeadsAgainWithoutAnElection() {
-    try (TestCluster cluster = TestCluster.withSteadyLeader(5, PATIENT)) {
+    try (TestCluster cluster = TestCluster.withSteadyLeader(5, LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       cluster.put(leader, "a", "1");
       var before = cluster.replica(leader).status().ballot();
@@ -226,7 +226,7 @@ class FiveReplicasTest {
 
   @Test
   void aRestartedLeaderDoesNotReuseItsBallot() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       var before = cluster.replica(leader).status().ballot();
 
@@ -241,7 +241,7 @@ class FiveReplicasTest {
 
   @Test
   void aLeaderThatIsCutOffStepsDownAndFollowsOnceItIsHealed() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       List<Integer> others =
           IntStream.rangeClosed(1, 5).filter(id -> id != leader).boxed().toList();

@@ -67,7 +67,7 @@ class HungDiskTest {
     public void receive(Envelope<M> envelope, Outbox outbox) {
       boolean writes =
           envelope.message() instanceof Message.Prepare
-              || (envelope.message() instanceof Message.Accept accept && accept.pressing());
+              || (envelope.message() instanceof Message.Accept accept && accept.requestsVote());
       if (writes && hung.get() == replica) {
         waitUntilRepaired();
       }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
-import static synod.replica.TestCluster.PATIENT;
+import static synod.replica.TestCluster.LONG_TIMEOUTS;
 
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class MembersTest {
 
   @Test
   void fewerMembersGoOnWithoutTheOthers() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       int leader = cluster.awaitSettled();
       int asked = leader % 5 + 1;
       cluster.put(asked, "key", "value");
@@ -60,7 +60,7 @@ class MembersTest {
 
   @Test
   void aWipedDiskIsReplacedAtOnce() {
-    try (TestCluster cluster = TestCluster.of(3, PATIENT)) {
+    try (TestCluster cluster = TestCluster.of(3, LONG_TIMEOUTS)) {
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -79,7 +79,7 @@ class MembersTest {
   /** Before the first change, no log tells a replica that joins who the members are. */
   @Test
   void aMemberThatJoinsWithANewDiskIsReplaced() {
-    try (TestCluster cluster = TestCluster.of(3, PATIENT)) {
+    try (TestCluster cluster = TestCluster.of(3, LONG_TIMEOUTS)) {
       cluster.put(1, "key", "value");
       cluster.kill(3);
       cluster.wipe(3);
@@ -105,7 +105,7 @@ class MembersTest {
 
   @Test
   void clientsHardlyNoticeAChange() {
-    try (TestCluster cluster = TestCluster.ofFive(PATIENT)) {
+    try (TestCluster cluster = TestCluster.ofFive(LONG_TIMEOUTS)) {
       CountingClients clients = CountingClients.start(cluster, ALL, "change");
       clients.awaitProgress(10);
 

@@ -53,7 +53,7 @@ import synod.transport.EventLoopThread;
  */
 final class TestCluster implements RealCluster, AutoCloseable {
   /** With this setting, a command outlasts each wait of a test. */
-  static final String PATIENT = "gateway.command-timeout = 120 s";
+  static final String LONG_TIMEOUTS = "gateway.command-timeout = 120 s";
 
   private final Settings settings;
   private final HooksOf hooks;
@@ -340,7 +340,7 @@ final class TestCluster implements RealCluster, AutoCloseable {
   }
 
   static <T> T await(CompletableFuture<T> future) {
-    return future.orTimeout(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return future.orTimeout(Waits.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   // ---------------------------------------------------------------- waiting

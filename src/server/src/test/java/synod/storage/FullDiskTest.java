@@ -32,7 +32,7 @@ import synod.paxos.Journal;
 @Tag("full")
 class FullDiskTest {
   private static final Ballot BALLOT = new Ballot(1, Directories.OWNER.replica());
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   private Path disk;
   private Path path;
@@ -65,7 +65,7 @@ class FullDiskTest {
               new DataDirectory.Options(true, 4, end::complete));
       Thread writer = new Thread(() -> end.complete(fill(data.journal(), synced)));
       writer.start();
-      String why = end.completeOnTimeout("nothing", PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+      String why = end.completeOnTimeout("nothing", TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
       System.out.println(synced[0] + " " + why);
       System.out.flush();
       Runtime.getRuntime().halt(1);

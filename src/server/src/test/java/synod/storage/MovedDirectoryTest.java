@@ -39,8 +39,8 @@ class MovedDirectoryTest {
   }
 
   /** With one slot on disk. */
-  private DataDirectory open(Duration patience, Consumer<String> warn) {
-    var options = new DataDirectory.Options(true, 0, 0, fatal::complete, warn, patience);
+  private DataDirectory open(Duration timeout, Consumer<String> warn) {
+    var options = new DataDirectory.Options(true, 0, 0, fatal::complete, warn, timeout);
     DataDirectory data = DataDirectory.open(path, Directories.OWNER, options);
     write(data);
     return data;

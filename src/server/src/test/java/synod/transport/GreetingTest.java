@@ -62,7 +62,7 @@ class GreetingTest {
   @Test
   void fitsWithTheMostMembersAndLongNames() {
     List<ReplicaId> most =
-        IntStream.rangeClosed(1, Epoch.MOST_MEMBERS).mapToObj(ReplicaId::new).toList();
+        IntStream.rangeClosed(1, Epoch.MAX_MEMBERS).mapToObj(ReplicaId::new).toList();
     Epoch.Address address = new Epoch.Address("h".repeat(255), 1, 2, 3);
     Greeting.Sender sender =
         new Greeting.Sender(

@@ -52,7 +52,7 @@ public abstract class SimulatedFixture {
           .with(Knob.SYNC, 0);
 
   /** In microseconds of the world. */
-  private static final long PATIENCE = 60_000_000;
+  private static final long TIMEOUT = 60_000_000;
 
   /** The kernels buffer about as much as they do for a real server. */
   private static final Line LOOPBACK = new Line(256 << 10, 64 << 10, 20, 0);
@@ -213,7 +213,7 @@ public abstract class SimulatedFixture {
 
   /** Lets time pass until the condition holds. */
   public void await(String what, BooleanSupplier condition) {
-    for (long end = world.timeline().now() + PATIENCE; !condition.getAsBoolean(); pass(5)) {
+    for (long end = world.timeline().now() + TIMEOUT; !condition.getAsBoolean(); pass(5)) {
       assertTrue(world.timeline().now() < end, () -> "never: " + what);
     }
   }

@@ -18,7 +18,7 @@ import synod.tools.sim.world.World;
  */
 public final class TestClient implements AutoCloseable {
   /** In microseconds of the world. */
-  private static final long PATIENCE = 60_000_000;
+  private static final long TIMEOUT = 60_000_000;
 
   private final World world;
   private final Wire wire;
@@ -116,7 +116,7 @@ public final class TestClient implements AutoCloseable {
   }
 
   private void await(BooleanSupplier condition, String failure) {
-    assertTrue(world.timeline().runUntil(condition, world.timeline().now() + PATIENCE), failure);
+    assertTrue(world.timeline().runUntil(condition, world.timeline().now() + TIMEOUT), failure);
   }
 
   private final class Receiver implements Wire.Listener {

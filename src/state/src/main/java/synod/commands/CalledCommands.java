@@ -15,15 +15,15 @@ import synod.base.Bytes;
  */
 public final class CalledCommands {
   /** Later calls are only counted. */
-  private static final int MOST_LISTED = 1000;
+  private static final int MAX_LISTED = 1000;
 
   /** No budget has their arguments once a script has ended, and a transaction has many scripts. */
-  private static final long MOST_BYTES = 4 << 20;
+  private static final long MAX_BYTES = 4 << 20;
 
   private static final int ITEM_BYTES = 64;
 
   /** Of a function, for the log and the metrics. */
-  private static final int MOST_OF_NAME = 128;
+  private static final int MAX_NAME_BYTES = 128;
 
   private final List<Call> first = new ArrayList<>(4);
   private final Map<String, Count> counts = new LinkedHashMap<>(8);
@@ -71,7 +71,7 @@ public final class CalledCommands {
   public void refused(Refusal refusal) {
     if (script != null && limit.isEmpty() && !refusal.code().limit().isEmpty()) {
       String name = script.utf8();
-      String shown = name.substring(0, Math.min(name.length(), MOST_OF_NAME));
+      String shown = name.substring(0, Math.min(name.length(), MAX_NAME_BYTES));
       limit = Optional.of(new MetLimit(shown, refusal.code().limit()));
     }
   }
@@ -85,7 +85,7 @@ public final class CalledCommands {
     count.calls++;
     count.failed += hasFailed ? 1 : 0;
     long bytes = sizeOf(call);
-    if (unlisted == 0 && first.size() < MOST_LISTED && listedBytes + bytes <= MOST_BYTES) {
+    if (unlisted == 0 && first.size() < MAX_LISTED && listedBytes + bytes <= MAX_BYTES) {
       first.add(call);
       listedBytes += bytes;
     } else {

@@ -19,7 +19,7 @@ public final class Glob {
    * How many bytes all matches of one pattern may compare besides. Texts of many KB that nearly
    * match would keep a replica busy for minutes, and it does nothing else meanwhile.
    */
-  public static final long MOST = 50_000_000;
+  public static final long MAX = 50_000_000;
 
   /** The bytes that begin an item with a meaning of its own. */
   private static final byte[] SPECIAL = {'*', '?', '[', '\\'};
@@ -36,10 +36,10 @@ public final class Glob {
   private int offered;
 
   public Glob(Bytes pattern) {
-    this(pattern, MOST, LONG_TEXT);
+    this(pattern, MAX, LONG_TEXT);
   }
 
-  /** With other bounds than {@link #MOST} and {@link #LONG_TEXT}. */
+  /** With other bounds than {@link #MAX} and {@link #LONG_TEXT}. */
   public Glob(Bytes pattern, long most, int longText) {
     this.longText = longText;
     this.pattern = pattern.array();
@@ -65,7 +65,7 @@ public final class Glob {
 
   /**
    * After a mismatch only the last {@code *} is tried again, one byte further: an earlier one would
-   * find nothing more. So the time is bounded by the product of both lengths, and by {@link #MOST}.
+   * find nothing more. So the time is bounded by the product of both lengths, and by {@link #MAX}.
    */
   public boolean matches(Bytes text) {
     byte[] bytes = text.array();

@@ -16,7 +16,7 @@ import synod.base.Bytes;
  */
 public interface Imports {
   /** The end of an import deletes its notes, so their number bounds the time that this takes. */
-  int MOST_NOTES = 1 << 14;
+  int MAX_NOTES = 1 << 14;
 
   /**
    * An import gathers a large value under a name with this prefix. Such a key is never evicted: the

@@ -56,8 +56,8 @@ final class HeapEstimate {
         StagedSlot alone = slots.apply(batch);
         MemoryBudget budget = alone.keys().budget();
         int times = fits(command, alone) ? 1 : UNFINISHED;
-        slot += times * budget.mostNeeded();
-        growth += times * (times == 1 ? budget.growth() : budget.mostNeeded());
+        slot += times * budget.maxNeeded();
+        growth += times * (times == 1 ? budget.growth() : budget.maxNeeded());
       }
     }
     peak = Math.max(peak, state + slot);

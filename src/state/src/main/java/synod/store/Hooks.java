@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
-import synod.store.KvStateMachine.Follower;
+import synod.store.KvStateMachine.ApplyListener;
 import synod.store.KvStateMachine.Meter;
 import synod.store.keys.CallTrace;
 import synod.store.keys.SlotEvents;
@@ -23,21 +23,23 @@ final class Hooks {
   volatile Meter meter = new Meter() {};
   volatile UnaryOperator<CommandResult> handOver = UnaryOperator.identity();
   volatile @Nullable CallTrace trace;
-  private volatile Follower[] followers = {};
+  private volatile ApplyListener[] followers = {};
 
   final Consumer<CalledCommands> ofReads = called -> scriptsCalled(OptionalLong.empty(), called);
 
-  synchronized void follow(Follower follower) {
-    followers = Stream.concat(Stream.of(followers), Stream.of(follower)).toArray(Follower[]::new);
+  synchronized void follow(ApplyListener follower) {
+    followers =
+        Stream.concat(Stream.of(followers), Stream.of(follower)).toArray(ApplyListener[]::new);
   }
 
-  synchronized void unfollow(Follower follower) {
-    followers = Stream.of(followers).filter(other -> other != follower).toArray(Follower[]::new);
+  synchronized void unfollow(ApplyListener follower) {
+    followers =
+        Stream.of(followers).filter(other -> other != follower).toArray(ApplyListener[]::new);
   }
 
   boolean wantNotifications() {
     boolean isWanted = false;
-    for (Follower follower : followers) {
+    for (ApplyListener follower : followers) {
       isWanted |= follower.wantsNotifications();
     }
     return isWanted;
@@ -45,21 +47,21 @@ final class Hooks {
 
   boolean wantCommands() {
     boolean isWanted = false;
-    for (Follower follower : followers) {
+    for (ApplyListener follower : followers) {
       isWanted |= follower.wantsCommands();
     }
     return isWanted;
   }
 
   void ran(Command command, long version) {
-    for (Follower follower : followers) {
+    for (ApplyListener follower : followers) {
       follower.ran(command, version);
     }
   }
 
   void applied(SlotEvents events) {
     if (!events.isEmpty()) {
-      for (Follower follower : followers) {
+      for (ApplyListener follower : followers) {
         follower.applied(events);
       }
     }
@@ -69,22 +71,22 @@ final class Hooks {
   }
 
   void scriptsCalled(OptionalLong session, CalledCommands called) {
-    for (Follower follower : followers) {
+    for (ApplyListener follower : followers) {
       follower.scriptsCalled(session, called);
     }
   }
 
   void takesLong() {
-    List.of(followers).forEach(Follower::takesLong);
+    List.of(followers).forEach(ApplyListener::takesLong);
   }
 
   void works(boolean isFirst) {
-    for (Follower follower : followers) {
+    for (ApplyListener follower : followers) {
       follower.works(isFirst);
     }
   }
 
   void skipped() {
-    List.of(followers).forEach(Follower::skipped);
+    List.of(followers).forEach(ApplyListener::skipped);
   }
 }

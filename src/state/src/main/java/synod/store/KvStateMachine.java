@@ -130,7 +130,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
    * Follows the events of the applied slots, in order, on the thread that applies them. It must be
    * fast, must not throw, and must not call the code of a client's connection.
    */
-  public interface Follower {
+  public interface ApplyListener {
     /** A command has run, and its changes will have this version. Its slot is not applied yet. */
     default void ran(Command command, long version) {}
 
@@ -328,11 +328,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
 
   // ---------------------------------------------------------------- events
 
-  public void follow(Follower follower) {
+  public void follow(ApplyListener follower) {
     hooks.follow(follower);
   }
 
-  public void unfollow(Follower follower) {
+  public void unfollow(ApplyListener follower) {
     hooks.unfollow(follower);
   }
 
@@ -341,7 +341,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     hooks.meter = other;
   }
 
-  /** Adds the calls of each command to the trace, before {@link Follower#ran} is called. */
+  /** Adds the calls of each command to the trace, before {@link ApplyListener#ran} is called. */
   public void traceWith(CallTrace trace) {
     hooks.trace = trace;
   }

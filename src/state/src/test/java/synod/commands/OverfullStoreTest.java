@@ -16,7 +16,7 @@ import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 
 /** The commands of workers go on in a full store, but cannot make it grow without a bound. */
 class OverfullStoreTest {
@@ -30,7 +30,7 @@ class OverfullStoreTest {
     state.call("rpush q a b");
   }
 
-  private String call(Room room, String request) {
+  private String call(SpacePressure room, String request) {
     CallLimits limits = new CallLimits(1000, 1000, room, Bytes.EMPTY);
     Answer answer =
         state.applyOne(new Command.Call(StateMachineFixture.argumentsOf(request), limits));
@@ -41,7 +41,7 @@ class OverfullStoreTest {
 
   private void assertRefused(String request) {
     long before = state.machine().summary().digest();
-    String reply = call(Room.OVERFULL, request);
+    String reply = call(SpacePressure.OVERFULL, request);
     assertTrue(reply.startsWith("OOM "), reply);
     assertEquals(before, state.machine().summary().digest());
   }
@@ -67,16 +67,18 @@ class OverfullStoreTest {
   @Test
   @Tag("slow")
   void aConsumerGetsMoreOnlyWhenItHasAcknowledgedSome() {
-    call(Room.OVERFULL, "xreadgroup group g ann streams s >");
+    call(SpacePressure.OVERFULL, "xreadgroup group g ann streams s >");
     assertEquals(1000, pending());
     assertRefused("xreadgroup group g ann streams s >");
     assertRefused("xclaim s g ann 0 1-1500 force");
 
-    assertEquals("[1-1]", call(Room.OVERFULL, "xclaim s g ann 0 1-1 justid"));
-    assertEquals("2", call(Room.OVERFULL, "xack s g 1-1 1-2"));
-    call(Room.OVERFULL, "xreadgroup group g ann streams s >");
+    assertEquals("[1-1]", call(SpacePressure.OVERFULL, "xclaim s g ann 0 1-1 justid"));
+    assertEquals("2", call(SpacePressure.OVERFULL, "xack s g 1-1 1-2"));
+    call(SpacePressure.OVERFULL, "xreadgroup group g ann streams s >");
     assertEquals(1000, pending());
-    assertTrue(call(Room.OVERFULL, "xreadgroup group g ann noack streams s >").contains("1-1500"));
+    assertTrue(
+        call(SpacePressure.OVERFULL, "xreadgroup group g ann noack streams s >")
+            .contains("1-1500"));
   }
 
   @Test
@@ -88,15 +90,15 @@ class OverfullStoreTest {
   /** The list of jobs in progress does not exist while the workers are idle. */
   @Test
   void workersStillMoveJobsToANewList() {
-    assertEquals("b", call(Room.OVERFULL, "brpoplpush q taken 0"));
-    assertEquals("1", call(Room.OVERFULL, "lrem taken 1 b"));
-    assertEquals("a", call(Room.OVERFULL, "lmove q taken left left"));
+    assertEquals("b", call(SpacePressure.OVERFULL, "brpoplpush q taken 0"));
+    assertEquals("1", call(SpacePressure.OVERFULL, "lrem taken 1 b"));
+    assertEquals("a", call(SpacePressure.OVERFULL, "lmove q taken left left"));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"RESERVE", "FULL"})
   @Tag("slow")
-  void newWorkersEmptyAStoreThatIsMerelyFull(Room room) {
+  void newWorkersEmptyAStoreThatIsMerelyFull(SpacePressure room) {
     call(room, "xreadgroup group g new streams s >");
     assertEquals(1500, pending());
     assertEquals("a", call(room, "lmove q new left left"));

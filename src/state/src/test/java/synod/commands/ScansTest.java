@@ -142,12 +142,12 @@ final class ScansTest {
     }
   }
 
-  private void scanAll(Caller caller, Change change, int mostCalls) {
+  private void scanAll(Caller caller, Change change, int maxCalls) {
     throughout.addAll(present);
     Page page = scan(caller, "0", 10);
     returned.addAll(page.names());
     for (int calls = 1; !page.cursor().equals("0"); calls++) {
-      assertTrue(calls < mostCalls, "the scan does not end");
+      assertTrue(calls < maxCalls, "the scan does not end");
       make(change, page.names());
       page = scan(caller, page.cursor(), 10);
       returned.addAll(page.names());

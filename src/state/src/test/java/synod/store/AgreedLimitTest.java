@@ -129,7 +129,7 @@ class AgreedLimitTest {
 
   private Answer transaction(int level, String... requests) {
     List<List<Bytes>> calls = Stream.of(requests).map(StateMachineFixture::argumentsOf).toList();
-    CallLimits reserve = new CallLimits(1000, 1000, Command.Room.RESERVE, Bytes.EMPTY);
+    CallLimits reserve = new CallLimits(1000, 1000, Command.SpacePressure.RESERVE, Bytes.EMPTY);
     return applyAt(level, new Command.Transaction(List.of(), calls, reserve));
   }
 
@@ -154,7 +154,7 @@ class AgreedLimitTest {
     applyAt(level, call("rpush jobs a"));
     String move = "redis.call('rpush', 'done', redis.call('lpop', 'jobs'))";
     List<Bytes> eval = Stream.of("eval", move, "0").map(Bytes::utf8).toList();
-    CallLimits full = new CallLimits(1000, 1000, Command.Room.FULL, Bytes.EMPTY);
+    CallLimits full = new CallLimits(1000, 1000, Command.SpacePressure.FULL, Bytes.EMPTY);
     return applyAt(level, new Command.Call(eval, full));
   }
 

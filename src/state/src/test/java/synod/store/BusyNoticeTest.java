@@ -33,7 +33,7 @@ final class BusyNoticeTest {
     STATE
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public void takesLong() {
                 EVENTS.add("busy");
@@ -71,8 +71,8 @@ final class BusyNoticeTest {
   @Test
   void aScriptIsAnnouncedBeforeItsWorkIsCounted() {
     List<Boolean> isInScript = new ArrayList<>();
-    KvStateMachine.Follower follower =
-        new KvStateMachine.Follower() {
+    KvStateMachine.ApplyListener follower =
+        new KvStateMachine.ApplyListener() {
           @Override
           public void takesLong() {
             isInScript.add(

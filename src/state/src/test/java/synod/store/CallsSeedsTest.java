@@ -81,7 +81,7 @@ class CallsSeedsTest {
   }
 
   /** Follows the events of the slots. */
-  private static final class Watcher implements KvStateMachine.Follower {
+  private static final class Watcher implements KvStateMachine.ApplyListener {
     private final Map<Bytes, Bytes> records = new TreeMap<>();
     private int heard;
 

@@ -191,7 +191,7 @@ class ImportsTest {
   @Test
   void theNotesAreBoundedAndEndWithTheImport() {
     StringBuilder notes = new StringBuilder("synod import note");
-    for (int i = 0; i < Imports.MOST_NOTES; i++) {
+    for (int i = 0; i < Imports.MAX_NOTES; i++) {
       notes.append(' ').append(i).append(" x");
     }
     imports(0, notes.toString());

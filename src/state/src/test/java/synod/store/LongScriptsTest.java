@@ -324,7 +324,7 @@ final class LongScriptsTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public void scriptsCalled(OptionalLong session, CalledCommands called) {
                 called.limit().ifPresent(met::add);
@@ -383,7 +383,7 @@ final class LongScriptsTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public void works(boolean isFirst) {
                 notices.add(isFirst);

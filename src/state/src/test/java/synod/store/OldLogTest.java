@@ -50,7 +50,7 @@ class OldLogTest {
   }
 
   /** Hashes what followers hear of a slot. */
-  private static final class Events implements KvStateMachine.Follower {
+  private static final class Events implements KvStateMachine.ApplyListener {
     private long hash;
 
     @Override

@@ -219,7 +219,7 @@ class TransactionsTest {
   @Test
   void onlyAScriptThatHasTakenAJobMayUseTheReserveOfMemory() {
     state.call("lpush waiting job");
-    CallLimits reserve = new CallLimits(1000, 1000, Command.Room.RESERVE, bytes(""));
+    CallLimits reserve = new CallLimits(1000, 1000, Command.SpacePressure.RESERVE, bytes(""));
     String take = "eval redis.call('set','taken',redis.call('rpop','waiting')) 0";
     String add = "eval redis.call('llen','waiting')redis.call('set','added',1) 0";
 

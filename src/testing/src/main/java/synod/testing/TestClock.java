@@ -17,7 +17,7 @@ import synod.paxos.time.LogClock;
  */
 final class TestClock extends Clock implements LogClock.Source {
   /** More time does not pass between two ticks. */
-  private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private long elapsedNanos = TimeUnit.SECONDS.toNanos(1);
   private long tickedAt = System.nanoTime();
@@ -30,7 +30,7 @@ final class TestClock extends Clock implements LogClock.Source {
   }
 
   private long sinceTick() {
-    return Math.min(MOST_NANOS, System.nanoTime() - tickedAt);
+    return Math.min(MAX_NANOS, System.nanoTime() - tickedAt);
   }
 
   @Override

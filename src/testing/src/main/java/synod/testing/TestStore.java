@@ -43,7 +43,7 @@ import synod.transport.EventLoopThread;
 public final class TestStore implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final int REPLICAS = 3;
-  private static final int MOST_REPLICAS = 9;
+  private static final int MAX_REPLICAS = 9;
 
   private static final Duration TICK = Duration.ofMillis(20);
 
@@ -97,9 +97,9 @@ public final class TestStore implements AutoCloseable {
 
   /** Starts an empty store with the given number of replicas, from 1 to 9. */
   public static TestStore start(int replicas) {
-    if (replicas < 1 || replicas > MOST_REPLICAS) {
+    if (replicas < 1 || replicas > MAX_REPLICAS) {
       throw new IllegalArgumentException(
-          "a store for tests has 1 to " + MOST_REPLICAS + " replicas, not " + replicas);
+          "a store for tests has 1 to " + MAX_REPLICAS + " replicas, not " + replicas);
     }
     var unused = CompletableFuture.runAsync(TestStore::loadCommands);
     return new TestStore(replicas);

@@ -58,7 +58,7 @@ abstract class ClientFixture {
   }
 
   SynodClient connect() {
-    return connect(Waits.PATIENCE);
+    return connect(Waits.TIMEOUT);
   }
 
   SynodClient connect(Duration timeout) {
@@ -69,7 +69,7 @@ abstract class ClientFixture {
   }
 
   Jedis jedis() {
-    return new Jedis("127.0.0.1", store.port(1), (int) Waits.PATIENCE.toMillis());
+    return new Jedis("127.0.0.1", store.port(1), (int) Waits.TIMEOUT.toMillis());
   }
 
   long repliesWith(String text) {
@@ -88,7 +88,7 @@ abstract class ClientFixture {
   }
 
   static <T> T await(Future<T> future) throws Exception {
-    return future.get(Waits.PATIENCE.toSeconds(), SECONDS);
+    return future.get(Waits.TIMEOUT.toSeconds(), SECONDS);
   }
 
   /**

@@ -32,11 +32,11 @@ import synod.client.Value;
 @Timeout(180)
 @ExtendWith(SynodExtension.class)
 class TestStoreTest {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   /** The default timeout of Jedis, two seconds, is too short for a busy machine. */
   private static Jedis connect(int port) {
-    return new Jedis("127.0.0.1", port, PATIENCE_SECONDS * 1_000);
+    return new Jedis("127.0.0.1", port, TIMEOUT_SECONDS * 1_000);
   }
 
   private static Optional<String> text(SynodClient synod, String key) {
@@ -108,8 +108,8 @@ class TestStoreTest {
     store.advance(Duration.ofMinutes(10));
 
     assertFalse(held.isHeld());
-    lost.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    assertTrue(next.get(PATIENCE_SECONDS, TimeUnit.SECONDS).token() > held.token());
+    lost.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    assertTrue(next.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).token() > held.token());
   }
 
   @Test

@@ -31,7 +31,7 @@ import synod.process.Processes;
 /** Replicas inside an application, which here is this test. */
 @Tag("full")
 final class EmbeddedIT {
-  private static final int PATIENCE_MS = 60_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private static Path configure(Path directory, int replicas) {
     return configure(directory, replicas, "");
@@ -62,7 +62,7 @@ final class EmbeddedIT {
     Path file = configure(directory, 3);
     List<Synod> replicas = start(file);
     try {
-      awaitSettled(id -> new Jedis("127.0.0.1", replicas.get(id - 1).port(), PATIENCE_MS));
+      awaitSettled(id -> new Jedis("127.0.0.1", replicas.get(id - 1).port(), TIMEOUT_MS));
       try (SynodClient client = SynodClient.connect("127.0.0.1:" + replicas.get(2).port())) {
         client.put("a", "1").join();
         replicas.remove(0).close();
@@ -116,7 +116,7 @@ final class EmbeddedIT {
         DefaultJedisClientConfig.builder()
             .user(user)
             .password(password)
-            .socketTimeoutMillis(PATIENCE_MS)
+            .socketTimeoutMillis(TIMEOUT_MS)
             .build());
   }
 

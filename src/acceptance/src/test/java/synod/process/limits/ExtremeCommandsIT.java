@@ -54,7 +54,7 @@ class ExtremeCommandsIT {
   private static final int ROUNDS = Integer.getInteger("extreme.rounds", 1);
 
   /** Other tests run beside this one. */
-  private static final String PATIENT = "liveness { suspect = 5 s, leader-timeout = 10 s }\n";
+  private static final String LONG_TIMEOUTS = "liveness { suspect = 5 s, leader-timeout = 10 s }\n";
 
   /** Many commands run until a limit ends them, and three replicas share the processors. */
   private static final String SMALL = "links.max-message = 8 MiB\ncommands.max-steps = 5000000\n";
@@ -65,7 +65,7 @@ class ExtremeCommandsIT {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    cluster.startOnly(directory, THREE, PATIENT + SMALL);
+    cluster.startOnly(directory, THREE, LONG_TIMEOUTS + SMALL);
   }
 
   @AfterAll

@@ -36,7 +36,7 @@ import synod.fixtures.Stranger;
 class FuzzIT {
   private static final int SECONDS = Integer.getInteger("fuzz.seconds", 0);
   private static final int HANG_SECONDS = 60;
-  private static final int MOST_MIB = 1500;
+  private static final int MAX_MIB = 1500;
   private static final int REPLICAS = 3;
 
   /**
@@ -93,7 +93,7 @@ class FuzzIT {
             "-entropic=0",
             "-seed=" + (SECONDS > 0 ? 0 : 1),
             "-timeout=" + HANG_SECONDS,
-            "-rss_limit_mb=" + MOST_MIB,
+            "-rss_limit_mb=" + MAX_MIB,
             inputs.toString())
         .directory(directory.toFile())
         .redirectErrorStream(true)

@@ -50,7 +50,7 @@ class HabitsIT {
   private static final long FIRST_SEED = Long.getLong("habits.seed", 0);
   private static final long SEEDS = Long.getLong("habits.seeds", 2);
   private static final String ONLY = System.getProperty("habits.only", ".*");
-  private static final Duration PATIENCE = Duration.ofSeconds(60L * SCALE);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60L * SCALE);
   private static final List<Integer> THREE = List.of(1, 2, 3);
 
   private final Processes replicas = new Processes("-Xmx" + 256 * (1 + SCALE) + "m");
@@ -110,7 +110,7 @@ class HabitsIT {
     long began = System.nanoTime();
     try (Clients clients = new Clients(ports, Lone.openFiles())) {
       HabitSizes sizes = new HabitSizes(SCALE, seed * (1 + habit.ordinal()));
-      assertTimeoutPreemptively(PATIENCE, () -> habit.run(clients, sizes));
+      assertTimeoutPreemptively(TIMEOUT, () -> habit.run(clients, sizes));
       return clients.seen();
     } finally {
       long ms = Duration.ofNanos(System.nanoTime() - began).toMillis();

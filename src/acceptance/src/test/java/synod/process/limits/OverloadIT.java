@@ -39,7 +39,7 @@ import synod.process.Lone;
 @Tag("limits")
 class OverloadIT {
   private static final int MIB = 1 << 20;
-  private static final long PATIENCE_MS = 10_000;
+  private static final long TIMEOUT_MS = 10_000;
   private static final String BOUNDS =
       """
       gateway { max-pending = 4 MiB }
@@ -122,7 +122,7 @@ class OverloadIT {
   private void assertSmallOnesAreServed() {
     long longest = longestMs(new AtomicBoolean());
     System.out.println("a small put and get took at most " + longest + " ms");
-    assertTrue(longest < PATIENCE_MS, () -> "took " + longest + " ms");
+    assertTrue(longest < TIMEOUT_MS, () -> "took " + longest + " ms");
   }
 
   @Test
@@ -211,7 +211,7 @@ class OverloadIT {
 
     all.join();
     System.out.println("beside 1 MiB puts a small put and get took at most " + longest + " ms");
-    assertTrue(longest < PATIENCE_MS, () -> "took " + longest + " ms");
+    assertTrue(longest < TIMEOUT_MS, () -> "took " + longest + " ms");
   }
 
   private void putLarge(String key, int times) {

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Sends requests while it reads their replies, and keeps only the errors among them. */
 final class PipeliningClient implements AutoCloseable {
-  private static final int PATIENCE_MS = 60_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private final Socket socket;
   private final int requests;
@@ -26,7 +26,7 @@ final class PipeliningClient implements AutoCloseable {
   PipeliningClient(int port, List<List<String>> pipeline) throws IOException {
     this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
     this.requests = pipeline.size();
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     socket.setTcpNoDelay(true);
     new Thread(() -> send(pipeline), "pipeline").start();
   }

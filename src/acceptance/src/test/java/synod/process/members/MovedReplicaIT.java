@@ -35,7 +35,7 @@ import synod.tools.console.remote.Address;
 @Tag("alone")
 class MovedReplicaIT {
   private static final String NAME = "synod-%d.synod.test";
-  private static final int PATIENCE_MS = 15_000;
+  private static final int TIMEOUT_MS = 15_000;
 
   /** In seconds. The JVM keeps an address for 30 unless it is told otherwise. */
   private static final long LONGEST_AWAY = 10;
@@ -122,7 +122,7 @@ class MovedReplicaIT {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(WATCHED);
     while (System.nanoTime() < end) {
       for (int id : addresses.keySet()) {
-        try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), PATIENCE_MS)) {
+        try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), TIMEOUT_MS)) {
           Object status =
               SafeEncoder.encodeObject(
                   jedis.sendCommand(() -> "SYNOD".getBytes(StandardCharsets.UTF_8), "STATUS"));
@@ -198,7 +198,7 @@ class MovedReplicaIT {
   }
 
   private String ask(int id, String command, String... arguments) {
-    try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), PATIENCE_MS)) {
+    try (Jedis jedis = new Jedis(addresses.get(id), ports.get(2), TIMEOUT_MS)) {
       Object answer = jedis.sendCommand(() -> command.getBytes(StandardCharsets.UTF_8), arguments);
       return new String((byte[]) answer, StandardCharsets.UTF_8);
     }

@@ -27,7 +27,7 @@ import synod.process.ClassArchive;
 class TranslatedAddressesIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final String ANNOUNCED = "198\\.51\\.100\\.1 (600[123])";
-  private static final int PATIENCE_MINUTES = 5;
+  private static final int TIMEOUT_MINUTES = 5;
 
   private String output = "";
 
@@ -85,7 +85,7 @@ class TranslatedAddressesIT {
     builder.environment().put("SYNOD_JAVA_OPTS", ClassArchive.forLauncher());
     Process process = builder.redirectErrorStream(true).redirectOutput(file.toFile()).start();
     try {
-      boolean hasEnded = process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES);
+      boolean hasEnded = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
       output = Files.readString(file);
       assertTrue(hasEnded, "the script does not end:\n" + output);
       assertEquals(0, process.exitValue(), output);

@@ -39,7 +39,7 @@ final class Trouble {
   private static final long DEPOSED_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
   private static final int LONGEST_AWAY = 10;
-  private static final int MOST_DOWN = 2;
+  private static final int MAX_DOWN = 2;
 
   private final Processes processes;
   private final Random chance;
@@ -85,7 +85,7 @@ final class Trouble {
   /** One, and now and then a second one, as long as a majority is left. */
   private void kill(int second) {
     List<Integer> serving = serving();
-    int room = MOST_DOWN - (Processes.ALL.size() - serving.size());
+    int room = MAX_DOWN - (Processes.ALL.size() - serving.size());
     int wanted = chance.nextInt(4) == 0 ? 2 : 1;
     for (int id : serving.subList(0, Math.max(0, Math.min(room, wanted)))) {
       processes.process(id).kill();
@@ -97,7 +97,7 @@ final class Trouble {
   /** The leader goes on running, and its clients stay with it. */
   private void depose(IntConsumer fault, IntConsumer repair) {
     List<Integer> serving = serving();
-    if (Processes.ALL.size() - serving.size() < MOST_DOWN) {
+    if (Processes.ALL.size() - serving.size() < MAX_DOWN) {
       int leader = processes.awaitLeader(serving);
       fault.accept(leader);
       LockSupport.parkNanos(DEPOSED_NANOS);
@@ -158,7 +158,7 @@ final class Trouble {
   /** What was done to one replica. */
   private static final class Victim {
     private static final int NOT_AWAY = Integer.MAX_VALUE;
-    private static final int MOST_A_MINUTE = 8;
+    private static final int MAX_PER_MINUTE = 8;
 
     private final Map<RoleName, List<Integer>> crashes = new TreeMap<>();
     private OptionalLong incarnation = OptionalLong.empty();
@@ -186,7 +186,7 @@ final class Trouble {
     }
 
     boolean mayCrash(RoleName role, int second) {
-      return of(role).stream().filter(then -> then > second - 65).count() < MOST_A_MINUTE;
+      return of(role).stream().filter(then -> then > second - 65).count() < MAX_PER_MINUTE;
     }
 
     void crashed(RoleName role, int second) {

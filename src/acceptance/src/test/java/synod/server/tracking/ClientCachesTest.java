@@ -31,10 +31,10 @@ import synod.testing.TestStore;
 @Tag("full")
 final class ClientCachesTest {
   private static final String HOST = "127.0.0.1";
-  private static final int PATIENCE_MS = 60_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private final TestStore store = TestStore.start();
-  private final Jedis writer = new Jedis(HOST, store.port(2), PATIENCE_MS);
+  private final Jedis writer = new Jedis(HOST, store.port(2), TIMEOUT_MS);
 
   @AfterEach
   void stop() {
@@ -51,7 +51,7 @@ final class ClientCachesTest {
             return true;
           }
         };
-    var config = DefaultJedisClientConfig.builder().resp3().timeoutMillis(PATIENCE_MS).build();
+    var config = DefaultJedisClientConfig.builder().resp3().timeoutMillis(TIMEOUT_MS).build();
     try (var jedis =
         RedisClient.builder()
             .hostAndPort(HOST, store.port(1))

@@ -14,7 +14,7 @@ public final class Cluster {
   public static final int SIZE = 5;
   public static final String HEAP = "-Xmx512m";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final long RETRY_MS = 20;
 
   private final Path directory;
@@ -89,7 +89,7 @@ public final class Cluster {
 
   /** Repeats an attempt until it throws nothing. Gives up at once if a server has ended. */
   public <T> T await(Callable<T> attempt) throws IOException, InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       checkAlive();
       try {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.tools.diagram.Diagram.TimeScale;
 import synod.tools.svg.Point;
 import synod.tools.svg.Svg;
@@ -62,7 +62,7 @@ final class Arrows {
 
   /** Equal for a message that is sent again. */
   private static String content(Entry entry, Fact.Sent sent) {
-    Said message = sent.said();
+    MessageSummary message = sent.said();
     boolean named = message.slot() > 0 && !message.ballot().isEmpty();
     return List.of(entry.replica(), sent.to(), message.kind(), message.ballot(), message.slot())
         + (named ? "" : message.text());
@@ -92,7 +92,7 @@ final class Arrows {
   }
 
   /** The label, without the value if the space between two lanes is too narrow for it. */
-  private String fitting(Said said, String note) {
+  private String fitting(MessageSummary said, String note) {
     String whole = MessageStyle.label(said) + note;
     return whole.length() * Labels.LETTER <= lanes.gutter()
         ? whole
@@ -194,7 +194,7 @@ final class Arrows {
   }
 
   private String title(Start start, String fate) {
-    Said message = start.sent().said();
+    MessageSummary message = start.sent().said();
     return String.format(
         Locale.ROOT,
         "%s, %d %s \u2192 %d %s: %s; sent %s, %s%s",
@@ -209,11 +209,11 @@ final class Arrows {
         start.again() ? "; said before" : "");
   }
 
-  private static String kind(Said said) {
+  private static String kind(MessageSummary said) {
     return "k k-" + MessageStyle.of(said.kind()).kind();
   }
 
-  private static String colour(Said said) {
+  private static String colour(MessageSummary said) {
     return "t-" + MessageStyle.of(said.kind()).kind();
   }
 
@@ -230,7 +230,7 @@ final class Arrows {
   }
 
   /** Puts the label below the arrow, beside the lane in which it ends. */
-  private void label(Arrow arrow, int replica, String text, Said said) {
+  private void label(Arrow arrow, int replica, String text, MessageSummary said) {
     boolean toTheRight = arrow.to().x() > arrow.from().x();
     double x = toTheRight ? lanes.left(replica) - 4 : lanes.right(replica) + 4;
     double part = (x - arrow.from().x()) / (arrow.to().x() - arrow.from().x());

@@ -25,7 +25,7 @@ public final class Diagram {
   private static final double NAMES = 18;
   private static final double ROLES = 72;
   private static final double FOOT = 16;
-  private static final double LEAST_WIDTH = 560;
+  private static final double MIN_WIDTH = 560;
 
   /** The least distance between two times at the left edge. */
   private static final double TIME_DISTANCE = 26;
@@ -93,7 +93,7 @@ public final class Diagram {
   }
 
   private double width() {
-    return Math.max(LEAST_WIDTH, lanes.width());
+    return Math.max(MIN_WIDTH, lanes.width());
   }
 
   private String draw() {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 /** Selects the entries that a diagram shows, and counts the messages that it leaves out. */
 final class DiagramFilter {
@@ -99,7 +99,7 @@ final class DiagramFilter {
     }
   }
 
-  private boolean isShown(Said message) {
+  private boolean isShown(MessageSummary message) {
     boolean empty = message.kind().equals("applied") && message.commands().isEmpty();
     if (empty || CHATTER.contains(message.kind())) {
       return false;
@@ -110,7 +110,7 @@ final class DiagramFilter {
     return !options.election() || TraceFilter.isElection(message) || isOfFirstSlot(message);
   }
 
-  private boolean isOfFirstSlot(Said message) {
+  private boolean isOfFirstSlot(MessageSummary message) {
     boolean phase2 = message.kind().equals("accept") || message.kind().equals("accepted");
     return phase2
         && firstSlots.computeIfAbsent(message.ballot(), ballot -> message.slot()) == message.slot();

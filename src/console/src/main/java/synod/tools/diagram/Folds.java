@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 /**
  * Finds runs of exchanges that look alike. A view shows the first exchange of a run and leaves out
@@ -21,7 +21,7 @@ import synod.diagnostics.Said;
  */
 final class Folds {
   /** Fewer exchanges are read as fast as a line that counts them. */
-  private static final int FEWEST = 3;
+  private static final int MIN = 3;
 
   /** The messages whose pattern has to be the same. */
   private static final List<String> EXCHANGE = List.of("accept", "accepted");
@@ -110,7 +110,7 @@ final class Folds {
     Long from = found.exchanges.isEmpty() ? null : found.exchanges.firstKey();
     while (from != null) {
       long to = found.lastLike(from);
-      if (to - from >= FEWEST) {
+      if (to - from >= MIN) {
         found.fold(from, to);
       }
       from = found.exchanges.higherKey(to);
@@ -149,7 +149,7 @@ final class Folds {
   }
 
   private static String text(Fact.OfMessage fact) {
-    Said said = fact.said();
+    MessageSummary said = fact.said();
     return fact.getClass().getSimpleName() + fact.peer() + said.kind() + said.ballot();
   }
 

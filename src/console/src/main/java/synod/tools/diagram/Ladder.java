@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 /**
  * A trace as text. Each replica has a column, and time runs down. A line shows a message that
@@ -29,7 +29,7 @@ public final class Ladder {
   private static final int WIDTH = 100;
 
   /** How many lines back a message can join another one. */
-  private static final int MOST_LINES_BACK = 16;
+  private static final int MAX_LINES_BACK = 16;
 
   private static final Set<String> CHATTER = new TreeSet<>(List.of("ping", "pong"));
 
@@ -127,7 +127,7 @@ public final class Ladder {
   }
 
   /** A message without ballot and slot, such as a token, has its text in the label. */
-  private static String label(Said message) {
+  private static String label(MessageSummary message) {
     boolean bare = message.ballot().isEmpty() && message.slot() == 0;
     return MessageStyle.label(message) + (bare ? " (" + message.text() + ")" : "");
   }
@@ -142,7 +142,7 @@ public final class Ladder {
    */
   private void add(Row row, int sent) {
     int receiver = row.to.first();
-    for (int i = rows.size() - 1; i >= Math.max(0, rows.size() - MOST_LINES_BACK); i--) {
+    for (int i = rows.size() - 1; i >= Math.max(0, rows.size() - MAX_LINES_BACK); i--) {
       if (lastRows.getOrDefault(receiver, -1) > i) {
         break;
       }

@@ -16,9 +16,9 @@ record Lanes(List<Integer> replicas, List<String> roles) {
   private static final double PADDING = 5;
 
   /** The least and the greatest distance between the left edges of two replicas. */
-  private static final double LEAST = (PAGE - LEFT) / 5;
+  private static final double MIN = (PAGE - LEFT) / 5;
 
-  private static final double MOST = (PAGE - LEFT) / 3;
+  private static final double MAX = (PAGE - LEFT) / 3;
 
   /** The lines of the roles take this part of it at most. The rest has labels. */
   private static final double ROLES = 0.42;
@@ -56,7 +56,7 @@ record Lanes(List<Integer> replicas, List<String> roles) {
   }
 
   private double distance() {
-    return Math.max(LEAST, Math.min(MOST, (PAGE - LEFT) / Math.max(1, replicas.size())));
+    return Math.max(MIN, Math.min(MAX, (PAGE - LEFT) / Math.max(1, replicas.size())));
   }
 
   private double roleWidth() {

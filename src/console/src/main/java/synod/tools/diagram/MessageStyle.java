@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.tools.svg.Colours;
 
 /**
@@ -101,12 +101,12 @@ record MessageStyle(String kind, String colour, String dash, Head head, String m
   }
 
   /** The label of an arrow, with the value that the message carries: {@code accept 7.4 s12 x=1}. */
-  static String label(Said said) {
+  static String label(MessageSummary said) {
     return shortLabel(said) + (said.value().isEmpty() ? "" : " " + said.value());
   }
 
   /** The label without the value. */
-  static String shortLabel(Said said) {
+  static String shortLabel(MessageSummary said) {
     String ballot = said.ballot().isEmpty() ? "" : " " + said.ballot();
     return said.kind() + ballot + (said.slot() == 0 ? "" : " s" + said.slot());
   }

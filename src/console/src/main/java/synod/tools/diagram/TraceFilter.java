@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.store.log.CommandId;
 
 /** Selects the entries of a trace that concern one slot, or elections. */
@@ -78,7 +78,7 @@ public final class TraceFilter {
         : fact.message().filter(TraceFilter::isElection).isPresent();
   }
 
-  static boolean isElection(Said message) {
+  static boolean isElection(MessageSummary message) {
     return ELECTION_MESSAGES.contains(message.kind());
   }
 
@@ -121,7 +121,7 @@ public final class TraceFilter {
      * A command that was sent again may be in another slot too. The accept of that slot does not
      * match.
      */
-    boolean matches(Said message) {
+    boolean matches(MessageSummary message) {
       return message.slot() == slot
           || (message.slot() == 0
               && message.commands().stream()

@@ -58,7 +58,7 @@ record ServiceState(String headline, String reason, boolean serves, Optional<Int
       return String.format(
           Locale.ROOT,
           "no leader: %d of %d reach each other, %d are needed",
-          verdict.voters().mostTogether(),
+          verdict.voters().maxTogether(),
           verdict.voters().size(),
           quorums().elect());
     }

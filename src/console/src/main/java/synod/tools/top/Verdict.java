@@ -142,7 +142,7 @@ public final class Verdict {
 
   /** Whether no leader can be elected, however long one waits. */
   boolean lacksQuorum() {
-    return voters.mostTogether() < voters.quorums().elect();
+    return voters.maxTogether() < voters.quorums().elect();
   }
 
   /** Whether this console has no route to a replica that one of the others reaches. */
@@ -221,7 +221,7 @@ public final class Verdict {
           + " see";
     }
     if (service() == Service.NO_QUORUM
-        && voters.mostTogether() == 0
+        && voters.maxTogether() == 0
         && !voters.with(Standing.WAITS).isEmpty()) {
       return "the store does not serve: the replicas that run vote only when they have heard more"
           + " of the others";
@@ -234,7 +234,7 @@ public final class Verdict {
           String.format(
               Locale.ROOT,
               "the store does not serve: %d of %d replicas reach each other, %d are needed",
-              voters.mostTogether(),
+              voters.maxTogether(),
               voters.size(),
               voters.quorums().elect());
     };

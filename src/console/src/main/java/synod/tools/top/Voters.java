@@ -139,7 +139,7 @@ final class Voters {
   }
 
   /** The most voters that one candidate could gather. */
-  int mostTogether() {
+  int maxTogether() {
     return with(Standing.VOTES, Standing.HIDDEN).stream().mapToInt(this::around).max().orElse(0);
   }
 

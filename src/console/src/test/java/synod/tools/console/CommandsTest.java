@@ -141,7 +141,7 @@ final class CommandsTest extends ConsoleFixture {
       Commands commands = commands(new Address(2, host, paused.getLocalPort()));
 
       assertTimeoutPreemptively(
-          Waits.PATIENCE, () -> assertFalse(commands.run("lead 2"), this::output));
+          Waits.TIMEOUT, () -> assertFalse(commands.run("lead 2"), this::output));
 
       assertTrue(output().endsWith("gave no answer: timed out"), this::output);
     }

@@ -18,7 +18,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.store.log.CommandId;
 
 class DiagramTest {
@@ -35,16 +35,17 @@ class DiagramTest {
     entries.add(new Entry(replica, places.merge(replica, 1L, Long::sum), micros, fact));
   }
 
-  private static Said accept(long slot) {
-    return new Said("accept", "proposer", "acceptor", "7.1", slot, "accept slot " + slot);
+  private static MessageSummary accept(long slot) {
+    return new MessageSummary("accept", "proposer", "acceptor", "7.1", slot, "accept slot " + slot);
   }
 
-  private static Said accepted(long slot) {
-    return new Said("accepted", "acceptor", "learner", "7.1", slot, "accepted slot " + slot);
+  private static MessageSummary accepted(long slot) {
+    return new MessageSummary(
+        "accepted", "acceptor", "learner", "7.1", slot, "accepted slot " + slot);
   }
 
   /** It arrives at once. */
-  private void send(int from, int to, Said said) {
+  private void send(int from, int to, MessageSummary said) {
     String id = "m" + ids++;
     write(from, new Fact.Sent(id, to, said));
     write(to, new Fact.Received(id, from, said));
@@ -90,7 +91,7 @@ class DiagramTest {
   @Test
   void drawsOneArrowForEachMessageAndNoneUpward() throws Exception {
     exchange(1, 3);
-    send(2, 1, new Said("rejected", "acceptor", "proposer", "7.1", 0, "too low"));
+    send(2, 1, new MessageSummary("rejected", "acceptor", "proposer", "7.1", 0, "too low"));
 
     Document svg = parsed(Diagram.svg(entries, ALL));
 
@@ -179,7 +180,7 @@ class DiagramTest {
 
   @Test
   void theLegendExplainsSyncsAndLeadersOnlyIfThereAreAny() {
-    send(2, 3, new Said("token", "elector", "elector", "", 0, "token 1 of 2"));
+    send(2, 3, new MessageSummary("token", "elector", "elector", "", 0, "token 1 of 2"));
     String without = Diagram.svg(entries, ALL);
     exchange(1, 3);
     String with = Diagram.svg(entries, ALL);
@@ -275,8 +276,8 @@ class DiagramTest {
   @Test
   void drawsTheSubmitsOfTheSlotAndNoOthers() throws Exception {
     List<CommandId.Range> commands = List.of(new CommandId.Range(2, 5, 5));
-    send(2, 1, new Said("submit", "gateway", "proposer", "", 0, "this").asking(commands));
-    send(3, 1, new Said("submit", "gateway", "proposer", "", 0, "another"));
+    send(2, 1, new MessageSummary("submit", "gateway", "proposer", "", 0, "this").asking(commands));
+    send(3, 1, new MessageSummary("submit", "gateway", "proposer", "", 0, "another"));
     send(1, 2, accept(7).asking(commands));
 
     var options = new Diagram.Options("one", OptionalLong.of(7), false);
@@ -289,7 +290,7 @@ class DiagramTest {
 
   @Test
   void drawsAnElectionWithoutLaterExchanges() throws Exception {
-    send(2, 3, new Said("token", "elector", "elector", "", 0, "token 1 of 2"));
+    send(2, 3, new MessageSummary("token", "elector", "elector", "", 0, "token 1 of 2"));
     for (long slot = 1; slot <= 20; slot++) {
       exchange(slot, 3);
     }
@@ -304,7 +305,7 @@ class DiagramTest {
   @Test
   void countsChatterAndDoesNotDrawIt() throws Exception {
     exchange(1, 3);
-    send(1, 2, new Said("ping", "elector", "elector", "", 0, "do you hear me?"));
+    send(1, 2, new MessageSummary("ping", "elector", "elector", "", 0, "do you hear me?"));
 
     String text = Diagram.svg(entries, ALL);
 

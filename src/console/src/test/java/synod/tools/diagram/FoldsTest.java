@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 class FoldsTest {
   private static final String BALLOT = "7.1";
@@ -21,11 +21,11 @@ class FoldsTest {
     shown.add(new Entry(replica, shown.size(), shown.size(), fact));
   }
 
-  private static Said said(String kind, String ballot, long slot) {
-    return new Said(kind, "proposer", "acceptor", ballot, slot, kind);
+  private static MessageSummary said(String kind, String ballot, long slot) {
+    return new MessageSummary(kind, "proposer", "acceptor", ballot, slot, kind);
   }
 
-  private void send(int from, int to, Said said) {
+  private void send(int from, int to, MessageSummary said) {
     String id = "m" + ids++;
     write(from, new Fact.Sent(id, to, said));
     write(to, new Fact.Received(id, from, said));

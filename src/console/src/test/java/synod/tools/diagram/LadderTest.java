@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 class LadderTest {
   private final List<Entry> entries = new ArrayList<>();
@@ -45,8 +45,8 @@ class LadderTest {
     return from + ">" + to + kind + slot;
   }
 
-  private static Said said(String kind, long slot) {
-    return new Said(kind, "proposer", "acceptor", "7.3", slot, "text");
+  private static MessageSummary said(String kind, long slot) {
+    return new MessageSummary(kind, "proposer", "acceptor", "7.3", slot, "text");
   }
 
   private void happen(int replica, String role, String name, long slot) {

@@ -13,11 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 class MergeTest {
   private static final long HOUR = 3_600_000_000L;
-  private static final Said SAID = new Said("ping", "elector", "elector", "", 0, "do you hear me?");
+  private static final MessageSummary SAID =
+      new MessageSummary("ping", "elector", "elector", "", 0, "do you hear me?");
 
   private static Entry sent(int replica, long place, long micros, String id, int to) {
     return new Entry(replica, place, micros, new Fact.Sent(id, to, SAID));

@@ -9,12 +9,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 /** Random messages between replicas whose clocks may be wrong. */
 final class RandomRun {
   private static final int REPLICAS = 5;
-  private static final Said SAID = new Said("accept", "proposer", "acceptor", "7.4", 12, "text");
+  private static final MessageSummary SAID =
+      new MessageSummary("accept", "proposer", "acceptor", "7.4", 12, "text");
 
   private final Random random;
   private final Map<Integer, Long> places = new TreeMap<>();

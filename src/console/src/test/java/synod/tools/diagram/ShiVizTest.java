@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 
 class ShiVizTest {
   private static final long HOUR = 3_600_000_000L;
@@ -67,7 +67,7 @@ class ShiVizTest {
 
   @Test
   void aDroppedMessageCountsAsReceived() {
-    Said said = new Said("accept", "proposer", "acceptor", "7.4", 12, "text");
+    MessageSummary said = new MessageSummary("accept", "proposer", "acceptor", "7.4", 12, "text");
     List<Entry> entries =
         List.of(
             new Entry(1, 1, 1, new Fact.Sent("x", 2, said)),

@@ -8,25 +8,25 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.store.log.CommandId;
 
 class TraceFilterTest {
   private final List<Entry> entries = new ArrayList<>();
 
-  private void sends(String id, Said said) {
+  private void sends(String id, MessageSummary said) {
     long place = entries.size();
     entries.add(new Entry(2, place, place, new Fact.Sent(id, 1, said)));
     entries.add(new Entry(1, place, place + 1, new Fact.Received(id, 2, said)));
   }
 
-  private static Said submit(long session, long first, long last) {
-    return new Said("submit", "gateway", "proposer", "", 0, "commands")
+  private static MessageSummary submit(long session, long first, long last) {
+    return new MessageSummary("submit", "gateway", "proposer", "", 0, "commands")
         .asking(List.of(new CommandId.Range(session, first, last)));
   }
 
-  private static Said accept(long slot, CommandId.Range... commands) {
-    return new Said("accept", "proposer", "acceptor", "7.1", slot, "accept")
+  private static MessageSummary accept(long slot, CommandId.Range... commands) {
+    return new MessageSummary("accept", "proposer", "acceptor", "7.1", slot, "accept")
         .asking(List.of(commands));
   }
 

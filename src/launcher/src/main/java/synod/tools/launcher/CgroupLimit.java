@@ -30,9 +30,9 @@ record CgroupLimit(Path root) {
         continue;
       }
       if (halves[1].startsWith("cgroup2 ")) {
-        least = Math.min(least, leastAbove(cgroupOf(""), place, "memory.max"));
+        least = Math.min(least, minAbove(cgroupOf(""), place, "memory.max"));
       } else if (halves[1].matches("cgroup .*[ ,]memory(,.*)?")) {
-        least = Math.min(least, leastAbove(cgroupOf("memory"), place, "memory.limit_in_bytes"));
+        least = Math.min(least, minAbove(cgroupOf("memory"), place, "memory.limit_in_bytes"));
       }
     }
     return least;
@@ -49,7 +49,7 @@ record CgroupLimit(Path root) {
   }
 
   /** A container may see only a part of the hierarchy, whose top is then its own cgroup. */
-  private long leastAbove(Optional<Path> cgroup, List<String> mount, String file) {
+  private long minAbove(Optional<Path> cgroup, List<String> mount, String file) {
     Path mounted = Path.of(mount.get(MOUNTED_DIRECTORY));
     Path directory = root.resolve(mount.get(MOUNT_POINT).substring(1));
     long least = limitIn(directory.resolve(file));

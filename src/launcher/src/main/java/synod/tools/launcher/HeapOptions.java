@@ -34,7 +34,7 @@ record HeapOptions(String given, LongSupplier machine) {
   private static final long LARGEST_COMPRESSED = (32L << 30) - (64 << 20);
 
   private static final long SMALL_START = 96 << 20;
-  private static final long LEAST_ADVISED = 512 << 20;
+  private static final long MIN_ADVISED = 512 << 20;
   private static final long YOUNG_BYTES = 64 << 20;
   private static final String YOUNG_SIZE = "-Xmn" + (YOUNG_BYTES >> 20) + "m";
   private static final String SERIAL = "-XX:+UseSerialGC";
@@ -130,7 +130,7 @@ record HeapOptions(String given, LongSupplier machine) {
         "-XX:OnOutOfMemoryError=printf %%s 'the heap of %d MiB is too small, and nothing is lost:"
             + " if the machine has the memory, try SYNOD_JAVA_OPTS=-X' 'mx%dm. '",
         mebibytes,
-        Math.max(LEAST_ADVISED >> 20, 2 * mebibytes));
+        Math.max(MIN_ADVISED >> 20, 2 * mebibytes));
   }
 
   /** These collectors keep a third of the heap for new objects, and a full state needs that. */

@@ -20,7 +20,7 @@ import synod.storage.files.DurableFiles;
 
 /** Reads the ends of the replicas' logs. */
 final class Logs {
-  private static final int MOST_BYTES = 256 * 1024;
+  private static final int MAX_BYTES = 256 * 1024;
   private static final int LOG_LINES = 40;
   private static final int MERGED_LINES = 60;
 
@@ -93,7 +93,7 @@ final class Logs {
     try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
       long length = content.length();
       // A file that has become shorter is a new one.
-      long begin = Math.max(from > length ? 0 : from, length - MOST_BYTES);
+      long begin = Math.max(from > length ? 0 : from, length - MAX_BYTES);
       byte[] end = new byte[(int) (length - begin)];
       content.seek(begin);
       content.readFully(end);

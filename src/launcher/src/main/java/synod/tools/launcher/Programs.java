@@ -76,7 +76,7 @@ record Programs(Installation installation) {
               + RunningReplicas.FOR_ONE_DISK);
       List<String> options = large();
       options.add(EXPLAINS_FULL_HEAP);
-      options.add("-D" + Surroundings.HEAP + "=" + leastHeapOfReplica());
+      options.add("-D" + Surroundings.HEAP + "=" + minHeapOfReplica());
       int exitCode = run(options, Forked.RESTORE, configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
@@ -87,7 +87,7 @@ record Programs(Installation installation) {
   }
 
   /** Replicas that share a host get less than a program that runs alone. */
-  private long leastHeapOfReplica() throws Refused {
+  private long minHeapOfReplica() throws Refused {
     Settings settings = installation.settings();
     HeapOptions heap = Jvm.heap(installation);
     return settings.replicas().stream()

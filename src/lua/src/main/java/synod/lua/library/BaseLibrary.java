@@ -19,7 +19,7 @@ import synod.lua.Metamethods;
 /** The functions without a table of their own, such as {@code pairs} and {@code pcall}. */
 final class BaseLibrary {
   /** The most values that {@code unpack} returns, as in Lua. */
-  private static final int MOST_RESULTS = 8000;
+  private static final int MAX_RESULTS = 8000;
 
   /** Frames of Java that the parser takes at most. */
   private static final int PARSER = 500;
@@ -226,7 +226,7 @@ final class BaseLibrary {
     long first = (int) LuaArguments.integer(run, arguments, 2, 1);
     long last =
         isGiven(arguments, 3) ? (int) LuaArguments.integer(run, arguments, 3) : table.length();
-    if (last - first + 1 > MOST_RESULTS - arguments.length) {
+    if (last - first + 1 > MAX_RESULTS - arguments.length) {
       throw LuaException.message("too many results to unpack");
     }
     Object[] values = new Object[(int) Math.max(0, last - first + 1)];

@@ -7,7 +7,7 @@ import synod.lua.LuaRun;
 
 /** Matches one string against one pattern of Lua, by backtracking. */
 final class PatternMatcher {
-  private static final int MOST_CAPTURES = 32;
+  private static final int MAX_CAPTURES = 32;
 
   /** Lengths of captures that are not strings. */
   private static final int OPEN = -1;
@@ -20,8 +20,8 @@ final class PatternMatcher {
   private final LuaRun run;
   private final byte[] source;
   private final byte[] pattern;
-  private final int[] starts = new int[MOST_CAPTURES];
-  private final int[] lengths = new int[MOST_CAPTURES];
+  private final int[] starts = new int[MAX_CAPTURES];
+  private final int[] lengths = new int[MAX_CAPTURES];
   private int captures;
 
   private final CharacterClasses classes;
@@ -134,7 +134,7 @@ final class PatternMatcher {
   }
 
   private int openCapture(int at, int item) {
-    if (captures == MOST_CAPTURES) {
+    if (captures == MAX_CAPTURES) {
       throw LuaException.message("too many captures");
     }
     boolean isPosition = item < pattern.length && pattern[item] == ')';

@@ -196,7 +196,7 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     if (refused(ballot, from, out)) {
       return;
     }
-    if (!accept.pressing()) {
+    if (!accept.requestsVote()) {
       passOn(accept, out);
       return;
     }

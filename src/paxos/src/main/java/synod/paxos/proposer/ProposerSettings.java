@@ -25,7 +25,7 @@ public record ProposerSettings(
     Sizes sizes,
     Stamps stamps) {
   /** The largest window that any version of Synod allows. */
-  public static final int MOST_OPEN = 128;
+  public static final int MAX_OPEN = 128;
 
   public ProposerSettings {
     replicas = List.copyOf(replicas);
@@ -94,7 +94,7 @@ public record ProposerSettings(
    * @param keepAliveMs an idle leader has its ballot confirmed this often, which needs no disk
    * @param retransmitMs a message that is unanswered for this long is sent again
    * @param leaderTimeoutMs a leader that gets nothing chosen for this long stands down
-   * @param patienceMs a bare quorum may take this long before all acceptors are asked ({@link
+   * @param timeoutMs a bare quorum may take this long before all acceptors are asked ({@link
    *     QuorumSelector}); 0: all are always asked
    * @param tellMs while slots are chosen, all replicas are told so this often; 0: with each tick
    * @param distantMs from this round trip to the quorum on, requests do not wait for earlier ones
@@ -105,7 +105,7 @@ public record ProposerSettings(
       long keepAliveMs,
       long retransmitMs,
       long leaderTimeoutMs,
-      long patienceMs,
+      long timeoutMs,
       long tellMs,
       long distantMs) {
     /** With heartbeats alone; all acceptors are always asked. */
@@ -125,7 +125,7 @@ public record ProposerSettings(
    */
   public record Sizes(int window, int batchBytes, int waitingBytes) {
     public Sizes {
-      Invariant.check(window >= 1 && window <= MOST_OPEN, "a window of %s slots", window);
+      Invariant.check(window >= 1 && window <= MAX_OPEN, "a window of %s slots", window);
     }
   }
 }

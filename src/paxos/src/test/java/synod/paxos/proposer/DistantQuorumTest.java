@@ -178,7 +178,8 @@ class DistantQuorumTest {
       chooseAfter(i % 100 == 0 ? quickSlotMs : slotMs);
     }
     submit("a");
-    return probe.only(Message.Accept.class).stream().filter(Message.Accept::pressing).count() + 1;
+    return probe.only(Message.Accept.class).stream().filter(Message.Accept::requestsVote).count()
+        + 1;
   }
 
   @Test

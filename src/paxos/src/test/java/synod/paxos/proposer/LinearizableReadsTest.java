@@ -27,13 +27,13 @@ class LinearizableReadsTest {
   private static final ReplicaId OTHER = new ReplicaId(5);
   private static final Ballot BALLOT = ballot(3, 1);
   private static final int RETRANSMIT = 50;
-  private static final int PATIENCE = 20;
+  private static final int TIMEOUT = 20;
   private static final int DISTANT = 2;
   private static final ProposerSettings SETTINGS =
       new ProposerSettings(
           Probe.replicas(5),
           Quorums.majority(5),
-          new Timing(100, 100, RETRANSMIT, 500, PATIENCE, 0, DISTANT),
+          new Timing(100, 100, RETRANSMIT, 500, TIMEOUT, 0, DISTANT),
           new Sizes(4, 8, 16));
 
   private final Probe probe = new Probe(1);
@@ -41,7 +41,7 @@ class LinearizableReadsTest {
   private final NetworkDelay delay = new NetworkDelay(Clocks.by(() -> elapsed).source(), DISTANT);
   private final LinearizableReads reads =
       new LinearizableReads(
-          SETTINGS, new QuorumSelector(Probe.replicas(5), 3, PATIENCE), delay, confirmation -> {});
+          SETTINGS, new QuorumSelector(Probe.replicas(5), 3, TIMEOUT), delay, confirmation -> {});
 
   @BeforeEach
   void theFirstHundredSlotsAreChosen() {
@@ -199,9 +199,9 @@ class LinearizableReadsTest {
     reads.serve(idle(9), probe.outbox());
     assertEquals(3, probe.only(Message.Confirm.class).size());
 
-    assertFalse(reads.isOverdue(at(9, PATIENCE - 1)));
-    assertTrue(reads.isOverdue(at(9, PATIENCE)));
-    reads.askAll(at(9, PATIENCE), probe.outbox());
+    assertFalse(reads.isOverdue(at(9, TIMEOUT - 1)));
+    assertTrue(reads.isOverdue(at(9, TIMEOUT)));
+    reads.askAll(at(9, TIMEOUT), probe.outbox());
 
     assertEquals(5, probe.only(Message.Confirm.class).size());
   }
@@ -296,9 +296,9 @@ class LinearizableReadsTest {
     measure(10);
     read(1, 9);
     reads.add(GATEWAY, 2);
-    reads.serve(at(9, PATIENCE), probe.outbox());
+    reads.serve(at(9, TIMEOUT), probe.outbox());
 
-    assertTrue(reads.isOverdue(at(9, PATIENCE)));
+    assertTrue(reads.isOverdue(at(9, TIMEOUT)));
   }
 
   @Test

@@ -21,8 +21,8 @@ import synod.paxos.proposer.ProposerSettings.Timing;
 
 /** Replica 1 leads five. It asks itself, 2 and 3 to accept, and not 4 and 5. */
 class QuorumSelectorTest {
-  private static final int PATIENCE = 75;
-  private static final int TRIAL = 10 * PATIENCE;
+  private static final int TIMEOUT = 75;
+  private static final int TRIAL = 10 * TIMEOUT;
   private static final int BATCH_BYTES = 1_000;
   private static final Ballot OURS = ballot(1, 1);
 
@@ -33,7 +33,7 @@ class QuorumSelectorTest {
           new ProposerSettings(
               Probe.replicas(5),
               Quorums.majority(5),
-              new Timing(5_000, 250, 300, 2_000, PATIENCE, 0, 0),
+              new Timing(5_000, 250, 300, 2_000, TIMEOUT, 0, 0),
               new Sizes(8, BATCH_BYTES, 10_000)),
           Probe.caughtUp());
   private long slot = 1;
@@ -56,7 +56,7 @@ class QuorumSelectorTest {
     for (Message message : probe.said(to)) {
       if (message instanceof Message.Accept accept) {
         words.add(
-            (accept.pressing() ? "accept " : "pass on ")
+            (accept.requestsVote() ? "accept " : "pass on ")
                 + (accept.slot() + " behind " + accept.chosen()));
       } else if (message instanceof Message.Chosen chosen) {
         words.add("chosen " + chosen.chosen());
@@ -144,9 +144,9 @@ class QuorumSelectorTest {
   void allAcceptorsAreAskedWhenTheQuorumIsTooSlow() {
     submit(2, "a");
 
-    proposer.tick(PATIENCE - 1, probe.outbox());
+    proposer.tick(TIMEOUT - 1, probe.outbox());
     assertEquals(List.of("pass on 2 behind 1"), words(4));
-    proposer.tick(PATIENCE, probe.outbox());
+    proposer.tick(TIMEOUT, probe.outbox());
     assertEquals(List.of("accept 2 behind 1"), words(4));
 
     choose();
@@ -194,13 +194,13 @@ class QuorumSelectorTest {
    */
   private List<Integer> askedAfterATrial(String words) {
     submit(1, "slow");
-    proposer.tick(PATIENCE, probe.outbox());
+    proposer.tick(TIMEOUT, probe.outbox());
     for (String word : words.split(" ", -1)) {
       // Opens a slot if none is open.
       submit(1, "");
       probe.tell(proposer, 1, new Message.SlotChosen(OURS, slot++, ids(word)));
     }
-    proposer.tick(PATIENCE + TRIAL, probe.outbox());
+    proposer.tick(TIMEOUT + TRIAL, probe.outbox());
     probe.all();
     put(1, "after the trial");
     return asked();
@@ -223,7 +223,7 @@ class QuorumSelectorTest {
 
   @Test
   void aTrialDoesNotCountTheAnswersOfAnEarlierOne() {
-    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
+    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, TIMEOUT);
     selector.selectAll(OURS.replica(), 0);
     selector.chosenBy(OURS.replica(), ids("135"), 1);
     selector.chosenBy(OURS.replica(), ids("135"), 2);
@@ -236,14 +236,14 @@ class QuorumSelectorTest {
   @Test
   void aTrialLastsTenTimesThePatience() {
     submit(1, "slow");
-    proposer.tick(PATIENCE, probe.outbox());
+    proposer.tick(TIMEOUT, probe.outbox());
     choose();
 
-    proposer.tick(PATIENCE + TRIAL - 1, probe.outbox());
+    proposer.tick(TIMEOUT + TRIAL - 1, probe.outbox());
     probe.all();
     put(1, "a");
     assertEquals(List.of(2, 3, 4, 5), asked());
-    proposer.tick(PATIENCE + TRIAL, probe.outbox());
+    proposer.tick(TIMEOUT + TRIAL, probe.outbox());
     put(1, "b");
     assertEquals(List.of(2, 3), asked());
   }
@@ -251,7 +251,7 @@ class QuorumSelectorTest {
   @Test
   void aSilentReplicaIsAskedAgainOnlyIfItAnswersFirstInATrial() {
     ReplicaId leader = OURS.replica();
-    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, PATIENCE);
+    QuorumSelector selector = new QuorumSelector(Probe.replicas(5), 3, TIMEOUT);
     selector.avoid(ids("24"));
 
     selector.selectAll(leader, 0);

@@ -31,7 +31,7 @@ final class BackupWriter {
   static final long RETRY_MS = 5_000;
 
   /** A later slot with a time so much earlier is of another history. */
-  private static final Duration MOST_CLOCK_STEP = Duration.ofMinutes(1);
+  private static final Duration MAX_CLOCK_STEP = Duration.ofMinutes(1);
 
   private final SourceReplica source;
   private final Schedule schedule;
@@ -160,7 +160,7 @@ final class BackupWriter {
     StateSummary state = source.machine().summary();
     return end.slot() > state.applied()
         && state.applied() > 0
-        && end.time().plus(MOST_CLOCK_STEP).isBefore(source.timeOf(state));
+        && end.time().plus(MAX_CLOCK_STEP).isBefore(source.timeOf(state));
   }
 
   /** Returns whether this replica writes in this pass. */

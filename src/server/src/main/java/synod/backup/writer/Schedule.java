@@ -19,13 +19,13 @@ public record Schedule(Duration interval, Duration keep, OptionalLong maxBytes) 
   private static final long QUICK_LOG_BYTES = 256L << 20;
 
   /** A longer log, in sizes of the snapshot, makes a restore slow. */
-  private static final int MOST_LOG = 4;
+  private static final int MAX_LOG = 4;
 
   /** The log is removed from snapshot to snapshot, so a limit needs several of them. */
   private static final int PARTS_OF_LIMIT = 8;
 
   /** A limit holds the newest snapshot, as much log, the next snapshot, and the log meanwhile. */
-  private static final int LEAST_SNAPSHOTS = 4;
+  private static final int MIN_SNAPSHOTS = 4;
 
   /** Bytes in the folder, and without compression. The time of a restore depends on the latter. */
   record Size(long stored, long plain) {
@@ -47,14 +47,14 @@ public record Schedule(Duration interval, Duration keep, OptionalLong maxBytes) 
     Duration time = log.time().abs();
     boolean isOld = time.compareTo(interval) >= 0;
     return (isOld && (log.hasCommands() || time.compareTo(keep) >= 0))
-        || log.size().plain() > Math.max(QUICK_LOG_BYTES, MOST_LOG * snapshot.plain())
+        || log.size().plain() > Math.max(QUICK_LOG_BYTES, MAX_LOG * snapshot.plain())
         || log.size().stored()
             > Math.max(maxBytes.orElse(Long.MAX_VALUE) / PARTS_OF_LIMIT, snapshot.stored());
   }
 
   /** Says so if the limit cannot be kept with snapshots of this size. The backups go on then. */
   Optional<String> problem(long snapshotBytes) {
-    long least = LEAST_SNAPSHOTS * snapshotBytes;
+    long least = MIN_SNAPSHOTS * snapshotBytes;
     return least <= maxBytes.orElse(Long.MAX_VALUE)
         ? Optional.empty()
         : Optional.of(

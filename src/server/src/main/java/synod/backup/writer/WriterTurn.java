@@ -6,18 +6,18 @@ package synod.backup.writer;
  */
 final class WriterTurn {
   /** A writer adds a slot within a pass of one second. */
-  static final long PATIENCE_MS = 2_000;
+  static final long TIMEOUT_MS = 2_000;
 
   /** Replicas take over one after the other, so that one of them is enough. */
   static final long PER_RANK_MS = 1_000;
 
-  private static final int MOST_RANKS = 5;
+  private static final int MAX_RANKS = 5;
 
   /** A replica that would leave a gap first waits for all that would not. */
-  static final long BEFORE_GAP_MS = (MOST_RANKS + 1) * PER_RANK_MS;
+  static final long BEFORE_GAP_MS = (MAX_RANKS + 1) * PER_RANK_MS;
 
   /** A writer that is so far behind loses its turn, although it makes progress. */
-  static final long MOST_LAG_MS = 30_000;
+  static final long MAX_LAG_MS = 30_000;
 
   private long lastEnd = -1;
   private long stillSince;
@@ -44,11 +44,11 @@ final class WriterTurn {
       wanted = view.applied();
       wantedSince = now;
     }
-    long wait = Math.min(view.rank(), MOST_RANKS) * PER_RANK_MS;
+    long wait = Math.min(view.rank(), MAX_RANKS) * PER_RANK_MS;
     if (view.end() > 0) {
-      wait += PATIENCE_MS + (view.leavesGap() ? BEFORE_GAP_MS : 0);
+      wait += TIMEOUT_MS + (view.leavesGap() ? BEFORE_GAP_MS : 0);
     }
     return view.end() < view.applied()
-        && (now - stillSince >= wait || now - wantedSince >= MOST_LAG_MS + wait);
+        && (now - stillSince >= wait || now - wantedSince >= MAX_LAG_MS + wait);
   }
 }

@@ -50,7 +50,7 @@ public final class AcceptorThreads extends Setup {
     return next != null
         && BoundedMailbox.untraced(next.message()) instanceof synod.paxos.Envelope<?> envelope
         && (envelope.message() instanceof Message.Confirm
-            || (envelope.message() instanceof Message.Accept accept && !accept.pressing()));
+            || (envelope.message() instanceof Message.Accept accept && !accept.requestsVote()));
   }
 
   private static AcceptorThreads of(ActorSystem.Settings settings) {

@@ -76,7 +76,7 @@ public interface Diagnostics {
   long clusterId();
 
   /** The members whose limit of memory holds for all; empty if no other has a higher one. */
-  List<ReplicaId> leastMemory();
+  List<ReplicaId> minMemory();
 
   /** The free disk, and the ages of snapshots, backups and certificates. */
   Upkeep upkeep();

@@ -79,10 +79,10 @@ public interface ReplicatedStore {
   Accounts accounts();
 
   /** Which commands may add data, by the memory and the disk space of this replica. */
-  Command.Room room();
+  Command.SpacePressure room();
 
   /** Passes the events of every applied slot to the follower until the subscription is closed. */
-  Subscription followStore(KvStateMachine.Follower follower);
+  Subscription followStore(KvStateMachine.ApplyListener follower);
 
   /** The last changes of keys. */
   ChangeHistory changes();

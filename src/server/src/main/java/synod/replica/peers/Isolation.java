@@ -24,10 +24,10 @@ import synod.paxos.ReplicaId;
  */
 public final class Isolation {
   /** In suspect timeouts. A silent leader is suspected after two at most. */
-  private static final int PATIENCE_WITH_LEADER = 3;
+  private static final int TIMEOUT_WITH_LEADER = 3;
 
   /** A longer gap between two checks is a pause of this process, and counts as this part. */
-  private static final int LEAST_CHECKS = 4;
+  private static final int MIN_CHECKS = 4;
 
   private final ReplicaId self;
   private final View view;
@@ -62,7 +62,7 @@ public final class Isolation {
 
   /** Runs with each tick. {@code now}: in ms; never falls. */
   public void check(long now) {
-    long passed = Math.min(now - checkedAt.orElse(now), suspectMs / LEAST_CHECKS);
+    long passed = Math.min(now - checkedAt.orElse(now), suspectMs / MIN_CHECKS);
     checkedAt = OptionalLong.of(now);
     List<ReplicaId> voters = view.voters().replicas();
     for (ReplicaId voter : voters) {
@@ -94,7 +94,7 @@ public final class Isolation {
     boolean isInDoubt = isInDoubt();
     boolean hasLasted =
         (isInDoubt && inDoubtMs >= suspectMs)
-            || withLeaderOutOfReachMs >= PATIENCE_WITH_LEADER * suspectMs;
+            || withLeaderOutOfReachMs >= TIMEOUT_WITH_LEADER * suspectMs;
     return hasLasted ? Contact.CUT_OFF : isInDoubt ? Contact.IN_DOUBT : Contact.IN_TOUCH;
   }
 
@@ -103,7 +103,7 @@ public final class Isolation {
     long alive = view.voters().replicas().stream().filter(voter -> !view.hasEnded(voter)).count();
     return alive < view.voters().quorums().phase2()
         || contact() == Contact.CUT_OFF
-        || (!isServed() && unservedMs >= PATIENCE_WITH_LEADER * suspectMs);
+        || (!isServed() && unservedMs >= TIMEOUT_WITH_LEADER * suspectMs);
   }
 
   private boolean isServed() {

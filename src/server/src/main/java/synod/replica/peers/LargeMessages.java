@@ -54,7 +54,7 @@ public final class LargeMessages {
   /** Tells a message from others of its kind, and keeps none of its commands. */
   private static Object identity(Message message) {
     if (message instanceof Message.Accept accept) {
-      return List.of(accept.ballot(), accept.slot(), accept.pressing());
+      return List.of(accept.ballot(), accept.slot(), accept.requestsVote());
     } else if (message instanceof Message.Promise promise) {
       return List.of(promise.ballot(), promise.accepted().stream().map(Acceptance::slot).toList());
     } else if (message instanceof Message.Submit submit) {

@@ -16,7 +16,7 @@ public final class LongSlots implements BusyReplicas {
   public static final Message.Ping NOTICE = new Message.Ping(Long.MIN_VALUE + 8);
 
   /** A peer that is silent for longer after its notice may have lost its machine. */
-  static final long PATIENCE_MS = 20_000;
+  static final long TIMEOUT_MS = 20_000;
 
   /** After its own slot, a replica needs this time to hear the others again. */
   static final long RECOVERY_MS = 500;
@@ -58,7 +58,7 @@ public final class LongSlots implements BusyReplicas {
     }
     boolean isNotice = message instanceof Message.Ping ping && ping.at() == NOTICE.at();
     if (isNotice) {
-      busyUntil.put(peer, clock.getAsLong() + PATIENCE_MS);
+      busyUntil.put(peer, clock.getAsLong() + TIMEOUT_MS);
     } else {
       forget(peer);
     }

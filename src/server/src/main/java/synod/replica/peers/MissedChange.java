@@ -19,7 +19,7 @@ public final class MissedChange {
   private static final Logger LOG = LoggerFactory.getLogger(MissedChange.class);
 
   /** Long enough for replicas that were started at the same time. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration POLL = Duration.ofMillis(20);
 
@@ -34,7 +34,7 @@ public final class MissedChange {
   public static void require(
       ReplicaId self, OtherMembersException refusal, Supplier<Map<ReplicaId, Integer>> epochs) {
     LOG.info("the configuration lists other members than the data directory: asks the others");
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       Map<ReplicaId, Integer> heard = epochs.get();
       if (heard.values().stream().anyMatch(epoch -> epoch > 0)) {

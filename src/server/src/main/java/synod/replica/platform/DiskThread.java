@@ -34,7 +34,7 @@ public final class DiskThread implements Disk {
   private static final int RESERVE_MEBIBYTES = 16;
 
   /** How long a replica waits for a data directory that was moved away. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** The neighbours are counted anew once in so many questions: within seconds. */
   private static final int FREE_PER_COUNT = 50;
@@ -148,7 +148,7 @@ public final class DiskThread implements Disk {
             settings.log().maxBytes(),
             fatal,
             why -> LOG.warn("{}", why),
-            PATIENCE));
+            TIMEOUT));
   }
 
   @Override

@@ -25,8 +25,8 @@ import synod.transport.TcpNetwork;
  * <ul>
  *   <li>Frequent messages have a compact form: one byte for the type, and then the fields of the
  *       record in order, big-endian, byte strings behind their length. Only an accept begins with
- *       its last field, {@code pressing}. As CBOR, with the name of each field, they took a tenth
- *       of the time of a put.
+ *       its last field, {@code requestsVote}. As CBOR, with the name of each field, they took a
+ *       tenth of the time of a put.
  *   <li>All others are CBOR, with the same module and the same strictness as Akka's serializer,
  *       which encodes the messages of an election.
  * </ul>
@@ -113,7 +113,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
       Bytes run = accept.batch().run().encode(accept.batch().level());
       int size = 2 + BALLOT + 4 * Long.BYTES + run.size() + Integer.BYTES + commands.size();
       ByteBuffer to = begin(ACCEPT, size);
-      to.put((byte) (accept.pressing() ? 1 : 0));
+      to.put((byte) (accept.requestsVote() ? 1 : 0));
       put(to, accept.ballot()).putLong(accept.slot()).putLong(accept.chosen());
       to.put((byte) accept.batch().level());
       to.putLong(accept.batch().time()).putLong(accept.batch().timeOfDay()).put(run.array());
@@ -220,12 +220,12 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
     };
   }
 
-  private static Message accept(boolean pressing, Ballot ballot, long slot, ByteBuffer from) {
+  private static Message accept(boolean requestsVote, Ballot ballot, long slot, ByteBuffer from) {
     long chosen = from.getLong();
     int level = from.get();
     Batch batch =
         new Batch(level, from.getLong(), from.getLong(), Run.decode(level, from), bytes(from));
-    return new Message.Accept(ballot, slot, batch, chosen, pressing);
+    return new Message.Accept(ballot, slot, batch, chosen, requestsVote);
   }
 
   private static boolean flag(ByteBuffer from) {

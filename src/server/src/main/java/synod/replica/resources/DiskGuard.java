@@ -116,8 +116,8 @@ public final class DiskGuard {
   }
 
   /** What the disk leaves to the calls of a script or a transaction. */
-  public Command.Room room() {
-    return isShort() ? Command.Room.FULL : Command.Room.FREE;
+  public Command.SpacePressure room() {
+    return isShort() ? Command.SpacePressure.FULL : Command.SpacePressure.FREE;
   }
 
   /** Why the command is refused; empty if it is not. */

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import synod.base.Level;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
@@ -15,14 +15,14 @@ import synod.store.log.Outcome.NotDone;
  * From {@link Level#APPLIED_LIMITS} on it refuses nothing.
  */
 public record OldMemoryLimit(KvStateMachine machine, LongSupplier limit) {
-  public Room room() {
+  public SpacePressure room() {
     return machine.summary().level() < Level.APPLIED_LIMITS
-        ? Room.of(machine.footprint(), limit.getAsLong())
-        : Room.FREE;
+        ? SpacePressure.of(machine.footprint(), limit.getAsLong())
+        : SpacePressure.FREE;
   }
 
   public Optional<NotDone> refusal(Command command) {
-    return room() != Room.FREE && Growth.mayAddData(command)
+    return room() != SpacePressure.FREE && Growth.mayAddData(command)
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : Optional.empty();
   }

@@ -35,7 +35,7 @@ public final class OwnCapacity {
   }
 
   private long bytes(LiveSettings.Memory limit) {
-    return Math.min(limit.bytes(heap), LiveSettings.Memory.MOST.bytes(heap));
+    return Math.min(limit.bytes(heap), LiveSettings.Memory.MAX.bytes(heap));
   }
 
   public Capacity get() {

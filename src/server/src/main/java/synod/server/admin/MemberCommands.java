@@ -138,7 +138,7 @@ public final class MemberCommands {
             .collect(Collectors.joining(" "));
     fields.put("non_voting", nonVoters);
     fields.put("learners", nonVoters);
-    fields.put("maxmemory_of", ReplicaId.join(" ", replica.leastMemory()));
+    fields.put("maxmemory_of", ReplicaId.join(" ", replica.minMemory()));
     fields.put("memory_caches", Long.toString(replica.state().caches().bytes()));
     fields.put("sessions", Long.toString(replica.state().clientSessions()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));

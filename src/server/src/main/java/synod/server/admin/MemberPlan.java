@@ -189,8 +189,8 @@ record MemberPlan(Epoch next, List<String> text) {
     // -------------------------------------------------------------- what would stop the store
 
     private void check(List<Member> members) {
-      if (members.size() > Epoch.MOST_MEMBERS) {
-        throw CommandError.of("a cluster has at most " + Epoch.MOST_MEMBERS + " members");
+      if (members.size() > Epoch.MAX_MEMBERS) {
+        throw CommandError.of("a cluster has at most " + Epoch.MAX_MEMBERS + " members");
       }
       if (members.stream().noneMatch(Member::votes)) {
         throw CommandError.of(

@@ -15,7 +15,7 @@ import synod.commands.RefusalCode;
  */
 public final class ScriptLimits {
   /** Bounds the counters, since clients can send any number of scripts. The rest count together. */
-  private static final int MOST_NAMED = 32;
+  private static final int MAX_NAMED = 32;
 
   private static final String OTHERS = "other";
   private static final long REPEAT_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -31,7 +31,7 @@ public final class ScriptLimits {
 
   void add(MetLimit met, long nanos) {
     last = Optional.of(met);
-    boolean isNamed = counts.size() < MOST_NAMED || counts.containsKey(met);
+    boolean isNamed = counts.size() < MAX_NAMED || counts.containsKey(met);
     MetLimit counted = isNamed ? met : new MetLimit(OTHERS, met.setting());
     counts.merge(counted, 1L, Long::sum);
     Long told = toldAt.get(counted);

@@ -35,7 +35,7 @@ import synod.transport.EventLoop;
  *   <li>The queue is bounded, also while the learner applies many slots in one step.
  * </ol>
  */
-public final class StoreEvents implements KvStateMachine.Follower {
+public final class StoreEvents implements KvStateMachine.ApplyListener {
   private static final Logger LOG = LoggerFactory.getLogger(StoreEvents.class);
 
   /** Beyond this, queued changes lose their values. The history of changes still has them. */

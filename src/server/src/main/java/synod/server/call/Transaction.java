@@ -27,7 +27,7 @@ public final class Transaction {
   /**
    * Limits the watched missing keys, so that they do not evict each other from the state's table.
    */
-  private static final int MOST_MISSING = 1024;
+  private static final int MAX_MISSING = 1024;
 
   private final ClientMemory memory;
   private final Map<DatabaseKey, Long> watched = new LinkedHashMap<>();
@@ -143,7 +143,7 @@ public final class Transaction {
    * @return whether the key is missing, and should get a version from the log
    */
   public boolean watch(DatabaseKey key, long version) {
-    return watched.putIfAbsent(key, version) == null && version == 0 && missing++ < MOST_MISSING;
+    return watched.putIfAbsent(key, version) == null && version == 0 && missing++ < MAX_MISSING;
   }
 
   public void replaceVersion(DatabaseKey key, long version) {

@@ -31,7 +31,7 @@ final class KeepAlive {
   private static final int WORKER_PROBES = 4;
 
   /** The kernel counts unanswered probes in one byte. */
-  private static final int MOST_PROBES = 127;
+  private static final int MAX_PROBES = 127;
 
   /** Two probes of a worker, and time for the answer to the second. */
   private static final long SILENT_MS = 2500;
@@ -85,7 +85,7 @@ final class KeepAlive {
         socket
             .config()
             .setTcpKeepIdle(WORKER_PROBE_SECONDS)
-            .setTcpKeepIntvl(Math.max(WORKER_PROBE_SECONDS, 2 * idleSeconds / MOST_PROBES));
+            .setTcpKeepIntvl(Math.max(WORKER_PROBE_SECONDS, 2 * idleSeconds / MAX_PROBES));
       } else {
         configureJavaSocket(
             channel.config(), WORKER_PROBE_SECONDS, WORKER_PROBE_SECONDS, WORKER_PROBES);

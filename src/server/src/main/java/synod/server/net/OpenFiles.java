@@ -53,7 +53,7 @@ public final class OpenFiles {
   }
 
   /** The connection limit for each port, if the ports share the open files equally. */
-  public static int mostClients(int ports) {
+  public static int maxClients(int ports) {
     OptionalLong files = limit();
     return files.isEmpty()
         ? Integer.MAX_VALUE

@@ -25,7 +25,7 @@ public final class SubscriberCounts implements PubSub.Counter {
    * A client waits so long for the log, which is longer than an election takes. Without a quorum it
    * is then confirmed all the same: its subscription works, and is counted once the log goes on.
    */
-  private static final long PATIENCE_MS = 3000;
+  private static final long TIMEOUT_MS = 3000;
 
   private final ReplicatedStore store;
   private final Diagnostics replica;
@@ -92,7 +92,7 @@ public final class SubscriberCounts implements PubSub.Counter {
     long now = nowMs(nanos);
     hasFailed = false;
     report();
-    while (!waiters.isEmpty() && now - waiters.element().sinceMs() >= PATIENCE_MS) {
+    while (!waiters.isEmpty() && now - waiters.element().sinceMs() >= TIMEOUT_MS) {
       isStalled = true;
       waiters.remove().then().run();
     }

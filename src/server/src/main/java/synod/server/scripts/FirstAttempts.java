@@ -24,10 +24,10 @@ import synod.transport.EventLoop;
  */
 final class FirstAttempts {
   /** With what its calls add, this is enough for about 15,000 simple commands. */
-  private static final long LEAST_STEPS = 500_000;
+  private static final long MIN_STEPS = 500_000;
 
   /** About 100,000 such calls. */
-  private static final long MOST_STEPS = 25_000_000;
+  private static final long MAX_STEPS = 25_000_000;
 
   static final Duration REFILL = Duration.ofSeconds(30);
 
@@ -70,7 +70,7 @@ final class FirstAttempts {
    * that share their cores for seconds, if it got the most at once.
    */
   long fullSteps(int kind) {
-    return Math.max(LEAST_STEPS, Math.min(MOST_STEPS, 2 * history.mostSteps(kind)));
+    return Math.max(MIN_STEPS, Math.min(MAX_STEPS, 2 * history.maxSteps(kind)));
   }
 
   boolean mustQueue(int kind) {

@@ -97,7 +97,7 @@ final class ScriptHistory {
     set(kind, isLong(kind) ? Standing.LONG : Standing.ORDINARY, steps);
   }
 
-  long mostSteps(int kind) {
+  long maxSteps(int kind) {
     return find(kind).steps();
   }
 

@@ -56,7 +56,7 @@ final class ScriptQueue<T extends ScriptRequest> {
     for (T request : waiting.stream().filter(this::isAbandoned).sorted(this::compare).toList()) {
       boolean isFutile = history.hasFailedSince(request.kind, request.failuresBefore);
       boolean isSurplus =
-          history.mostSteps(request.kind) == 0
+          history.maxSteps(request.kind) == 0
               && unproven.add(request.kind)
               && unproven.size() > MAX_ABANDONED;
       if ((isFutile || isSurplus) && waiting.remove(request)) {

@@ -86,7 +86,7 @@ enum RedisName {
       return value;
     }
     return Double.parseDouble(size.group(1)) == 0
-        ? LiveSettings.Memory.MOST.toString()
+        ? LiveSettings.Memory.MAX.toString()
         : size.group(1) + " " + UNITS.get(size.group(2) == null ? "b" : size.group(2));
   }
 }

@@ -24,7 +24,7 @@ public final class RunningSettings {
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   private final Host host;
-  private final int mostClients;
+  private final int maxClients;
   private final LongSupplier memoryOfCluster;
   private final List<Consumer<LiveSettings>> followers = new ArrayList<>();
 
@@ -49,18 +49,18 @@ public final class RunningSettings {
   /**
    * Begins with the settings of a start.
    *
-   * @param mostClients as many as the limit of open files permits
+   * @param maxClients as many as the limit of open files permits
    * @param memoryOfCluster the smallest limit of all members, in bytes
    */
   public RunningSettings(
       ServerSettings server,
       Host host,
-      int mostClients,
+      int maxClients,
       LongSupplier memoryOfCluster,
       Executor reader) {
     this.reader = reader;
     this.host = host;
-    this.mostClients = mostClients;
+    this.maxClients = maxClients;
     this.memoryOfCluster = memoryOfCluster;
     LiveSettings others = host.atStart();
     List<String> warnings = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class RunningSettings {
     if (isTooMuch(next.maxMemory())) {
       throw new Refused(LiveSettings.MAX_MEMORY, limitOfHeap());
     }
-    if (next.maxConnections() > Math.max(mostClients, now.maxConnections())) {
+    if (next.maxConnections() > Math.max(maxClients, now.maxConnections())) {
       throw new Refused(LiveSettings.MAX_CONNECTIONS, limitOfFiles());
     }
     return apply(new Change(now, next, false, List.of(), List.of()));
@@ -171,7 +171,7 @@ public final class RunningSettings {
   private CompletableFuture<Change> take(SettingsFile.Reading file) {
     List<String> warnings = new ArrayList<>(file.warnings());
     LiveSettings wanted = file.live();
-    if (wanted.maxConnections() > mostClients) {
+    if (wanted.maxConnections() > maxClients) {
       warnings.add(LiveSettings.MAX_CONNECTIONS + " is lowered: " + limitOfFiles());
     }
     LiveSettings logging = canChange(LiveSettings.LOG_LEVEL) ? wanted : now;
@@ -179,7 +179,7 @@ public final class RunningSettings {
         new LiveSettings(
             fitted(wanted.maxMemory(), warnings),
             wanted.commands(),
-            Math.min(wanted.maxConnections(), mostClients),
+            Math.min(wanted.maxConnections(), maxClients),
             wanted.idleTimeout(),
             wanted.slowerThan(),
             wanted.ownLatencyThreshold(),
@@ -211,7 +211,7 @@ public final class RunningSettings {
   // ---------------------------------------------------------------- limits of the process
 
   private static boolean isTooMuch(Memory memory) {
-    return memory.bytes(HEAP) > Memory.MOST.bytes(HEAP);
+    return memory.bytes(HEAP) > Memory.MAX.bytes(HEAP);
   }
 
   private static Memory fitted(Memory wanted, List<String> warnings) {
@@ -219,20 +219,20 @@ public final class RunningSettings {
       return wanted;
     }
     warnings.add(LiveSettings.MAX_MEMORY + " is lowered: " + limitOfHeap());
-    return Memory.MOST;
+    return Memory.MAX;
   }
 
   private static String limitOfHeap() {
     return String.format(
         Locale.ROOT,
         "at most %s of the heap are allowed, which is %d MiB; -Xmx in SYNOD_JAVA_OPTS sets the heap",
-        Memory.MOST,
-        Memory.MOST.bytes(HEAP) >> 20);
+        Memory.MAX,
+        Memory.MAX.bytes(HEAP) >> 20);
   }
 
   private String limitOfFiles() {
     return "the limit of open files allows only "
-        + mostClients
+        + maxClients
         + " clients; raise it with ulimit -n, or LimitNOFILE in systemd";
   }
 }

@@ -240,8 +240,8 @@ final class Tracker implements ClientTracker {
   }
 
   /** Invalidates the keys that were read least recently. */
-  void shrinkTo(long mostBytes) {
-    while (bytes > mostBytes) {
+  void shrinkTo(long maxBytes) {
+    while (bytes > maxBytes) {
       invalidate(keys.iterator().next());
     }
   }

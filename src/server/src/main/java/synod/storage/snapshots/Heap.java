@@ -19,7 +19,7 @@ public final class Heap {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int POLLS_PER_COLLECTION = 50;
-  private static final int MOST_POLLS = 1200;
+  private static final int MAX_POLLS = 1200;
 
   private Heap() {}
 
@@ -38,7 +38,7 @@ public final class Heap {
    * hold a state that the replica has dropped.
    */
   public static void awaitRoomFor(long bytes, Job job) {
-    for (int polls = 0; polls < MOST_POLLS && !job.isCancelled(); polls++) {
+    for (int polls = 0; polls < MAX_POLLS && !job.isCancelled(); polls++) {
       if (bytes + MARGIN > BYTES || (polls % POLLS_PER_COLLECTION == 0 && hasRoomFor(bytes))) {
         return;
       }

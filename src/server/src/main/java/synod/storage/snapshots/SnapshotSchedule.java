@@ -33,7 +33,7 @@ public record SnapshotSchedule(long retainedBytes, long freeBytes) {
   private static final int BYTES_OF_OPERATION = 512;
 
   /** A log of large values grows to at most so many times the usual length. */
-  private static final int MOST_STRETCH = 4;
+  private static final int MAX_STRETCH = 4;
 
   /** Applying an operation again takes about ten times as long as writing so many bytes. */
   private static final int BYTES_PER_REPLAYED = 256;
@@ -41,7 +41,7 @@ public record SnapshotSchedule(long retainedBytes, long freeBytes) {
   /** Fewer operations are applied again within a fraction of a second. */
   private static final long FEW_OPERATIONS = 16_384;
 
-  private static final long LEAST_PAUSE_MS = 10_000;
+  private static final long MIN_PAUSE_MS = 10_000;
   private static final long LONG_PAUSE_MS = 300_000;
 
   /** After a long pause, so many times fewer operations make a snapshot due. */
@@ -120,7 +120,7 @@ public record SnapshotSchedule(long retainedBytes, long freeBytes) {
   }
 
   private static boolean isSlowToApply(long snapshotBytes, Growth log) {
-    return log.ms() >= LEAST_PAUSE_MS
+    return log.ms() >= MIN_PAUSE_MS
         && log.operations() > Math.max(FEW_OPERATIONS, snapshotBytes / BYTES_PER_REPLAYED);
   }
 
@@ -132,12 +132,12 @@ public record SnapshotSchedule(long retainedBytes, long freeBytes) {
   private boolean mayGrowOn(Growth log) {
     long weight = log.bytes() + log.operations() * BYTES_OF_OPERATION;
     return freeBytes >= SPARE_DISK
-        && weight <= Math.min(QUICK_LOG_BYTES, MOST_STRETCH * retainedBytes);
+        && weight <= Math.min(QUICK_LOG_BYTES, MAX_STRETCH * retainedBytes);
   }
 
   private boolean isLong(long snapshotBytes, Growth log) {
     long usual = Math.max(MIN_LOG_BYTES, snapshotBytes);
-    long most = Math.min(snapshotBytes + retainedBytes / 2, MOST_STRETCH * usual);
+    long most = Math.min(snapshotBytes + retainedBytes / 2, MAX_STRETCH * usual);
     return log.bytes() > usual
         && (log.operations() * BYTES_OF_OPERATION > usual || log.bytes() > most);
   }

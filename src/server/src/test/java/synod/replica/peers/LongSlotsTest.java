@@ -16,7 +16,7 @@ final class LongSlotsTest {
   @Test
   void aPeerIsBusyUntilItsNextMessage() {
     assertTrue(slots.heard(PEER, LongSlots.NOTICE));
-    now += LongSlots.PATIENCE_MS - 1;
+    now += LongSlots.TIMEOUT_MS - 1;
     assertTrue(slots.isInGracePeriod(PEER) && slots.isAnyInGracePeriod());
     assertFalse(slots.isInGracePeriod(new ReplicaId(3)));
 
@@ -27,7 +27,7 @@ final class LongSlotsTest {
   @Test
   void aPeerThatStaysSilentIsSuspectedAgain() {
     slots.heard(PEER, LongSlots.NOTICE);
-    now += LongSlots.PATIENCE_MS;
+    now += LongSlots.TIMEOUT_MS;
 
     assertFalse(slots.isInGracePeriod(PEER) || slots.isAnyInGracePeriod());
   }
@@ -39,7 +39,7 @@ final class LongSlotsTest {
 
     slots.heard(PEER, LongSlots.NOTICE);
     assertTrue(slots.holdUpSlots());
-    now += LongSlots.PATIENCE_MS;
+    now += LongSlots.TIMEOUT_MS;
     assertFalse(slots.holdUpSlots());
 
     slots.begin();

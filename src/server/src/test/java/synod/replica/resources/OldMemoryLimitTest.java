@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import synod.base.Level;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
@@ -28,7 +28,7 @@ class OldMemoryLimitTest {
 
     assertEquals(Optional.of(Cause.NO_MEMORY), old.refusal(PUT).map(NotDone::cause));
     assertEquals(Optional.empty(), old.refusal(Command.Call.of("del", "k")));
-    assertEquals(Room.RESERVE, old.room());
+    assertEquals(SpacePressure.RESERVE, old.room());
   }
 
   @Test
@@ -36,6 +36,6 @@ class OldMemoryLimitTest {
     state.applyAt(Level.APPLIED_LIMITS, PUT);
 
     assertEquals(Optional.empty(), old.refusal(PUT));
-    assertEquals(Room.FREE, old.room());
+    assertEquals(SpacePressure.FREE, old.room());
   }
 }

@@ -39,7 +39,7 @@ import synod.server.differential.Trial.Difference;
 abstract class DifferentialFixture extends ServerFixture {
   private static final long FIRST_SEED = Long.getLong("differential.seed", 0);
   private static final String FAMILIES = System.getProperty("differential.families", "");
-  private static final int MOST_REPORTED = Integer.getInteger("differential.reported", 10);
+  private static final int MAX_REPORTED = Integer.getInteger("differential.reported", 10);
 
   private final Reference reference;
   private final long seeds;
@@ -92,9 +92,7 @@ abstract class DifferentialFixture extends ServerFixture {
   @Test
   void randomSequencesHaveTheSameResults() {
     Map<String, String> found = new LinkedHashMap<>();
-    for (long seed = FIRST_SEED;
-        seed < FIRST_SEED + seeds && found.size() < MOST_REPORTED;
-        seed++) {
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + seeds && found.size() < MAX_REPORTED; seed++) {
       List<Step> steps = new Generator(seed, families).sequence(known);
       int protocol = Generator.protocol(seed);
       Optional<Difference> difference = Trial.run(steps, protocol, servers);

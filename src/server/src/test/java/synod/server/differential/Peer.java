@@ -14,14 +14,14 @@ import synod.server.RawClient;
 
 /** A connection to one of the two servers. It keeps the structure and the types of replies. */
 final class Peer implements AutoCloseable {
-  private static final int PATIENCE_MS = 20_000;
+  private static final int TIMEOUT_MS = 20_000;
 
   private final Socket socket;
   private final InputStream in;
 
   Peer(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout(PATIENCE_MS);
+    socket.setSoTimeout(TIMEOUT_MS);
     socket.setTcpNoDelay(true);
     // Thousands of closed connections must not keep their ports.
     socket.setSoLinger(true, 0);

@@ -18,7 +18,7 @@ interface RequestTemplate {
   Pattern VARIABLE = Pattern.compile("([A-Z][A-Z_]*)(\\d?)");
   Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
 
-  int MOST_REPEATS = 3;
+  int MAX_REPEATS = 3;
 
   void addTo(List<String> arguments, Draw draw);
 
@@ -71,7 +71,7 @@ interface RequestTemplate {
     return switch (token) {
       case "(" -> choice(tokens, ")");
       case "[" -> repeated(choice(tokens, "]"), 0, 1);
-      case "{" -> repeated(choice(tokens, "}"), 1, MOST_REPEATS);
+      case "{" -> repeated(choice(tokens, "}"), 1, MAX_REPEATS);
       default -> word(token);
     };
   }

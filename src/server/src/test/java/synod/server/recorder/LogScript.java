@@ -75,7 +75,7 @@ final class LogScript {
       case "as" -> limits = withUser(Bytes.utf8(rest));
       case "idle" -> log.send(List.of());
       case "acknowledge" -> log.acknowledge(rest.equals("on"));
-      case "room" -> limits = withRoom(Command.Room.valueOf(rest));
+      case "room" -> limits = withRoom(Command.SpacePressure.valueOf(rest));
       case "grant" -> limits = limits.with(Requests.grant(words));
       case "announce" -> announce(words[0], Long.parseLong(words[1]));
       case "patterns" -> send(List.of(patterns(calls(rest).get(0))));
@@ -182,7 +182,7 @@ final class LogScript {
     return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), limits.room(), user);
   }
 
-  private CallLimits withRoom(Command.Room room) {
+  private CallLimits withRoom(Command.SpacePressure room) {
     return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), room, limits.user());
   }
 

@@ -19,8 +19,8 @@ import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Numbered;
-import synod.store.log.Command.Room;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.Command.SpacePressure;
 import synod.store.log.Command.Transaction;
 import synod.store.log.CommandId;
 
@@ -171,7 +171,10 @@ final class RandomSlots {
 
   private CallLimits limits() {
     boolean hasReserve = log.level() >= Level.STREAMS;
-    Room room = isOneIn(20) ? (hasReserve ? oneOf(List.of(Room.values())) : Room.FULL) : Room.FREE;
+    SpacePressure room =
+        isOneIn(20)
+            ? (hasReserve ? oneOf(List.of(SpacePressure.values())) : SpacePressure.FULL)
+            : SpacePressure.FREE;
     Bytes user = isOneIn(20) ? Bytes.utf8("user") : Bytes.EMPTY;
     return new CallLimits(isOneIn(30) ? 2 : 1024, isOneIn(20) ? 8 : 1 << 20, room, user)
         .in(database);

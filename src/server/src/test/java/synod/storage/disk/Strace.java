@@ -20,7 +20,7 @@ public final class Strace {
   /** The exit code of a process that was ended by SIGKILL. */
   static final int KILLED = 128 + 9;
 
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
 
   /** The system calls that sync, rename, create or delete files. */
   private static final String CALLS =
@@ -149,7 +149,7 @@ public final class Strace {
               .redirectOutput(output.toFile())
               .start();
       try {
-        assertTrue(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), "it does not exit");
+        assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "it does not exit");
         return process.exitValue();
       } finally {
         process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -16,7 +16,7 @@ import synod.tools.console.shell.Options.WrongUse;
  * code 0: both are shown; 1: a picture could not be written; 2: wrong command line.
  */
 final class CompareCommand {
-  private static final long MOST = 60_000;
+  private static final long MAX = 60_000;
 
   private final long seed;
   private final long crashMs;
@@ -25,9 +25,9 @@ final class CompareCommand {
 
   CompareCommand(List<String> args) throws WrongUse {
     Flags flags = new Flags(HelpTable.options("compare", args));
-    this.seed = flags.number("--seed", MOST).orElse(1L);
-    this.crashMs = flags.number("--crash-ms", MOST).orElse(2_000L);
-    this.backMs = flags.number("--back-ms", MOST).orElse(3_000L);
+    this.seed = flags.number("--seed", MAX).orElse(1L);
+    this.crashMs = flags.number("--crash-ms", MAX).orElse(2_000L);
+    this.backMs = flags.number("--back-ms", MAX).orElse(3_000L);
     this.svg = flags.text("--svg").map(RunOutput::writableSvg);
   }
 

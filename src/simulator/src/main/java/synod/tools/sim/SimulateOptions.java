@@ -15,8 +15,8 @@ import synod.tools.console.shell.Options.WrongUse;
 record SimulateOptions(
     Seeds seedRange, Optional<Long> seed, Optional<String> script, Output output) {
   private static final long SECONDS_A_DAY = 86_400;
-  private static final long MOST_SECONDS = 1_000_000_000;
-  private static final int MOST_THREADS = 1_024;
+  private static final long MAX_SECONDS = 1_000_000_000;
+  private static final int MAX_THREADS = 1_024;
 
   /** Many seeds, for so many seconds at most. */
   record Seeds(long first, long seeds, long seconds, int threads) {}
@@ -58,7 +58,7 @@ record SimulateOptions(
     return new Seeds(
         flags.number("--first", Long.MAX_VALUE).orElse(1L),
         line.lastIndexOf("--seconds") > line.lastIndexOf("--seeds") ? Long.MAX_VALUE / 2 : seeds,
-        flags.number("--seconds", MOST_SECONDS).orElse(SECONDS_A_DAY),
-        flags.number("--threads", MOST_THREADS).orElse(cores).intValue());
+        flags.number("--seconds", MAX_SECONDS).orElse(SECONDS_A_DAY),
+        flags.number("--threads", MAX_THREADS).orElse(cores).intValue());
   }
 }

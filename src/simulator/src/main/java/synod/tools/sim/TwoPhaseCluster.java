@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.tools.sim.output.TraceLog;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
@@ -103,7 +103,7 @@ final class TwoPhaseCluster implements Comparison.Store {
 
   private void send(int from, int to, CommitMessage message) {
     String id = "m" + ++messages;
-    Said said = said(to, message);
+    MessageSummary said = said(to, message);
     log.add(from, new Fact.Sent(id, to, said));
     if (from != to && chance(Knob.LOSS)) {
       log.add(from, new Fact.Lost(id, to, said));
@@ -134,7 +134,7 @@ final class TwoPhaseCluster implements Comparison.Store {
   }
 
   /** The message as a diagram shows it, with the roles that send and receive it. */
-  private static Said said(int to, CommitMessage message) {
+  private static MessageSummary said(int to, CommitMessage message) {
     boolean answer =
         message instanceof CommitMessage.VoteYes
             || message instanceof CommitMessage.VoteNo
@@ -146,7 +146,8 @@ final class TwoPhaseCluster implements Comparison.Store {
         answer || (message instanceof CommitMessage.DecisionRequest one && one.coordinator() == to);
     String sender = answer || question ? "participant" : "coordinator";
     String receiver = toCoordinator ? "coordinator" : "participant";
-    return new Said(message.kind(), sender, receiver, "", message.number(), message.toString());
+    return new MessageSummary(
+        message.kind(), sender, receiver, "", message.number(), message.toString());
   }
 
   // ---------------------------------------------------------------- the machines

@@ -325,7 +325,7 @@ final class WaitingTest extends SimulatedFixture {
     takeForAnother(others);
     TestClient second = waiting("BLPOP", "jobs", "0");
     replica.followStore(
-        new KvStateMachine.Follower() {
+        new KvStateMachine.ApplyListener() {
           @Override
           public void applied(SlotEvents events) {
             if (others.size() == 1 && !events.changes().isEmpty()) {

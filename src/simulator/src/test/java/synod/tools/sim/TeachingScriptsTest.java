@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Said;
+import synod.diagnostics.MessageSummary;
 import synod.tools.diagram.Diagram;
 import synod.tools.sim.output.Recording;
 import synod.tools.sim.script.Script;
@@ -63,7 +63,7 @@ class TeachingScriptsTest {
         .filter(event -> event.kind().equals(name));
   }
 
-  private static Stream<Said> sent(List<Entry> entries, String kind) {
+  private static Stream<MessageSummary> sent(List<Entry> entries, String kind) {
     return entries.stream()
         .map(Entry::fact)
         .filter(Fact.Sent.class::isInstance)

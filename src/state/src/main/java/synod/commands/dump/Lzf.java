@@ -14,7 +14,7 @@ import static synod.commands.dump.PayloadInput.check;
  */
 final class Lzf {
   /** Three bytes stand for 264 at most. */
-  static final long MOST_GROWTH = 88;
+  static final long MAX_GROWTH = 88;
 
   private static final int LONGEST_SHORT = 7;
 

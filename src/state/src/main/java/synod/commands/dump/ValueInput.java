@@ -104,11 +104,11 @@ abstract sealed class ValueInput permits PayloadInput, RdbInput {
     long packed = length();
     long size = length();
     if (Math.max(size, packed / 2) > most) {
-      check(size / Lzf.MOST_GROWTH <= packed && packed / 2 <= size);
+      check(size / Lzf.MAX_GROWTH <= packed && packed / 2 <= size);
       return skipped(packed);
     }
     byte[] source = readBytes(packed).array();
-    check(size <= Lzf.MOST_GROWTH * source.length);
+    check(size <= Lzf.MAX_GROWTH * source.length);
     payForBytes(size);
     return Optional.of(Bytes.of(Lzf.unpack(source, (int) size)));
   }

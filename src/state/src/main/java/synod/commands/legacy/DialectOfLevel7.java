@@ -38,7 +38,7 @@ class DialectOfLevel7 extends DialectOfLevel8 {
 
   @Override
   protected Glob glob(Bytes pattern, Database database) {
-    return new Glob(pattern, Glob.MOST, Integer.MAX_VALUE);
+    return new Glob(pattern, Glob.MAX, Integer.MAX_VALUE);
   }
 
   @Override

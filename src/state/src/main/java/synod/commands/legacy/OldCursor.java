@@ -28,7 +28,7 @@ final class OldCursor {
   private static final long BLOCK = 256;
 
   /** A name whose rank has changed by more counts as gone. */
-  private static final long MOST_MOVED = 65_536;
+  private static final long MAX_MOVED = 65_536;
 
   private static final long FNV_OFFSET = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
@@ -76,7 +76,7 @@ final class OldCursor {
     long block = cursor % BLOCKS;
     Optional<Bytes> found = Optional.empty();
     for (long moved = 0;
-        found.isEmpty() && moved <= MOST_MOVED;
+        found.isEmpty() && moved <= MAX_MOVED;
         moved = Math.max(BLOCK, 4 * moved)) {
       long first = block * BLOCK - moved;
       for (; found.isEmpty() && Math.max(0, first) < names.size(); first += BLOCKS * BLOCK) {

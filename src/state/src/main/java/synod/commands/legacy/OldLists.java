@@ -25,7 +25,7 @@ final class OldLists {
           below(Level.EDGE_CASES, "blmpop").translates(endingWithCount(2)));
 
   /** More would hold up all other commands. */
-  private static final long MOST_TRIMMED = 50_000;
+  private static final long MAX_TRIMMED = 50_000;
 
   private static final Bytes LOWEST = Decimal.write(Long.MIN_VALUE);
 
@@ -47,9 +47,9 @@ final class OldLists {
         key.emit("del");
       }
     } else if (count < list.size()) {
-      if (Math.min(count, list.size() - count) > MOST_TRIMMED) {
+      if (Math.min(count, list.size() - count) > MAX_TRIMMED) {
         throw CommandError.formatted(
-            "LTRIM keeps or removes %d items at once: do it in parts", MOST_TRIMMED);
+            "LTRIM keeps or removes %d items at once: do it in parts", MAX_TRIMMED);
       }
       list.keep(first, count);
     }

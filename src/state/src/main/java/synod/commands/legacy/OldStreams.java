@@ -36,7 +36,7 @@ final class OldStreams {
           below(Level.EDGE_CASES, "xpending").checks(OldStreams::checkLength));
 
   /** Pending entries are removed one by one. */
-  private static final int MOST_FORGOTTEN = 50_000;
+  private static final int MAX_FORGOTTEN = 50_000;
 
   private OldStreams() {}
 
@@ -45,7 +45,7 @@ final class OldStreams {
         GroupCommands.group(GroupCommands.existing(arguments, database), arguments);
     Optional<Consumer> consumer = group.consumer(arguments.get(4));
     long pending = consumer.map(Consumer::pending).orElse(0L);
-    if (pending > MOST_FORGOTTEN) {
+    if (pending > MAX_FORGOTTEN) {
       throw CommandError.of(
           "the consumer has more than 50,000 pending entries: XACK or XAUTOCLAIM them first");
     }

@@ -25,10 +25,10 @@ final class OldTrims {
           below(Level.RANKS, "xtrim").runs(trim(OfLevel7::new)));
 
   /** To remove more one by one would hold up all other commands. */
-  private static final int MOST_REMOVED = 50_000;
+  private static final int MAX_REMOVED = 50_000;
 
   /** The work of a scan through about 64 MiB of entries. */
-  private static final long MOST_WORK = 1_250_000;
+  private static final long MAX_WORK = 1_250_000;
 
   private OldTrims() {}
 
@@ -52,13 +52,13 @@ final class OldTrims {
   private static final class OfLevel7 extends OfLevel8 {
     @Override
     protected long remove(StreamValue stream, long wanted, Database database) {
-      long most = wanted == 0 ? MOST_REMOVED : Math.min(wanted, MOST_REMOVED);
-      long mostWork = database.work() + MOST_WORK;
+      long most = wanted == 0 ? MAX_REMOVED : Math.min(wanted, MAX_REMOVED);
+      long maxWork = database.work() + MAX_WORK;
       List<EntryId> oldest = new ArrayList<>();
       stream.scanIds(
           id -> {
             boolean isDue = isDue(id, stream.length() - oldest.size());
-            boolean hasRoom = oldest.size() < most && database.work() < mostWork;
+            boolean hasRoom = oldest.size() < most && database.work() < maxWork;
             if (isDue && !hasRoom && !isApproximate) {
               throw CommandError.of(
                   "at most 50,000 entries or 64 MiB are trimmed at once: repeat XTRIM with ~ until it"

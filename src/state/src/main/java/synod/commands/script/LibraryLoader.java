@@ -19,12 +19,12 @@ import synod.lua.LuaScript;
 final class LibraryLoader {
   private final Database database;
   private final Libraries libraries;
-  private final long mostWork;
+  private final long maxWork;
 
   LibraryLoader(Database database) {
     this.database = database;
     this.libraries = database.scripts().libraries();
-    this.mostWork = database.work() + database.limits().maxSteps();
+    this.maxWork = database.work() + database.limits().maxSteps();
   }
 
   /** Removes the library that this text would replace. */
@@ -61,7 +61,7 @@ final class LibraryLoader {
   }
 
   private long stepsLeft() {
-    return Math.max(0, mostWork - database.work());
+    return Math.max(0, maxWork - database.work());
   }
 
   private LuaScript compile(Bytes text) {

@@ -145,7 +145,7 @@ final class ScriptRun {
   /** {@code name} and {@code chunk} tell in an error where it has happened. */
   private Reply reply(Bytes name, String chunk, Input input, Supplier<Object> result) {
     ScriptCredit credit = database.credit();
-    run.grant(credit.begin(run.maxSteps(), run::mostAllocated) - run.maxSteps());
+    run.grant(credit.begin(run.maxSteps(), run::maxAllocated) - run.maxSteps());
     database.scripts().called().begin(name);
     run.borrowFrom(credit::lendForValues);
     run.grant(credit.earn(workOf(input.keys()) + workOf(input.argv())));

@@ -15,12 +15,12 @@ import synod.commands.stream.ConsumerGroup.Position;
 /** A consumer takes over pending entries: one {@code XCLAIM} or {@code XAUTOCLAIM}. */
 public class Claim {
   /** No entry has been idle for longer, in ms. Sums with it do not overflow. */
-  private static final long MOST_IDLE = Long.MAX_VALUE / 4;
+  private static final long MAX_IDLE = Long.MAX_VALUE / 4;
 
   private final Database database;
-  private final long mostWork;
+  private final long maxWork;
   private final Bytes consumer;
-  private final long leastIdle;
+  private final long minIdle;
 
   private long idle;
   private long deliveries = -1;
@@ -36,9 +36,9 @@ public class Claim {
     this.database = database;
     this.portion = Portion.ofGroup(database);
     long quota = database.prices().quotas().stepsOfClaim();
-    this.mostWork = database.work() + Math.max(quota, database.maxSteps());
+    this.maxWork = database.work() + Math.max(quota, database.maxSteps());
     this.consumer = arguments.get(3);
-    this.leastIdle =
+    this.minIdle =
         arguments.integer(4, "Invalid min-idle-time argument for " + arguments.keyword(0));
   }
 
@@ -63,7 +63,7 @@ public class Claim {
             "Unrecognized XCLAIM option '" + Arguments.quoted(arguments.get(at)) + "'");
       }
     }
-    idle = idle < 0 || idle > MOST_IDLE ? 0 : idle;
+    idle = idle < 0 || idle > MAX_IDLE ? 0 : idle;
   }
 
   private static long number(Arguments arguments, int at, String option) {
@@ -89,7 +89,7 @@ public class Claim {
 
   /** Takes an entry if it has been idle for long enough. A deleted one is no longer pending. */
   void take(ConsumerGroup group, EntryId id) {
-    if (database.work() > mostWork) {
+    if (database.work() > maxWork) {
       throw RefusalCode.MANY_CLAIMS.error();
     }
     Optional<StreamEntry> entry = group.stream().get(id);
@@ -100,7 +100,7 @@ public class Claim {
       return;
     }
     Optional<Pending> old = group.pending(id);
-    if (old.isPresent() ? old.get().idle(database.now()) >= leastIdle : isForced) {
+    if (old.isPresent() ? old.get().idle(database.now()) >= minIdle : isForced) {
       long counted = old.map(Pending::deliveries).orElse(1L) + (isOnlyIds ? 0 : 1);
       group.assign(
           new Pending(id, consumer, database.now() - idle, deliveries < 0 ? counted : deliveries));
@@ -114,7 +114,7 @@ public class Claim {
 
   /** Also false if the reply is large enough, or the command has worked long enough. */
   boolean hasFewerThan(long count) {
-    return taken.size() + gone.size() < count && portion.hasRoom() && database.work() <= mostWork;
+    return taken.size() + gone.size() < count && portion.hasRoom() && database.work() <= maxWork;
   }
 
   Reply taken() {

@@ -19,7 +19,7 @@ import synod.commands.RefusalCode;
  */
 public final class ConsumerGroup {
   /** Enough for a worker that acknowledges its entries, and so helps to empty the store. */
-  private static final int MOST_PENDING_IF_OVERFULL = 1_000;
+  private static final int MAX_PENDING_IF_OVERFULL = 1_000;
 
   private static final int BYTES = 4 * Long.BYTES + EntryId.BYTES;
 
@@ -335,7 +335,7 @@ public final class ConsumerGroup {
   /** How many more entries may become pending for this consumer. */
   public long roomOf(Consumer consumer) {
     return stream.isStoreOverfull()
-        ? Math.max(0, MOST_PENDING_IF_OVERFULL - consumer.pending())
+        ? Math.max(0, MAX_PENDING_IF_OVERFULL - consumer.pending())
         : Long.MAX_VALUE;
   }
 
@@ -346,7 +346,7 @@ public final class ConsumerGroup {
     }
     Consumer before = consumer(entry.consumer()).orElseThrow();
     if (roomOf(before) == 0) {
-      throw RefusalCode.NO_MORE_PENDING.error(MOST_PENDING_IF_OVERFULL);
+      throw RefusalCode.NO_MORE_PENDING.error(MAX_PENDING_IF_OVERFULL);
     }
     Consumer owner = put(before.withMore(1));
     owned(owner).put(entry.id().bytes(), Bytes.EMPTY);

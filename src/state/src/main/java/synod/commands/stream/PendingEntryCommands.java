@@ -75,7 +75,7 @@ public final class PendingEntryCommands {
   private static final int DEFAULT_CLAIMS = 100;
 
   /** Redis refuses a greater count. */
-  private static final long MOST_CLAIMS = Long.MAX_VALUE / 16;
+  private static final long MAX_CLAIMS = Long.MAX_VALUE / 16;
 
   /** In a reply, besides the name of its consumer. */
   static final int PENDING_BYTES = 64;
@@ -115,21 +115,21 @@ public final class PendingEntryCommands {
     if (arguments.size() < at + 3 || arguments.size() > 9) {
       throw CommandError.syntax();
     }
-    long leastIdle = at == 5 ? arguments.integer(4) : 0;
+    long minIdle = at == 5 ? arguments.integer(4) : 0;
     long count = arguments.integer(at + 2);
     EntryId start = EntryId.parseStart(arguments.get(at));
     EntryId end = EntryId.parseEnd(arguments.get(at + 1));
     ConsumerGroup group = group(arguments, database);
     MemoryLimit limit = MemoryLimit.ofEntries(database);
-    long mostWork = database.work() + database.maxSteps();
+    long maxWork = database.work() + database.maxSteps();
     List<Reply> found = new ArrayList<>();
     Predicate<Pending> gather =
         pending -> {
-          if (database.work() > mostWork) {
+          if (database.work() > maxWork) {
             throw RefusalCode.MANY_PENDING.error();
           }
           boolean isWanted = found.size() < count && !pending.id().isAfter(end);
-          if (isWanted && pending.idle(database.now()) >= leastIdle) {
+          if (isWanted && pending.idle(database.now()) >= minIdle) {
             limit.add(PENDING_BYTES + pending.consumer().size());
             found.add(describe(pending, database.now()));
           }
@@ -212,7 +212,7 @@ public final class PendingEntryCommands {
     for (int at = 6; at < arguments.size(); at++) {
       if (arguments.isOption(at, "COUNT")) {
         count = Decimal.parse(arguments.get(++at)).orElse(0);
-        if (count <= 0 || count > MOST_CLAIMS) {
+        if (count <= 0 || count > MAX_CLAIMS) {
           throw CommandError.of("COUNT must be > 0");
         }
       } else if (arguments.is(at, "JUSTID")) {
@@ -221,6 +221,6 @@ public final class PendingEntryCommands {
         throw CommandError.syntax();
       }
     }
-    return Math.min(count, Portion.MOST_OF_GROUP);
+    return Math.min(count, Portion.MAX_PER_GROUP);
   }
 }

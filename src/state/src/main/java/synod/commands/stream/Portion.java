@@ -7,7 +7,7 @@ import synod.commands.MemoryLimit;
 /** Tells when a reply has enough entries of streams. Its client asks again for the rest. */
 public final class Portion {
   /** Each entry that a consumer gets changes several records, while other commands wait. */
-  public static final int MOST_OF_GROUP = 10_000;
+  public static final int MAX_PER_GROUP = 10_000;
 
   private static final int BYTES = 4 << 20;
 
@@ -33,7 +33,7 @@ public final class Portion {
 
   static Portion ofGroup(Database database) {
     return new Portion(
-        MOST_OF_GROUP * times(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps()),
+        MAX_PER_GROUP * times(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps()),
         database);
   }
 

@@ -151,15 +151,15 @@ public final class ImportCommands {
   }
 
   /** A client may have written since the user has agreed to replace so many keys. */
-  private static Reply hold(long mostKeys, Database database) {
+  private static Reply hold(long maxKeys, Database database) {
     Bytes name = present(database);
     int number = database.databases().selected();
     Optional<Bytes> holder = database.imports().holderOf(number);
     if (holder.isPresent() && !holder.get().equals(name)) {
       throw CommandError.of("another import holds database " + number);
     }
-    if (holder.isEmpty() && database.count() > mostKeys) {
-      throw CommandError.of("database " + number + " has more than " + mostKeys + " keys");
+    if (holder.isEmpty() && database.count() > maxKeys) {
+      throw CommandError.of("database " + number + " has more than " + maxKeys + " keys");
     }
     database.imports().hold(name, number);
     return Reply.OK;

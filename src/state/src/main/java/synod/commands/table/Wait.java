@@ -103,7 +103,7 @@ public final class Wait {
     if (onlyReads()) {
       return 0;
     }
-    return streams.map(read -> Math.min(read.count(), Portion.MOST_OF_GROUP)).orElse(1L);
+    return streams.map(read -> Math.min(read.count(), Portion.MAX_PER_GROUP)).orElse(1L);
   }
 
   /** The keys that the client waits for. */

@@ -30,12 +30,12 @@ final class Cursor {
   private static final long MARK = BLOCKS;
   private static final long CHECK = 2 * MARK;
   private static final int BITS_AFTER_PLACE = 17;
-  private static final int MOST_BYTES = 4;
-  private static final long LEAST_HASH = 2L << (Byte.SIZE * MOST_BYTES);
-  private static final long HASHES = (1L << 36) - LEAST_HASH;
+  private static final int MAX_BYTES = 4;
+  private static final long MIN_HASH = 2L << (Byte.SIZE * MAX_BYTES);
+  private static final long HASHES = (1L << 36) - MIN_HASH;
 
   /** A name counts as gone if the number of names after it has changed by more. */
-  private static final long MOST_MOVED = 65_536;
+  private static final long MAX_MOVED = 65_536;
 
   private final Names names;
   private final Database.Cursors known;
@@ -48,7 +48,7 @@ final class Cursor {
   /** The cursor of a scan that has visited one name, and goes on with the next. */
   long between(Bytes last, Bytes next) {
     int length = Arrays.mismatch(last.array(), next.array()) + 1;
-    if (length <= MOST_BYTES) {
+    if (length <= MAX_BYTES) {
       Bytes separator = Bytes.of(Arrays.copyOf(next.array(), length));
       return of(pack(separator), left(separator));
     }
@@ -73,7 +73,7 @@ final class Cursor {
     if (place == 0 || (cursor & MARK) == 0) {
       return cursor == 0 ? Optional.of(Bytes.EMPTY) : Optional.empty();
     }
-    return place < LEAST_HASH
+    return place < MIN_HASH
         ? Optional.of(unpack(place))
         : known.find(cursor).or(() -> search(place, cursor % BLOCKS));
   }
@@ -114,12 +114,12 @@ final class Cursor {
   }
 
   private static long hash(Bytes name) {
-    return LEAST_HASH + Long.remainderUnsigned(Xxh3.of(name.array()), HASHES);
+    return MIN_HASH + Long.remainderUnsigned(Xxh3.of(name.array()), HASHES);
   }
 
   private Optional<Bytes> search(long hash, long block) {
     List<Bytes> found = new ArrayList<>();
-    for (long moved = 0; moved <= MOST_MOVED; moved = Math.max(BLOCK, 4 * moved)) {
+    for (long moved = 0; moved <= MAX_MOVED; moved = Math.max(BLOCK, 4 * moved)) {
       long end = names.size() - block * BLOCK + 1;
       for (; end + moved > 0 && found.isEmpty(); end -= BLOCKS * BLOCK) {
         search(hash, Math.max(0, end - BLOCK - moved), end + moved, found);

@@ -226,7 +226,7 @@ public final class ListCommands {
 
   /** {@code index} is that of the number of keys. */
   public static Reply popOfSeveral(Arguments arguments, int index, Database database) {
-    Several several = Several.of(arguments, index);
+    MultiPopArguments several = MultiPopArguments.of(arguments, index);
     End end = end(arguments, several.end());
     long count = several.count(arguments);
     for (Bytes key : several.keys(arguments)) {

@@ -58,7 +58,7 @@ public final class ListSearchCommands {
   private static final class Search {
     private final Bytes wanted;
     private final long most;
-    private final long mostSearched;
+    private final long maxSearched;
     private final List<Long> places = new ArrayList<>();
     private final List<Long> indexes = new ArrayList<>();
     private long skipped;
@@ -66,13 +66,13 @@ public final class ListSearchCommands {
 
     /**
      * @param most 0 for all
-     * @param mostSearched the search ends after as many items; 0 for none
+     * @param maxSearched the search ends after as many items; 0 for none
      */
-    Search(Bytes wanted, long most, long skipped, long mostSearched) {
+    Search(Bytes wanted, long most, long skipped, long maxSearched) {
       this.wanted = wanted;
       this.most = most;
       this.skipped = skipped;
-      this.mostSearched = mostSearched;
+      this.maxSearched = maxSearched;
     }
 
     Search run(Items list, End from, Database database) {
@@ -90,7 +90,7 @@ public final class ListSearchCommands {
         indexes.add(searched);
       }
       searched++;
-      return searched != mostSearched && (most == 0 || places.size() < most);
+      return searched != maxSearched && (most == 0 || places.size() < most);
     }
   }
 

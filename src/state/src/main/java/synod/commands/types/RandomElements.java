@@ -119,15 +119,15 @@ public final class RandomElements {
   /**
    * The members at these places of the set, in the order of the places.
    *
-   * @param leastScanned so many places are found by one scan, and fewer by a search for each
+   * @param minScanned so many places are found by one scan, and fewer by a search for each
    */
-  public static List<Bytes> at(int[] places, Names set, long leastScanned, MemoryLimit limit) {
+  public static List<Bytes> at(int[] places, Names set, long minScanned, MemoryLimit limit) {
     if (places.length == 0) {
       return List.of();
     }
     int[] sorted = Arrays.stream(places).sorted().distinct().toArray();
     List<Bytes> found = new ArrayList<>(sorted.length);
-    if (sorted.length < leastScanned) {
+    if (sorted.length < minScanned) {
       Arrays.stream(sorted).mapToObj(set::nameAt).filter(limit::add).forEachOrdered(found::add);
     } else {
       int[] place = {0};

@@ -34,7 +34,7 @@ public final class Scan {
   private static final Bytes ANY = Bytes.utf8("*");
 
   /** A call visits at most so many more names than its client wants. */
-  private static final int MOST_OWED = 65_536;
+  private static final int MAX_OWED = 65_536;
 
   private final Database database;
   private final long cursor;
@@ -157,7 +157,7 @@ public final class Scan {
     Cursor cursors = new Cursor(names, database);
     Optional<Bytes> from = cursors.nameOf(cursor);
     long owed = from.map(name -> cursors.owed(cursor, name)).orElse(0L);
-    if (from.isEmpty() || owed - count > MOST_OWED) {
+    if (from.isEmpty() || owed - count > MAX_OWED) {
       long following = new Sweep(page).run(names, cursor, count);
       pattern.check();
       return following;

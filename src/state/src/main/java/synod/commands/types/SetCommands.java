@@ -215,7 +215,7 @@ public final class SetCommands {
 
   private static Reply pop(Arguments arguments, Database database) {
     checkOneOption(arguments);
-    long count = Several.countToPop(arguments);
+    long count = MultiPopArguments.countToPop(arguments);
     Elements set = set(arguments, database);
     List<Bytes> chosen = RandomElements.choose(count, set, database);
     set.removeAll(chosen);

@@ -325,7 +325,7 @@ public final class SortedSetCommands {
       if (arguments.size() > 3) {
         throw CommandError.syntax();
       }
-      long count = Several.countToPop(arguments);
+      long count = MultiPopArguments.countToPop(arguments);
       SortedSet set = sortedSet(arguments, database);
       List<Scored> popped = atEnd(set, count, highest, database);
       removal.remove(set, popped, highest);
@@ -361,7 +361,7 @@ public final class SortedSetCommands {
   /** {@code index} is that of the number of keys. */
   public static Reply popOfSeveral(
       Arguments arguments, int index, Removal removal, Database database) {
-    Several several = Several.of(arguments, index);
+    MultiPopArguments several = MultiPopArguments.of(arguments, index);
     boolean highest = arguments.is(several.end(), "MAX");
     if (!highest && !arguments.is(several.end(), "MIN")) {
       throw CommandError.syntax();

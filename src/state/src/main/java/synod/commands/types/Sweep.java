@@ -27,7 +27,7 @@ final class Sweep {
   private static final int SHARE = 64;
 
   /** It takes so many names of a smaller key. A script can still {@code unpack} them. */
-  private static final int LEAST_NAMES = 4000;
+  private static final int MIN_NAMES = 4000;
 
   private final Scan.Page page;
   private final NavigableMap<Long, List<Bytes>> buckets = new TreeMap<>();
@@ -44,7 +44,7 @@ final class Sweep {
   /** Fills the page, and returns the next cursor. Any cursor but its own begins the sweep. */
   long run(Names names, long cursor, long wanted) {
     long first = cursor < end ? Math.max(FIRST, cursor) : FIRST;
-    long most = Math.max(wanted, Math.max(LEAST_NAMES, names.size() / SHARE));
+    long most = Math.max(wanted, Math.max(MIN_NAMES, names.size() / SHARE));
     names.scanNames(
         Bytes.EMPTY,
         name -> {

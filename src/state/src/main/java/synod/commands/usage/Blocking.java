@@ -17,7 +17,7 @@ import synod.commands.Reply;
  */
 public record Blocking(Timeout timeout, Optional<Removal> removal) {
   /** Redis counts ms in 64 bits. */
-  private static final double MOST_SECONDS = Long.MAX_VALUE / 1000.0;
+  private static final double MAX_SECONDS = Long.MAX_VALUE / 1000.0;
 
   /** Where a request has its timeout. */
   public enum Timeout {
@@ -49,7 +49,7 @@ public record Blocking(Timeout timeout, Optional<Removal> removal) {
       throw CommandError.of("timeout is not a float or out of range");
     }
     double wait = seconds.getAsDouble();
-    if (wait < 0 || wait >= MOST_SECONDS) {
+    if (wait < 0 || wait >= MAX_SECONDS) {
       throw CommandError.of(wait < 0 ? "timeout is negative" : "timeout is out of range");
     }
     return (long) Math.ceil(wait * 1000);

@@ -29,8 +29,8 @@ final class CacheChanges {
       }
       return false;
     }
-    if (caches.all().stream().filter(Cache::isNamed).count() >= Caches.MOST_NAMED) {
-      throw CommandError.of("a store has at most " + Caches.MOST_NAMED + " caches");
+    if (caches.all().stream().filter(Cache::isNamed).count() >= Caches.MAX_NAMED) {
+      throw CommandError.of("a store has at most " + Caches.MAX_NAMED + " caches");
     }
     same.ifPresent(caches::remove);
     restartAround(add.database(), add.prefix());

@@ -28,7 +28,7 @@ public record CacheEntry(
   /** The counter of a new key. Keys that were idle for long have less. */
   static final int NEW = 5;
 
-  static final int MOST = 255;
+  static final int MAX = 255;
 
   /** So many uses are counted exactly. */
   private static final int EXACT = 4;
@@ -102,7 +102,7 @@ public record CacheEntry(
     int before = frequency(now);
     int after = before;
     long left = uses;
-    while (left > 0 && after < MOST) {
+    while (left > 0 && after < MAX) {
       long needed = Math.max(1, (long) USES_PER_STEP * (after + 1 - NEW - EXACT));
       after += left >= needed || Long.remainderUnsigned(seed, needed) < left ? 1 : 0;
       left -= needed;
@@ -112,7 +112,7 @@ public record CacheEntry(
 
   CacheEntry used(int steps, long now) {
     return new CacheEntry(
-        Math.min(MOST, frequency(now) + steps), now, recordBytes, elementBytes, isTag);
+        Math.min(MAX, frequency(now) + steps), now, recordBytes, elementBytes, isTag);
   }
 
   Bytes encode() {

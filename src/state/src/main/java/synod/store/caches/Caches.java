@@ -28,7 +28,7 @@ public final class Caches {
   public static final Caches NONE = new Caches();
 
   /** Each change of a key searches them, and each such slot writes them. */
-  public static final int MOST_NAMED = 64;
+  public static final int MAX_NAMED = 64;
 
   static final Bytes KEY = Bytes.EMPTY;
 

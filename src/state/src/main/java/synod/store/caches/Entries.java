@@ -12,7 +12,7 @@ import synod.store.tables.Hash64;
 /** Keeps the entries of the {@link CacheIndex} in step with the keys. */
 final class Entries {
   /** A cache looks at so many keys even without a quota, to estimate how much it can give back. */
-  private static final int LEAST_SEEN = 32;
+  private static final int MIN_SEEN = 32;
 
   private final Caches caches;
   private final CacheIndex index;
@@ -93,7 +93,7 @@ final class Entries {
           if (!name.startsWith(cache.prefix())) {
             return false;
           }
-          if (!quota.isLeft() && seen.size() >= LEAST_SEEN) {
+          if (!quota.isLeft() && seen.size() >= MIN_SEEN) {
             cache.unseen = Optional.of(name);
             return false;
           }

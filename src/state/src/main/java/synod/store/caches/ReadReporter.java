@@ -26,7 +26,7 @@ public final class ReadReporter {
   private static final long CALM_PAUSE_MS = 200;
 
   /** Reads of further keys are not counted until the next report. */
-  private static final int MOST_KEYS = 4096;
+  private static final int MAX_KEYS = 4096;
 
   /** A use that does not raise the counter is reported if the last one is so old. */
   private static final long STALE_MS = 10_000;
@@ -54,7 +54,7 @@ public final class ReadReporter {
       return;
     }
     long place = CacheEntry.placeOf(cache, name);
-    if (reads.size() < MOST_KEYS || reads.containsKey(place)) {
+    if (reads.size() < MAX_KEYS || reads.containsKey(place)) {
       reads.merge(place, 1, (some, one) -> some == Integer.MAX_VALUE ? some : some + one);
     }
   }
@@ -74,7 +74,7 @@ public final class ReadReporter {
       Caches caches, LongFunction<Optional<CacheEntry>> entries, long now) {
     long evicted = caches.all().stream().mapToLong(Cache::evicted).sum();
     boolean isEvicting = evicted != lastEvicted;
-    boolean isUrgent = isEvicting || reads.size() >= MOST_KEYS / 2;
+    boolean isUrgent = isEvicting || reads.size() >= MAX_KEYS / 2;
     if (Math.abs(now - lastMs) < (isUrgent ? PAUSE_MS : CALM_PAUSE_MS)) {
       return Optional.empty();
     }

@@ -21,7 +21,7 @@ public final class StagedCaches {
   /**
    * Later slots enter the further keys of one command: the slot has no memory set aside for them.
    */
-  private static final int MOST_KEYS_OF_COMMAND = 16_384;
+  private static final int MAX_KEYS_OF_COMMAND = 16_384;
 
   private final LoggedTable table;
   private final Caches caches;
@@ -106,7 +106,7 @@ public final class StagedCaches {
 
   /** The present command reads a key. */
   public void read(int database, Bytes name) {
-    if (reads.size() < MOST_KEYS_OF_COMMAND && caches.of(database, name) != null) {
+    if (reads.size() < MAX_KEYS_OF_COMMAND && caches.of(database, name) != null) {
       reads.add(new DatabaseKey(database, name));
     }
   }
@@ -121,7 +121,7 @@ public final class StagedCaches {
       return;
     }
     DatabaseKey key = new DatabaseKey(database, name);
-    if (entered.size() == MOST_KEYS_OF_COMMAND && !entered.contains(key)) {
+    if (entered.size() == MAX_KEYS_OF_COMMAND && !entered.contains(key)) {
       leaveToLaterSlots(cache, name, isDeleted);
     } else if (entered.add(key)) {
       Optional<CacheEntry> entry = entries.changed(cache, name);

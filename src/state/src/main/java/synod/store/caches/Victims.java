@@ -20,13 +20,13 @@ final class Victims {
   private static final int GROUP = 16;
 
   /** A sample has a group from each cache, up to so many. */
-  private static final int MOST_CACHES = 8;
+  private static final int MAX_CACHES = 8;
 
   /**
    * While a sample has only keys that were used again, it gets more groups, up to so many. More
    * would keep these keys more surely, and leave new keys too little time for their first read.
    */
-  private static final int MOST_GROUPS = 2;
+  private static final int MAX_GROUPS = 2;
 
   /** A time in the log has fewer bits. */
   private static final int TIME_BITS = 54;
@@ -60,9 +60,9 @@ final class Victims {
     List<Cache> caches =
         all.size() == 1 ? all : all.stream().filter(one -> one.policy().order() == order).toList();
     int first = caches.indexOf(chosen);
-    int least = order == Order.RANDOM ? 1 : Math.min(caches.size(), MOST_CACHES);
+    int least = order == Order.RANDOM ? 1 : Math.min(caches.size(), MAX_CACHES);
     Sample sample = new Sample(order);
-    for (int group = 0; group < least || (group < MOST_GROUPS && sample.isAllUsed()); group++) {
+    for (int group = 0; group < least || (group < MAX_GROUPS && sample.isAllUsed()); group++) {
       Cache cache = caches.get((first + group) % caches.size());
       for (Found found : index.sample(cache, random(), GROUP)) {
         sample.add(cache, found);
@@ -105,7 +105,7 @@ final class Victims {
     private final Order order;
     private @Nullable Cache cache;
     private @Nullable Found least;
-    private long leastValue;
+    private long minValue;
 
     Sample(Order order) {
       this.order = order;
@@ -113,24 +113,24 @@ final class Victims {
 
     void add(Cache of, Found found) {
       long value = found.place() == newest ? Long.MAX_VALUE : value(found.entry());
-      if (least == null || value < leastValue) {
+      if (least == null || value < minValue) {
         cache = of;
         least = found;
-        leastValue = value;
+        minValue = value;
       }
     }
 
     private long value(CacheEntry entry) {
       return switch (order) {
         case FREQUENCY -> (long) entry.frequency(now) << TIME_BITS | entry.time();
-        case USES_PER_IDLE_TIME -> -(entry.idleMs(now) + 1) * CacheEntry.MOST / entry.weight(now);
+        case USES_PER_IDLE_TIME -> -(entry.idleMs(now) + 1) * CacheEntry.MAX / entry.weight(now);
         case LAST_USE, LAST_CHANGE, EXPIRY -> entry.time();
         case RANDOM -> random();
       };
     }
 
     boolean isAllUsed() {
-      return order == Order.FREQUENCY && leastValue >> TIME_BITS > CacheEntry.NEW;
+      return order == Order.FREQUENCY && minValue >> TIME_BITS > CacheEntry.NEW;
     }
 
     Victim victim() {

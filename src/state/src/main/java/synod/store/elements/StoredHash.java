@@ -32,7 +32,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   /** Fields with an earlier time have expired. */
   private final long now;
 
-  private final int leastFieldBytes;
+  private final int minFieldBytes;
   private final StoredElements elements;
   private final StoredFieldTimes times;
 
@@ -48,7 +48,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
     this.key = key;
     this.time = time;
     this.now = isImporting ? Long.MIN_VALUE : time.now();
-    this.leastFieldBytes = tables.prices().quotas().expiredFieldBytes();
+    this.minFieldBytes = tables.prices().quotas().expiredFieldBytes();
     this.elements = new StoredElements(tables, this, before);
     this.times = new StoredFieldTimes(tables.order(), elements, before.times());
   }
@@ -214,7 +214,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
         now,
         field -> {
           long size = (long) field.size() + LoggedTable.sizeOf(elements.get(field));
-          amount[0] += Math.max(leastFieldBytes, size);
+          amount[0] += Math.max(minFieldBytes, size);
           return expired.add(field) && amount[0] < bytes;
         });
     expired.forEach(field -> times.set(field, Expiry.NONE));

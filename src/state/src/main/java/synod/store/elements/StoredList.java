@@ -27,19 +27,19 @@ public final class StoredList implements Items {
   private static final long GAP = 1 << 16;
 
   /** What is at least between items that were moved apart. */
-  private static final long LEAST_GAP = 1 << 8;
+  private static final long MIN_GAP = 1 << 8;
 
   /** In bytes. */
-  private static final long MOST_COPIED = 64L << 20;
+  private static final long MAX_COPIED = 64L << 20;
 
   /** A trim copies the items that stay if it removes this many times more. */
   private static final int REMOVED_PER_COPIED = 64;
 
   /** In bytes. More are not copied for that reason. */
-  private static final long MOST_COPIED_BY_CHOICE = 1 << 20;
+  private static final long MAX_COPIED_BY_CHOICE = 1 << 20;
 
   /** To count more items for an index would hold up all other commands. */
-  private static final long MOST_COUNTED = 1_000_000;
+  private static final long MAX_COUNTED = 1_000_000;
 
   private final ElementTables tables;
   private final StoredElements.Owner owner;
@@ -177,7 +177,7 @@ public final class StoredList implements Items {
           tables.elements().rank(key(first)) + (end == End.FIRST ? index : size - 1 - index));
     }
     boolean isNear = index <= size / 2;
-    if (Math.min(index, size - 1 - index) > MOST_COUNTED) {
+    if (Math.min(index, size - 1 - index) > MAX_COUNTED) {
       throw CommandError.of(
           "an item between others was added or removed: now only a million from each end have an"
               + " index");
@@ -268,8 +268,7 @@ public final class StoredList implements Items {
         (place, item) -> {
           // The more items there are, the wider the gaps, so that the next insertions move few.
           long items = moved.size() + 2L;
-          if (place - before
-              >= items * LEAST_GAP * (Long.SIZE - Long.numberOfLeadingZeros(items))) {
+          if (place - before >= items * MIN_GAP * (Long.SIZE - Long.numberOfLeadingZeros(items))) {
             end[0] = place;
             return false;
           }
@@ -290,7 +289,7 @@ public final class StoredList implements Items {
   @Override
   public void keep(long from, long count) {
     if (tables.hasRanks()) {
-      if (count > size / REMOVED_PER_COPIED || !copy(from, count, MOST_COPIED_BY_CHOICE)) {
+      if (count > size / REMOVED_PER_COPIED || !copy(from, count, MAX_COPIED_BY_CHOICE)) {
         remove(End.LAST, size - from - count);
         remove(End.FIRST, from);
       }
@@ -301,16 +300,16 @@ public final class StoredList implements Items {
       for (long i = from; i > 0; i--) {
         remove(first);
       }
-    } else if (!copy(from, count, MOST_COPIED)) {
+    } else if (!copy(from, count, MAX_COPIED)) {
       throw CommandError.of("the items that stay are larger than 64 MiB: trim in parts");
     }
   }
 
   /** Makes a new list of these items, unless they are too large. Returns whether it did. */
-  private boolean copy(long from, long count, long mostBytes) {
+  private boolean copy(long from, long count, long maxBytes) {
     List<Bytes> kept = new ArrayList<>();
     int overhead = tables.hasRanks() ? tables.prices().heap().element() : 0;
-    long[] left = {mostBytes};
+    long[] left = {maxBytes};
     scan(
         End.FIRST,
         from,

@@ -17,7 +17,7 @@ import synod.store.tables.LoggedTable;
  */
 final class StoredSortedSet implements SortedSet {
   /** The members of a larger set that is removed as a whole are left to later slots. */
-  private static final int MOST_CLEARED = 64;
+  private static final int MAX_CLEARED = 64;
 
   /** A range is removed in parts whose members take so many bytes of memory. */
   private static final long PART_BYTES = 16 << 20;
@@ -82,7 +82,7 @@ final class StoredSortedSet implements SortedSet {
 
   @Override
   public void removeRange(long rank, long count) {
-    if (count == size() && count > MOST_CLEARED) {
+    if (count == size() && count > MAX_CLEARED) {
       scores.clear();
       return;
     }

@@ -114,10 +114,10 @@ public final class StoredImports implements Imports {
     Bytes key = joined(startOfNotes(name), note);
     if (value.size() == 0) {
       paid(() -> table.delete(key));
-    } else if (table.get(key).isPresent() || countNotes(name) < MOST_NOTES) {
+    } else if (table.get(key).isPresent() || countNotes(name) < MAX_NOTES) {
       paid(() -> table.put(key, value));
     } else {
-      throw CommandError.of("an import has at most " + MOST_NOTES + " notes");
+      throw CommandError.of("an import has at most " + MAX_NOTES + " notes");
     }
   }
 

@@ -6,7 +6,7 @@ import synod.commands.CommandLimits;
 import synod.paxos.Epoch;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 import synod.store.members.StoredCapacities;
 import synod.store.members.StoredEpoch;
 import synod.store.tables.LimitExceeded;
@@ -137,8 +137,8 @@ public final class AgreedLimit {
   }
 
   /** The room for a command that begins now. */
-  Room room() {
-    return Room.of(fixed(), agreed.maxMemory());
+  SpacePressure room() {
+    return SpacePressure.of(fixed(), agreed.maxMemory());
   }
 
   /**

@@ -28,7 +28,7 @@ import synod.store.tables.Table;
  */
 final class CachedKeys implements EvictionView {
   /** So many of the values that one command discards are measured, and stand for all. */
-  private static final int MOST_MEASURED = 4096;
+  private static final int MAX_MEASURED = 4096;
 
   private final Keyspace keys;
   private final StagedCaches caches;
@@ -71,7 +71,7 @@ final class CachedKeys implements EvictionView {
   }
 
   void discarded(long id) {
-    if (discarded.size() < MOST_MEASURED) {
+    if (discarded.size() < MAX_MEASURED) {
       discarded.add(id);
     } else {
       unmeasured++;

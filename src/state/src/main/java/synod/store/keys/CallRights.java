@@ -18,7 +18,7 @@ import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 import synod.store.tables.Table;
 
 /**
@@ -31,7 +31,7 @@ final class CallRights {
 
   private final Keyspace keys;
   private CallLimits limits = NO_CALLS;
-  private Room room = NO_CALLS.room();
+  private SpacePressure room = NO_CALLS.room();
   private boolean usesReserve;
   private boolean adds;
   private boolean writes;
@@ -50,7 +50,7 @@ final class CallRights {
   }
 
   /** The next command begins. It has the room of its replica or of the state, whichever is less. */
-  void use(CallLimits ofCommand, Room ofState) {
+  void use(CallLimits ofCommand, SpacePressure ofState) {
     limits = ofCommand;
     room = ofCommand.room().tighter(ofState);
     adds = false;
@@ -74,17 +74,17 @@ final class CallRights {
    */
   void called(Usage usage, Rules rules) {
     usesReserve |=
-        room == Room.RESERVE
+        room == SpacePressure.RESERVE
             && rules.removalsUseReserve()
             && usage.kind() == Usage.Kind.REMOVE
             && !usage.isIn(Category.SCRIPTING);
   }
 
   boolean mayGrow() {
-    return room == Room.FREE || usesReserve;
+    return room == SpacePressure.FREE || usesReserve;
   }
 
-  Room room() {
+  SpacePressure room() {
     return room;
   }
 

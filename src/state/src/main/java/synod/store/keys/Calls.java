@@ -242,7 +242,7 @@ public final class Calls {
       throw usage.wrongArity();
     }
     if (usage.kind() == Kind.ADD
-        && keys.limit().room() != Command.Room.FREE
+        && keys.limit().room() != Command.SpacePressure.FREE
         && addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
@@ -264,7 +264,7 @@ public final class Calls {
   /** Only a full store takes the time to look at the request. */
   private static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
     return command.usage().kind() == Kind.ADD
-        && (keys.rights().room() == Command.Room.FREE
+        && (keys.rights().room() == Command.SpacePressure.FREE
             || !command.addsNothing().test(arguments, keys));
   }
 
@@ -294,8 +294,8 @@ public final class Calls {
     keys.rights().checkUser();
     List<Reply> replies = new ArrayList<>(calls.size());
     long bytes = 0;
-    long mostWork = keys.work() + keys.limits().maxSteps();
-    long mostBytes = keys.limits().maxReply();
+    long maxWork = keys.work() + keys.limits().maxSteps();
+    long maxBytes = keys.limits().maxReply();
     int allowed = keys.prices().steps().freePerArgument();
     boolean isOfImport =
         keys.rules().hasImports()
@@ -303,7 +303,7 @@ public final class Calls {
             && ImportCommands.isStep(new Arguments(calls.get(0)));
     for (List<Bytes> call : calls) {
       keys.side().forgetScript();
-      mostWork += workOf(call, keys.prices()) + (long) allowed * call.size();
+      maxWork += workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
       // As in Redis. Otherwise a move of a job could remove it without having added it.
@@ -318,10 +318,10 @@ public final class Calls {
       }
       bytes += sizeOf(reply);
       Credit credit = keys.side().usedCredit();
-      if (bytes > mostBytes + (credit == null ? 0 : credit.lentForReplies())) {
-        throw RefusalCode.TRANSACTION_REPLIES.error(mostBytes);
+      if (bytes > maxBytes + (credit == null ? 0 : credit.lentForReplies())) {
+        throw RefusalCode.TRANSACTION_REPLIES.error(maxBytes);
       }
-      if (keys.work() > mostWork + (credit == null ? 0 : credit.extraSteps())) {
+      if (keys.work() > maxWork + (credit == null ? 0 : credit.extraSteps())) {
         throw RefusalCode.TRANSACTION_STEPS.error();
       }
       replies.add(unlessRefused(reply, keys));

@@ -80,7 +80,7 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
 
   @Override
   public long lendForReply(long bytes) {
-    long loan = loan(bytes, Math.min(mostForReplies() - forReplies, unspentBytes));
+    long loan = loan(bytes, Math.min(maxForReplies() - forReplies, unspentBytes));
     unspentBytes -= loan;
     forReplies += loan;
     return lend(loan);
@@ -88,17 +88,17 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
 
   @Override
   public long lendForCall(long bytes) {
-    long loan = loan(bytes, mostForReplies() - forCall);
+    long loan = loan(bytes, maxForReplies() - forCall);
     forCall += loan;
     return lend(loan);
   }
 
-  private long mostForReplies() {
-    return prices.mostReplyBytes() - limits.maxReply();
+  private long maxForReplies() {
+    return prices.maxReplyBytes() - limits.maxReply();
   }
 
   private long loan(long wanted, long most) {
-    return isInScript && wanted <= most ? Math.min(most, Math.max(wanted, prices.leastLoan())) : 0;
+    return isInScript && wanted <= most ? Math.min(most, Math.max(wanted, prices.minLoan())) : 0;
   }
 
   private long lend(long loan) {

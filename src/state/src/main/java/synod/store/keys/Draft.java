@@ -48,9 +48,9 @@ final class Draft {
   }
 
   /** A value that grows gets the capacity to double, up to {@code most} bytes. */
-  static Draft of(KeyRecord string, int leastLength, int most) {
+  static Draft of(KeyRecord string, int minLength, int most) {
     int before = string.valueLength();
-    int length = Math.max(before, leastLength);
+    int length = Math.max(before, minLength);
     int capacity = (int) Math.max(length, length > before ? Math.min(2L * before, most) : 0);
     return new Draft(string.edit(), length, capacity, capacity);
   }
@@ -61,13 +61,13 @@ final class Draft {
   }
 
   /** The same value, with zeros up to a length. Empty if that is beyond its capacity. */
-  Optional<Draft> grownTo(int leastLength) {
+  Optional<Draft> grownTo(int minLength) {
     if (stored != null) {
-      return Optional.of(new Draft(buffer, Math.max(length, leastLength), stored));
+      return Optional.of(new Draft(buffer, Math.max(length, minLength), stored));
     }
-    return leastLength > capacity
+    return minLength > capacity
         ? Optional.empty()
-        : Optional.of(new Draft(buffer, Math.max(length, leastLength), capacity, chargedBytes));
+        : Optional.of(new Draft(buffer, Math.max(length, minLength), capacity, chargedBytes));
   }
 
   boolean sharesBufferWith(Draft other) {

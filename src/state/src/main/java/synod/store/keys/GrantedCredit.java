@@ -21,13 +21,13 @@ final class GrantedCredit extends Credit {
    */
   private static final long STEPS_PER_CALL = 400;
 
-  private static final long MOST_FOR_CALLS = 3_500_000;
+  private static final long MAX_FOR_CALLS = 3_500_000;
 
   private final ScriptGrant grant;
   private long stepsForCalls;
   private boolean hasRun;
   private long usedSteps;
-  private long mostMemory;
+  private long peakMemory;
   private LongSupplier memoryOfScript = () -> 0;
 
   GrantedCredit(Keyspace keys, ScriptGrant grant) {
@@ -59,7 +59,7 @@ final class GrantedCredit extends Credit {
   @Override
   public void end(long steps) {
     usedSteps += steps;
-    mostMemory = mostMemory();
+    peakMemory = peakMemory();
     memoryOfScript = () -> 0;
     super.end(steps);
   }
@@ -70,7 +70,7 @@ final class GrantedCredit extends Credit {
       return 0;
     }
     long before = allSteps();
-    stepsForCalls = Math.min(MOST_FOR_CALLS, stepsForCalls + STEPS_PER_CALL);
+    stepsForCalls = Math.min(MAX_FOR_CALLS, stepsForCalls + STEPS_PER_CALL);
     return allSteps() - before;
   }
 
@@ -85,8 +85,8 @@ final class GrantedCredit extends Credit {
   }
 
   /** The most bytes that the values of one script have taken. */
-  long mostMemory() {
-    return Math.max(mostMemory, memoryOfScript.getAsLong());
+  long peakMemory() {
+    return Math.max(peakMemory, memoryOfScript.getAsLong());
   }
 
   /**

@@ -43,10 +43,10 @@ final class Grants {
   }
 
   private static Reply keepScripts(List<List<Bytes>> calls, Keyspace keys) {
-    long mostWork = keys.work() + keys.limits().maxSteps();
+    long maxWork = keys.work() + keys.limits().maxSteps();
     for (List<Bytes> call : calls) {
       Arguments arguments = new Arguments(call);
-      if (arguments.size() > 1 && arguments.is(0, "EVAL") && keys.work() <= mostWork) {
+      if (arguments.size() > 1 && arguments.is(0, "EVAL") && keys.work() <= maxWork) {
         try {
           keys.rights().checkRequest(arguments);
           ScriptCommands.keep(arguments.get(1), keys);

@@ -446,7 +446,7 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public boolean isOverfull() {
-    return rights.room() == Command.Room.OVERFULL;
+    return rights.room() == Command.SpacePressure.OVERFULL;
   }
 
   @Override

@@ -26,7 +26,7 @@ import synod.store.locks.StoredLockQueues;
  */
 final class LockHandOver {
   /** Each step of this class may take so many steps of a script, whatever the memory. */
-  private static final long MOST_STEPS = 250_000;
+  private static final long MAX_STEPS = 250_000;
 
   private final Keyspace keys;
   private final StoredLockQueues queues;
@@ -46,9 +46,9 @@ final class LockHandOver {
 
   /** The waiters of dead clients must not take memory while their lock stays held. */
   void removeExpiredWaiters() {
-    long mostWork = keys.work() + MOST_STEPS;
+    long maxWork = keys.work() + MAX_STEPS;
     boolean hasRemoved = true;
-    while (hasRemoved && keys.work() < mostWork) {
+    while (hasRemoved && keys.work() < maxWork) {
       hasRemoved = queues.removeOneExpired();
     }
   }
@@ -90,10 +90,10 @@ final class LockHandOver {
 
   /** Hands this lock over, and the others that are due. */
   void giveFrom(Due first) {
-    long mostWork = keys.work() + MOST_STEPS;
+    long maxWork = keys.work() + MAX_STEPS;
     for (Optional<Due> due = Optional.of(first);
         due.isPresent();
-        due = keys.work() < mostWork || hasMemory() ? next() : Optional.empty()) {
+        due = keys.work() < maxWork || hasMemory() ? next() : Optional.empty()) {
       give(due.get());
     }
   }

@@ -159,14 +159,14 @@ public final class ScriptTrial {
 
   private Result result(End end, Answer answer) {
     long steps = keys.side().granted().map(GrantedCredit::extraSteps).orElse(0L);
-    long needed = Math.max(memoryOfValues(), keys.budget().mostNeeded());
+    long needed = Math.max(memoryOfValues(), keys.budget().maxNeeded());
     return new Result(end, answer, steps, keys.work(), needed, keys.side().called());
   }
 
   /** Without loans, which the slot counts. */
   private long memoryOfValues() {
     return Math.min(
-        keys.workingMemory(), keys.side().granted().map(GrantedCredit::mostMemory).orElse(0L));
+        keys.workingMemory(), keys.side().granted().map(GrantedCredit::peakMemory).orElse(0L));
   }
 
   private void check(BooleanSupplier isKilled) {
@@ -185,11 +185,11 @@ public final class ScriptTrial {
     Tables copy = keys.tables();
     long copied = Math.min(copy.memory(), copy.edits() * keys.prices().heap().copiedPerItem());
     long values = keys.prices().credit().heapPerByte() * memoryOfValues();
-    long estimate = heap.frozenBytes().getAsLong() + copied + values + keys.budget().mostNeeded();
+    long estimate = heap.frozenBytes().getAsLong() + copied + values + keys.budget().maxNeeded();
     if (estimate < nextLook) {
       return false;
     }
     nextLook = estimate + STEP_BYTES;
-    return !heap.hasFree().test(keys.prices().heap().leastRoom());
+    return !heap.hasFree().test(keys.prices().heap().minRoom());
   }
 }

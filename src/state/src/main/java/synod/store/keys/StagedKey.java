@@ -110,7 +110,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   /** The database may have had a key of this name with a greater version before the last swap. */
   private long sinceSwap(long version) {
-    return Math.max(version, space.owner().leastVersion());
+    return Math.max(version, space.owner().minVersion());
   }
 
   @Override

@@ -34,7 +34,7 @@ import synod.store.tables.VersionOffset;
  */
 public final class StagedSlot {
   /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
-  private static final int MOST_OWN_VERSIONS = 1 << (StoredValue.POSITION_BITS - 2);
+  private static final int MAX_OWN_VERSIONS = 1 << (StoredValue.POSITION_BITS - 2);
 
   private final StateSummary before;
   private final Batch batch;
@@ -114,7 +114,7 @@ public final class StagedSlot {
     if (added <= 0
         || !(hasExpiredLeft || hasDroppedLeft)
         || !keys.rules().pacesCleanup()
-        || commands >= MOST_OWN_VERSIONS) {
+        || commands >= MAX_OWN_VERSIONS) {
       return;
     }
     long version = StoredValue.version(slotOfVersions(), commands++);
@@ -169,7 +169,7 @@ public final class StagedSlot {
    * @param isSuperseded whether the replica of a session has begun a later one
    */
   public void endOrphans(LongPredicate isSuperseded) {
-    if (keys.tables().size(Table.HELD) > 0 && commands < MOST_OWN_VERSIONS) {
+    if (keys.tables().size(Table.HELD) > 0 && commands < MAX_OWN_VERSIONS) {
       keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
       try {
         new Takes(keys).endHolders(isSuperseded);
@@ -183,7 +183,7 @@ public final class StagedSlot {
 
   /** Gives the locks that have ended since the last call to their next owners. */
   public void handOverLocks() {
-    if (!(keys.side().hasLockWaiters() || hasDeferredLocks) || commands >= MOST_OWN_VERSIONS) {
+    if (!(keys.side().hasLockWaiters() || hasDeferredLocks) || commands >= MAX_OWN_VERSIONS) {
       return;
     }
     Optional<LockHandOver.Due> due = locks().next();
@@ -228,7 +228,7 @@ public final class StagedSlot {
     if (cached == null) {
       return;
     }
-    boolean hasOwnVersion = commands < MOST_OWN_VERSIONS;
+    boolean hasOwnVersion = commands < MAX_OWN_VERSIONS;
     if (hasOwnVersion) {
       keys.useVersion(StoredValue.version(slotOfVersions(), commands));
     }

@@ -41,7 +41,7 @@ import synod.store.tables.Tables;
  */
 public final class StoredScripts implements Database.Scripts {
   private static final long FOR_EVER = 0;
-  private static final int MOST_FOUND_BYTES = 256 << 10;
+  private static final int MAX_FOUND_BYTES = 256 << 10;
 
   private final Keyspace keys;
   private final LoggedTable table;
@@ -82,7 +82,7 @@ public final class StoredScripts implements Database.Scripts {
     this.keys = keys;
     this.table = new LoggedTable(tables, Table.SCRIPTS, keys.undo());
     this.compiled = compiled;
-    this.room = keys.isReadOnly() ? 0 : MOST_FOUND_BYTES;
+    this.room = keys.isReadOnly() ? 0 : MAX_FOUND_BYTES;
   }
 
   @Override

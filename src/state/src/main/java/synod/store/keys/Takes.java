@@ -134,14 +134,14 @@ final class Takes {
 
   /** Ends the holders that are due. {@code isSuperseded}: whether a session has a later one. */
   void endHolders(LongPredicate isSuperseded) {
-    long mostWork = keys.work() + STEPS_FOR_ORPHANS;
+    long maxWork = keys.work() + STEPS_FOR_ORPHANS;
     for (Holder stored : held.holders()) {
       Holder holder = isSuperseded.test(stored.session()) ? stored.superseded() : stored;
       if (holder.until() >= keys.now()) {
         continue;
       }
       if (holder.isOverdue()) {
-        endOrphans(holder, mostWork);
+        endOrphans(holder, maxWork);
       }
       if (held.countOf(holder.session()) == 0) {
         held.delete(holder);
@@ -151,11 +151,11 @@ final class Takes {
     }
   }
 
-  private void endOrphans(Holder holder, long mostWork) {
+  private void endOrphans(Holder holder, long maxWork) {
     long returned = 0;
     long dropped = 0;
     Optional<Pop> next = held.newestOf(holder.session());
-    for (; next.isPresent() && keys.work() < mostWork; next = held.newestOf(holder.session())) {
+    for (; next.isPresent() && keys.work() < maxWork; next = held.newestOf(holder.session())) {
       Pop orphan = next.get();
       if (orphan.orphans() == Orphans.DROP) {
         held.remove(orphan);

@@ -19,13 +19,13 @@ final class TransactionReplies extends Reply.LazyItems {
   private static final int STEPS_PER_BYTE = 4;
 
   /** And at most so many in all, unless it only copies a string. */
-  private static final int MOST_STEPS_AGAIN = 150_000;
+  private static final int MAX_STEPS_AGAIN = 150_000;
 
   /** So the replies of a brief read take about a MiB. */
   private static final int BYTES_PER_STEP = 8;
 
   /** A multiple of the limit of steps. Only other slow reads wait for this work. */
-  private static final int MOST_WORK = 16;
+  private static final int MAX_WORK = 16;
 
   private final List<Query.Single> commands;
   private final Keyspace keys;
@@ -56,7 +56,7 @@ final class TransactionReplies extends Reply.LazyItems {
       long work = keys.work() - before;
       // The tables count neither a search, nor a key that an earlier command has read.
       keys.tables().spend(keys.prices().steps().call() + work + bytes / BYTES_PER_STEP);
-      boolean isBrief = work <= MOST_STEPS_AGAIN || reply instanceof Reply.Bulk;
+      boolean isBrief = work <= MAX_STEPS_AGAIN || reply instanceof Reply.Bulk;
       if (keys.isFrozen() && isBrief && work <= STEPS_PER_BYTE * bytes) {
         largestOther = Math.max(largestOther, bytes);
       } else {
@@ -68,7 +68,7 @@ final class TransactionReplies extends Reply.LazyItems {
             .error(keys.limits().maxReply())
             .reply(keys.dialect());
       }
-      if (keys.work() / MOST_WORK > keys.limits().maxSteps()) {
+      if (keys.work() / MAX_WORK > keys.limits().maxSteps()) {
         return RefusalCode.TRANSACTION_STEPS.error().reply(keys.dialect());
       }
     }

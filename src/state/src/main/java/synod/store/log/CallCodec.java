@@ -12,7 +12,7 @@ import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteSink;
 import synod.store.encoding.MalformedException;
 import synod.store.log.Command.CallLimits;
-import synod.store.log.Command.Room;
+import synod.store.log.Command.SpacePressure;
 import synod.store.log.Command.Transaction;
 import synod.store.log.Command.Transaction.Watched;
 
@@ -218,7 +218,7 @@ final class CallCodec {
         (flags & HAS_GRANT) != 0 ? Optional.of(grant(from, flags)) : Optional.empty());
   }
 
-  private static int flagOf(Room room) {
+  private static int flagOf(SpacePressure room) {
     return switch (room) {
       case FREE -> MAY_GROW;
       case RESERVE -> IN_RESERVE;
@@ -227,14 +227,14 @@ final class CallCodec {
     };
   }
 
-  private static Room roomOf(int flags) {
+  private static SpacePressure roomOf(int flags) {
     if ((flags & MAY_GROW) != 0) {
-      return Room.FREE;
+      return SpacePressure.FREE;
     }
     if ((flags & IN_RESERVE) != 0) {
-      return Room.RESERVE;
+      return SpacePressure.RESERVE;
     }
-    return (flags & OVERFULL) != 0 ? Room.OVERFULL : Room.FULL;
+    return (flags & OVERFULL) != 0 ? SpacePressure.OVERFULL : SpacePressure.FULL;
   }
 
   private static void encode(List<Bytes> arguments, ByteSink to) {

@@ -49,7 +49,7 @@ public sealed interface Command {
   record CallLimits(
       int maxKeyBytes,
       int maxValueBytes,
-      Room room,
+      SpacePressure room,
       Bytes user,
       int database,
       int databases,
@@ -60,18 +60,23 @@ public sealed interface Command {
 
     /** Limits without a grant. */
     public CallLimits(
-        int maxKeyBytes, int maxValueBytes, Room room, Bytes user, int database, int databases) {
+        int maxKeyBytes,
+        int maxValueBytes,
+        SpacePressure room,
+        Bytes user,
+        int database,
+        int databases) {
       this(maxKeyBytes, maxValueBytes, room, user, database, databases, Optional.empty());
     }
 
     /** Limits for database 0. */
-    public CallLimits(int maxKeyBytes, int maxValueBytes, Room room, Bytes user) {
+    public CallLimits(int maxKeyBytes, int maxValueBytes, SpacePressure room, Bytes user) {
       this(maxKeyBytes, maxValueBytes, room, user, 0, Databases.DEFAULT_COUNT);
     }
 
     /** Limits without a reserve. */
     public CallLimits(int maxKeyBytes, int maxValueBytes, boolean mayGrow, Bytes user) {
-      this(maxKeyBytes, maxValueBytes, mayGrow ? Room.FREE : Room.FULL, user);
+      this(maxKeyBytes, maxValueBytes, mayGrow ? SpacePressure.FREE : SpacePressure.FULL, user);
     }
 
     /** Limits for a user that may do everything. */
@@ -101,7 +106,7 @@ public sealed interface Command {
   }
 
   /** How short of memory or disk space a replica is. Each step refuses more than the one before. */
-  enum Room {
+  enum SpacePressure {
     /** All commands may add data. */
     FREE,
     /** Only a script or transaction that has begun with a removal may add data. */
@@ -112,7 +117,7 @@ public sealed interface Command {
     OVERFULL;
 
     /** The room of a state that takes so many bytes. Scripts alone cannot make it overfull. */
-    public static Room of(long used, long limit) {
+    public static SpacePressure of(long used, long limit) {
       long beyond = used - limit;
       if (beyond <= limit / 8) {
         return beyond <= 0 ? FREE : RESERVE;
@@ -121,7 +126,7 @@ public sealed interface Command {
     }
 
     /** The one that refuses more. */
-    public Room tighter(Room other) {
+    public SpacePressure tighter(SpacePressure other) {
       return compareTo(other) >= 0 ? this : other;
     }
   }

@@ -62,7 +62,7 @@ public final class StoredCapacities {
   }
 
   /** The members whose limit of memory holds for all; empty if no other has a higher one. */
-  public List<ReplicaId> leastMemory() {
+  public List<ReplicaId> minMemory() {
     List<ReplicaId> least =
         members.entrySet().stream()
             .filter(member -> member.getValue().maxMemory() == agreed.maxMemory())

@@ -11,7 +11,7 @@ public record LastTime(long micros, long at) {
   static final LastTime NONE = new LastTime(0, 0);
 
   /** If the time of day falls by more, this follows it at once. */
-  private static final long MOST_AHEAD = 10_000_000;
+  private static final long MAX_AHEAD = 10_000_000;
 
   /**
    * The next answer. Many commands have the same ms, and the time of day may fall when another
@@ -24,6 +24,6 @@ public record LastTime(long micros, long at) {
   public LastTime next(long now, long timeOfDay) {
     long real = 1000 * timeOfDay;
     long least = micros + 1 + 1000 * Math.max(0, now - at) / 2;
-    return new LastTime(micros - real > MOST_AHEAD ? real : Math.max(real, least), now);
+    return new LastTime(micros - real > MAX_AHEAD ? real : Math.max(real, least), now);
   }
 }

@@ -38,7 +38,7 @@ public final class MemoryBudget {
   private long lent;
 
   private long beforeCommand;
-  private long mostNeeded;
+  private long maxNeeded;
 
   /** The steps so far, paid or not. Some count twice, and they may differ between replicas. */
   private long steps;
@@ -137,8 +137,8 @@ public final class MemoryBudget {
   }
 
   /** The most that the slot has needed at any time, with what {@link Undo} kept. */
-  public long mostNeeded() {
-    return mostNeeded;
+  public long maxNeeded() {
+    return maxNeeded;
   }
 
   /** The bytes that one command may need, if it is alone in its slot. */
@@ -237,8 +237,8 @@ public final class MemoryBudget {
   /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
   void check(long undoBytes) {
     long all = needed() + lent + undoBytes;
-    if (all > mostNeeded) {
-      mostNeeded = all;
+    if (all > maxNeeded) {
+      maxNeeded = all;
     }
     if (all > room) {
       checkExcess(all);

@@ -63,16 +63,16 @@ public final class PagedBuffer {
   }
 
   /** A page that grows gets room to double, so that appending takes linear time. */
-  private byte[] ownPage(int number, int leastLength) {
+  private byte[] ownPage(int number, int minLength) {
     if (number >= pages.length) {
       int count = pages.length;
       pages = Arrays.copyOf(pages, Math.max(number + 1, 2 * count));
       Arrays.fill(pages, count, pages.length, LongValue.NO_PAGE);
     }
     byte[] page = pages[number];
-    boolean grows = page.length < leastLength;
+    boolean grows = page.length < minLength;
     if (grows || !own.get(number)) {
-      int length = grows ? Math.max(leastLength, Math.min(PAGE, 2 * page.length)) : page.length;
+      int length = grows ? Math.max(minLength, Math.min(PAGE, 2 * page.length)) : page.length;
       pages[number] = Arrays.copyOf(page, length);
       own.set(number);
     }

@@ -40,9 +40,9 @@ public final class SpaceDirectory {
   /**
    * The database that a space holds.
    *
-   * @param leastVersion that of the last {@code SWAPDB}: no key has a lower version or token
+   * @param minVersion that of the last {@code SWAPDB}: no key has a lower version or token
    */
-  public record Owner(int database, long leastVersion) {
+  public record Owner(int database, long minVersion) {
     /** The database was flushed, and later slots delete the keys. */
     public static final Owner NONE = new Owner(-1, 0);
 
@@ -175,7 +175,7 @@ public final class SpaceDirectory {
 
   public void assign(Space space, Owner owner) {
     ByteWriter value = new ByteWriter(2 * Long.BYTES);
-    value.putLong(owner.database()).putLong(owner.leastVersion());
+    value.putLong(owner.database()).putLong(owner.minVersion());
     records().put(key(OWNER, space.id()), value.done());
     if (!owner.equals(Owner.NONE)) {
       set(SPACE, owner.database(), space.id(), owner.database());

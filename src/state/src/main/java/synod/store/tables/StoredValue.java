@@ -94,7 +94,7 @@ public final class StoredValue {
     private static final int BYTES = 4 * Long.BYTES;
 
     /** A shorter record has no such fields, so it need not be decoded to find that out. */
-    private static final int LEAST_RECORD = HEADER + 1 + 2 * Long.BYTES + BYTES;
+    private static final int MIN_RECORD = HEADER + 1 + 2 * Long.BYTES + BYTES;
   }
 
   /** The places of the items of a list: see {@code StoredList}. */
@@ -347,7 +347,7 @@ public final class StoredValue {
 
   /** False if the value certainly has no fields that expire. */
   static boolean mayHaveFieldTimes(Bytes record) {
-    return record.size() >= FieldTimes.LEAST_RECORD && !isString(record);
+    return record.size() >= FieldTimes.MIN_RECORD && !isString(record);
   }
 
   /** Whether the value is a hash whose fields have all expired. */

@@ -40,8 +40,8 @@ public final class CacheFixture {
   private long number = 1;
   private long now = StateMachineFixture.NOW;
   int deferrals;
-  int mostEvictedInSlot;
-  long mostMemory;
+  int maxEvictedInSlot;
+  long peakMemory;
 
   public CacheFixture(long limit) {
     this(limit, Level.NEWEST);
@@ -65,7 +65,7 @@ public final class CacheFixture {
     this.machine = KvStateMachine.open(store);
     this.level = level;
     machine.follow(
-        new KvStateMachine.Follower() {
+        new KvStateMachine.ApplyListener() {
           @Override
           public boolean wantsNotifications() {
             return true;
@@ -77,7 +77,7 @@ public final class CacheFixture {
             events.changes().stream()
                 .filter(change -> change.event().equals("evicted"))
                 .forEach(evictions::add);
-            mostEvictedInSlot = Math.max(mostEvictedInSlot, evictions.size() - before);
+            maxEvictedInSlot = Math.max(maxEvictedInSlot, evictions.size() - before);
             events.notifications().stream()
                 .filter(notification -> notification.event().equals("evicted"))
                 .forEach(notifications::add);
@@ -188,7 +188,7 @@ public final class CacheFixture {
     Batch batch = new Batch(level, ++now, now, Bytes.of(payload.toByteArray()));
     log.add(batch);
     List<CommandResult> results = machine.apply(machine.applied() + 1, batch);
-    mostMemory = Math.max(mostMemory, footprint());
+    peakMemory = Math.max(peakMemory, footprint());
     return results;
   }
 

@@ -85,7 +85,7 @@ class EvictionTest {
     assertEquals(200, state.count(0, "page", 100) + state.count(2, "page:", 100));
     assertEquals(10_000 - state.evictions.size(), state.count(database, name, 10_000));
     assertEquals(state.evictions.size(), state.onlyCache().evicted());
-    assertTrue(state.mostMemory <= LIMIT + SLACK);
+    assertTrue(state.peakMemory <= LIMIT + SLACK);
     assertFull();
   }
 
@@ -220,14 +220,13 @@ class EvictionTest {
     state.limitTo(limit);
     state.addCache(1, "", 0);
     state.writeAll(1, "set # 1", 45_000);
-    state.mostEvictedInSlot = 0;
+    state.maxEvictedInSlot = 0;
 
     state.writeAll(0, "setrange job:# 35000 x", 100);
 
     assertTrue(state.deferrals > 0);
-    assertTrue(
-        state.mostEvictedInSlot < 2 * Quota.KEYS_OF_SLOT, () -> "" + state.mostEvictedInSlot);
-    assertTrue(state.mostMemory < limit + limit / 10, () -> state.mostMemory + " bytes");
+    assertTrue(state.maxEvictedInSlot < 2 * Quota.KEYS_OF_SLOT, () -> "" + state.maxEvictedInSlot);
+    assertTrue(state.peakMemory < limit + limit / 10, () -> state.peakMemory + " bytes");
   }
 
   @Test

@@ -81,7 +81,7 @@ class ChangeHistoryTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public void applied(SlotEvents events) {
                 heard.addAll(events.changes());

@@ -156,7 +156,7 @@ class CommandLimitsTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public void applied(SlotEvents events) {
                 assertEquals(changes.length, events.changes().size());

@@ -231,7 +231,7 @@ class FieldExpiryTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public boolean wantsNotifications() {
                 return true;

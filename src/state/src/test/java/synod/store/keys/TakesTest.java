@@ -50,7 +50,7 @@ class TakesTest {
     state
         .machine()
         .follow(
-            new KvStateMachine.Follower() {
+            new KvStateMachine.ApplyListener() {
               @Override
               public boolean wantsNotifications() {
                 return true;

@@ -33,7 +33,7 @@ class StagingChargesTest {
       for (int command = 0; command < 20; command++) {
         run(() -> change(table, random, keys), undo, random);
         hash = Hash64.mix(Hash64.mix(hash, undo.budget().staged()), undo.budget().growth());
-        hash = Hash64.mix(Hash64.mix(hash, undo.budget().mostNeeded()), table.work());
+        hash = Hash64.mix(Hash64.mix(hash, undo.budget().maxNeeded()), table.work());
       }
     }
     assertEquals(expected, hash);

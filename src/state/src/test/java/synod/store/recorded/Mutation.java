@@ -38,12 +38,12 @@ public final class Mutation {
     return reads;
   }
 
-  static void change(List<Integer> constants, Change how, long mostReads) {
+  static void change(List<Integer> constants, Change how, long maxReads) {
     reads = new long[reads.length];
     mutated = new boolean[reads.length];
     constants.forEach(constant -> mutated[constant] = true);
     change = how;
-    readsLeft = mostReads;
+    readsLeft = maxReads;
   }
 
   private static boolean isMutated(int constant) {

@@ -236,6 +236,6 @@ class LoggedTableTest {
           return level;
         });
 
-    assertEquals(bytes, own.budget().mostNeeded());
+    assertEquals(bytes, own.budget().maxNeeded());
   }
 }

@@ -25,7 +25,7 @@ final class SimulatedCluster {
           .with(Knob.HEAP, 512)
           .with(Knob.TICK, 50)
           .with(Knob.WINDOW, 8)
-          .with(Knob.PATIENCE, 75)
+          .with(Knob.TIMEOUT, 75)
           .with(Knob.BATCH_BYTES, 64 << 10)
           .with(Knob.PENDING_BYTES, 32 << 20)
           .with(Knob.WAITING_BYTES, 32 << 20)

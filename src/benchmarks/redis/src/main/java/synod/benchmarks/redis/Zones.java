@@ -21,13 +21,13 @@ import synod.benchmarks.Placement;
  */
 final class Zones implements Placement {
   private static final String SUBNET = "10.77.0.";
-  private static final int MOST_PACKETS = 65_536;
+  private static final int MAX_PACKETS = 65_536;
   private static final int IPV4_HEADER_BYTES = 20;
 
   private final Duration oneWay;
   private final List<ExecutorService> threads = new ArrayList<>();
   private final List<Tunnel> tunnels = new ArrayList<>();
-  private final BlockingQueue<Delayed> inFlight = new LinkedBlockingQueue<>(MOST_PACKETS);
+  private final BlockingQueue<Delayed> inFlight = new LinkedBlockingQueue<>(MAX_PACKETS);
 
   private record Delayed(long dueNanos, Runnable delivery) {}
 

@@ -35,7 +35,7 @@ import synod.tools.console.shell.Screen;
  * </ul>
  */
 final class EpochChange {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long PAUSE_MS = 100;
 
   private static final int QUESTION_TIMEOUT_MS = 3000;
@@ -48,17 +48,17 @@ final class EpochChange {
   private final ClusterClient client;
   private final Screen screen;
   private final List<String> request;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** The request with the epoch for which it was explained; empty before that. */
   private Optional<List<String>> explained = Optional.empty();
 
   EpochChange(ClusterClient client, Screen screen, List<String> request) {
-    this(client, screen, request, PATIENCE);
+    this(client, screen, request, TIMEOUT);
   }
 
-  EpochChange(ClusterClient client, Screen screen, List<String> request, Duration patience) {
-    this.patience = patience;
+  EpochChange(ClusterClient client, Screen screen, List<String> request, Duration timeout) {
+    this.timeout = timeout;
     this.client = client;
     this.screen = screen;
     this.request = List.copyOf(request);
@@ -155,7 +155,7 @@ final class EpochChange {
 
   private RespReply makeAt(Address replica, List<String> arguments) throws ConsoleCommand.Failed {
     client.forgetMembers();
-    Await await = new Await(patience, PAUSE_MS);
+    Await await = new Await(timeout, PAUSE_MS);
     RespReply first = sendWhileUnready(replica, arguments, await);
     // Version 0.1.0 takes no epoch, and says ERR also if the change may still come.
     if (first.is(ErrorCode.ERR) && arguments.contains(EPOCH) && await.pause()) {
@@ -169,7 +169,7 @@ final class EpochChange {
       throws ConsoleCommand.Failed {
     RespReply reply = sendOnce(replica, arguments);
     if (reply instanceof RespReply.Failure failure && failure.is(ErrorCode.TRYAGAIN)) {
-      screen.print("trying for up to " + patience.toSeconds() + " s: " + failure.detail());
+      screen.print("trying for up to " + timeout.toSeconds() + " s: " + failure.detail());
     }
     while (reply.is(ErrorCode.TRYAGAIN) && await.pause()) {
       reply = sendOnce(replica, arguments);

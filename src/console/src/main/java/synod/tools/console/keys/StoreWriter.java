@@ -18,7 +18,7 @@ import synod.tools.console.shell.ConsoleCommand;
  * repeated. State: the connection and its database, at first that of the console.
  */
 public final class StoreWriter implements CommandSender, AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long DELAY_MS = 300;
 
   /** Errors that pass: the store is overloaded, elects a leader, or does not know the outcome. */
@@ -26,17 +26,17 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
       List.of(ErrorCode.BUSY, ErrorCode.TRYAGAIN, ErrorCode.UNKNOWN, ErrorCode.LOADING);
 
   private final ClusterClient client;
-  private final Duration patience;
+  private final Duration timeout;
   private RespConnection connection;
   private int database;
 
   public StoreWriter(ClusterClient client) throws ConsoleCommand.Failed {
-    this(client, PATIENCE);
+    this(client, TIMEOUT);
   }
 
-  /** {@code patience}: how long it repeats commands that make no progress. */
-  public StoreWriter(ClusterClient client, Duration patience) throws ConsoleCommand.Failed {
-    this.patience = patience;
+  /** {@code timeout}: how long it repeats commands that make no progress. */
+  public StoreWriter(ClusterClient client, Duration timeout) throws ConsoleCommand.Failed {
+    this.timeout = timeout;
     this.client = client;
     this.database = client.database();
     this.connection = client.open(database);
@@ -81,7 +81,7 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
   public void callGroups(int size, List<List<String>> commands, Sink<List<RespReply>> replies)
       throws ConsoleCommand.Failed {
     int[] done = {0};
-    Await await = new Await(patience, DELAY_MS);
+    Await await = new Await(timeout, DELAY_MS);
     repeat(
         await,
         open -> {
@@ -111,7 +111,7 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
 
   /** Runs an exchange, and again on a new connection after each {@link IOException}. */
   public <T> T repeat(Exchange<T> exchange) throws ConsoleCommand.Failed {
-    return repeat(new Await(patience, DELAY_MS), exchange);
+    return repeat(new Await(timeout, DELAY_MS), exchange);
   }
 
   private <T> T repeat(Await await, Exchange<T> exchange) throws ConsoleCommand.Failed {

@@ -31,7 +31,7 @@ public final class BenchCommand {
   /** The store is warm when a load is no longer so much faster than the one before. */
   private static final double FASTER = 1.1;
 
-  private static final int MOST_LOADS = 12;
+  private static final int MAX_LOADS = 12;
 
   private static final int VALUE_BYTES = 100;
   private static final int MANY = 64;
@@ -138,7 +138,7 @@ public final class BenchCommand {
   private void warmUp(LoadPlan plan) throws InterruptedException {
     double before = 0;
     double now = 1;
-    for (int load = 0; load < MOST_LOADS && now > FASTER * before; load++) {
+    for (int load = 0; load < MAX_LOADS && now > FASTER * before; load++) {
       before = now;
       now = measure(plan).total().rate();
       screen.print(String.format(Locale.ROOT, "warm-up: %s: %.0f ops/s", plan, now));

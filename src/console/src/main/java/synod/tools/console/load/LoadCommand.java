@@ -200,7 +200,7 @@ public final class LoadCommand {
   public static final class Keys {
     private static final int MAX_PER_REQUEST = 200;
     private static final int MAX_REQUEST_BYTES = 256 << 10;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final ClusterClient client;
     private final LoadPlan plan;
@@ -213,7 +213,7 @@ public final class LoadCommand {
     void put() throws ConsoleCommand.Failed {
       String value = "x".repeat(plan.valueBytes());
       int step = Math.max(1, Math.min(MAX_PER_REQUEST, MAX_REQUEST_BYTES / plan.valueBytes()));
-      try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
+      try (StoreWriter store = new StoreWriter(client, TIMEOUT)) {
         for (int from = 0; from < plan.keys(); from += step) {
           List<String> arguments = new ArrayList<>(List.of("MSET"));
           for (String name : names(from, Math.min(plan.keys(), from + step))) {
@@ -226,7 +226,7 @@ public final class LoadCommand {
 
     /** Removes all possible keys, also those of an earlier load that was killed. */
     public void remove() throws ConsoleCommand.Failed {
-      try (StoreWriter store = new StoreWriter(client, PATIENCE)) {
+      try (StoreWriter store = new StoreWriter(client, TIMEOUT)) {
         for (int from = 0; from < LoadPlan.MAX_KEYS; from += MAX_PER_REQUEST) {
           store.delete(names(from, Math.min(LoadPlan.MAX_KEYS, from + MAX_PER_REQUEST)));
         }

@@ -35,7 +35,7 @@ public final class ClusterClient {
       "no replica answers; '" + LAUNCHER + " start' starts them";
 
   /** For a replica that no other one can stand in for. It may be busy, or have just started. */
-  private static final int PATIENT_PING_TIMEOUT_MS = 3000;
+  private static final int LONG_PING_TIMEOUT_MS = 3000;
 
   /** The argument that stands for the id of the replica that leads. */
   public static final String LEADER = "leader";
@@ -170,7 +170,7 @@ public final class ClusterClient {
   /** Asks all members, because a single one may still name a leader that was deposed. */
   private int leader() throws ConsoleCommand.Failed {
     if (leader.isEmpty()) {
-      Map<Integer, ReplicaStatus> statuses = Poll.status(replicas(), PATIENT_PING_TIMEOUT_MS);
+      Map<Integer, ReplicaStatus> statuses = Poll.status(replicas(), LONG_PING_TIMEOUT_MS);
       Set<Integer> withoutRoute =
           replicas.stream()
               .filter(one -> !one.hasRoute())
@@ -367,7 +367,7 @@ public final class ClusterClient {
    */
   public RespReply callWithoutTimeout(Address replica, String... arguments)
       throws ConsoleCommand.Failed {
-    try (RespConnection connection = new RespConnection(replica, PATIENT_PING_TIMEOUT_MS)) {
+    try (RespConnection connection = new RespConnection(replica, LONG_PING_TIMEOUT_MS)) {
       checked(connection.call(List.of("PING")));
       connection.setTimeout(0);
       return checked(connection.call(List.of(arguments)));

@@ -20,7 +20,7 @@ public final class MemberSurvey {
   private static final int GIVEN_TIMEOUT_MS = 3000;
 
   /** Each pass follows the members of a later epoch, or tries the next address of a member. */
-  private static final int MOST_PASSES = 10;
+  private static final int MAX_PASSES = 10;
 
   private final Map<Address, ReplicaFields> answers = new LinkedHashMap<>();
   private final Set<Address> asked = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ public final class MemberSurvey {
   static MemberSurvey take(List<Address> known, Routes routes) {
     MemberSurvey survey = new MemberSurvey(known, routes);
     survey.ask(routes.areGiven() ? routes.configured() : known);
-    for (int pass = 1; pass < MOST_PASSES; pass++) {
+    for (int pass = 1; pass < MAX_PASSES; pass++) {
       survey.ask(survey.answers.isEmpty() && pass == 1 ? routes.configured() : survey.members);
     }
     return survey;

@@ -34,7 +34,7 @@ final class EventStreamTest {
 
       stream.close();
 
-      assertTrue(stream.ended().await(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(stream.ended().await(Waits.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
       assertEquals(List.of(), List.copyOf(events));
     }
   }
@@ -60,7 +60,7 @@ final class EventStreamTest {
                   arrived.countDown();
                 })) {
       assertEquals(1, stream.connected());
-      assertTrue(arrived.await(Waits.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(arrived.await(Waits.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     }
     assertEquals(EventText.happened(crash), read.remove());
   }

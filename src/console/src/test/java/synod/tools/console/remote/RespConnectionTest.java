@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.tools.console.FakeReplica;
 
 final class RespConnectionTest {
-  private static final int PATIENCE_MS = 10_000;
+  private static final int TIMEOUT_MS = 10_000;
 
   private static RespReply answered(String wire) throws IOException {
     try (FakeReplica replica = new FakeReplica(arguments -> wire);
-        RespConnection connection = new RespConnection(replica.address(1), PATIENCE_MS)) {
+        RespConnection connection = new RespConnection(replica.address(1), TIMEOUT_MS)) {
       return connection.call(List.of("ASK"));
     }
   }
@@ -38,7 +38,7 @@ final class RespConnectionTest {
   @Test
   void sendsWordsByteForByte() throws IOException {
     try (FakeReplica replica = new FakeReplica(arguments -> "+OK\r\n");
-        RespConnection connection = new RespConnection(replica.address(1), PATIENCE_MS)) {
+        RespConnection connection = new RespConnection(replica.address(1), TIMEOUT_MS)) {
       connection.call(List.of("SET", "a b", "\u0000\r\n\u00ff"));
 
       assertEquals(List.of(List.of("SET", "a b", "\u0000\r\n\u00ff")), replica.requests());

@@ -23,7 +23,7 @@ import synod.tools.offline.backups.Match.Effect;
  * has changed, so a command that was refused, undone or repeated is no match. State: the commands
  * and changes of the present slot.
  */
-final class SlotMatcher implements KvStateMachine.Follower {
+final class SlotMatcher implements KvStateMachine.ApplyListener {
   private final SearchQuery query;
   private final CallTrace trace = new CallTrace();
   private final SelectedKeys keys;

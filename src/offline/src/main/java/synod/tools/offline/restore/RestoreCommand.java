@@ -122,7 +122,7 @@ public final class RestoreCommand {
   private long roomForKeys() {
     long heap = around.heap().applyAsLong(owners.size());
     long limit =
-        Math.min(settings.live().maxMemory().bytes(heap), LiveSettings.Memory.MOST.bytes(heap));
+        Math.min(settings.live().maxMemory().bytes(heap), LiveSettings.Memory.MAX.bytes(heap));
     return Math.max(HeapPlan.fullState(heap), limit);
   }
 

@@ -32,7 +32,7 @@ import synod.paxos.ReplicaId;
  *       Message.Opinion}). Each such set meets each set of {@code n / 2}, so one of them would know
  *       of a later incarnation. It also votes at once when all others trust it.
  *   <li>When only {@code n / 2} others trust it, nothing is proven. It then votes only after it has
- *       asked {@link #PATIENCE} times without an objection. A doubt restarts the count.
+ *       asked {@link #TIMEOUT} times without an objection. A doubt restarts the count.
  *   <li>A replica that votes still asks those that have not answered. An objection that arrives
  *       late puts it into quarantine.
  *   <li>A disk that has lost something forgets which incarnations it has met, since it may have
@@ -60,7 +60,7 @@ import synod.paxos.ReplicaId;
  */
 final class AcceptorAdmission {
   /** So many times a disk asks, and waits, before it votes without the missing answers. */
-  static final int PATIENCE = 8;
+  static final int TIMEOUT = 8;
 
   private final JournalView journal;
   private final AdmittedAcceptor.Settings settings;
@@ -104,7 +104,7 @@ final class AcceptorAdmission {
   /** A disk that was just found to be new has waited already. */
   private void begin(Kind kind, Outbox out) {
     boolean wasFresh = askedAs.equals(Optional.of(Kind.FRESH)) && kind == Kind.RETURNING;
-    patience = wasFresh ? patience : PATIENCE;
+    patience = wasFresh ? patience : TIMEOUT;
     askedAs = Optional.of(kind);
     if (journal.diskStatus().isBounded()) {
       out.forgetMet();
@@ -153,7 +153,7 @@ final class AcceptorAdmission {
     opinions.put(from, met.opinion());
     switch (met.opinion()) {
       case OBJECTS -> objected(kind, out);
-      case DOUBTS -> patience = PATIENCE;
+      case DOUBTS -> patience = TIMEOUT;
       case ABSTAINS, TRUSTS, VOUCHES -> conclude(kind, false, out);
     }
   }

@@ -33,7 +33,7 @@ import synod.paxos.acceptor.admission.StateComparison.Divergence;
  */
 public final class StartingState {
   /** Several pings, each of which repeats the question. */
-  static final long PATIENCE_MS = 3_000;
+  static final long TIMEOUT_MS = 3_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -78,7 +78,7 @@ public final class StartingState {
   public boolean hear(Envelope<?> envelope, long now) {
     if (!hasWaited) {
       firstHeard = Math.min(firstHeard, now);
-      hasWaited = now - firstHeard >= PATIENCE_MS;
+      hasWaited = now - firstHeard >= TIMEOUT_MS;
     }
     Message message = envelope.message();
     if (message instanceof Message.CheckedPing ping && ping.slot() < slot && outranks(envelope)) {

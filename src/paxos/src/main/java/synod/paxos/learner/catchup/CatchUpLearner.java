@@ -29,7 +29,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   static final int MANY_WINDOWS = 64;
 
   /** The log waits this many times {@code fetchMs} for a peer that has been silent. */
-  private static final int PATIENCE = 60;
+  private static final int TIMEOUT = 60;
 
   /** An answer of a peer that is ahead counts as lost after this part of {@code fetchMs}. */
   private static final int ANSWERS_PER_FETCH = 4;
@@ -235,7 +235,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   private long patientUntil() {
-    return now + PATIENCE * settings.fetchMs();
+    return now + TIMEOUT * settings.fetchMs();
   }
 
   // ---------------------------------------------------------------- progress

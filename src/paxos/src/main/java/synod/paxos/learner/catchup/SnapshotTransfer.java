@@ -34,7 +34,7 @@ final class SnapshotTransfer {
   private static final int PERIODS_PER_FETCH = 10;
 
   /** After so many unanswered requests per replica, another snapshot will do as well. */
-  private static final int PATIENCE = 3;
+  private static final int TIMEOUT = 3;
 
   /**
    * If no snapshot comes of a request to make one, it is repeated after this many times {@code
@@ -233,10 +233,10 @@ final class SnapshotTransfer {
     lastPiece = now;
     // Only the silent sender has it: another snapshot is here sooner than that replica.
     boolean isLost = !lacking.isEmpty() && lacking.size() >= peers.size() - 2;
-    if (unanswered > (isLost ? PATIENCE : PATIENCE * peers.size())) {
+    if (unanswered > (isLost ? TIMEOUT : TIMEOUT * peers.size())) {
       abandon(out);
     } else {
-      ask(source.filter(s -> unanswered < PATIENCE).orElseGet(() -> peers.next(out.self())), out);
+      ask(source.filter(s -> unanswered < TIMEOUT).orElseGet(() -> peers.next(out.self())), out);
     }
   }
 

@@ -66,7 +66,7 @@ class AcceptorAdmissionTest {
 
   /** So many asks, and the patience with them, are over. */
   private void passAll() {
-    asks(AcceptorAdmission.PATIENCE);
+    asks(AcceptorAdmission.TIMEOUT);
   }
 
   private void asks(int times) {
@@ -138,7 +138,7 @@ class AcceptorAdmissionTest {
     met(2, Kind.FRESH, Opinion.TRUSTS);
     met(3, Kind.FRESH, Opinion.TRUSTS);
     met(4, Kind.FRESH, Opinion.TRUSTS);
-    asks(AcceptorAdmission.PATIENCE - 1);
+    asks(AcceptorAdmission.TIMEOUT - 1);
     Kind early = status();
     asks(1);
 
@@ -167,7 +167,7 @@ class AcceptorAdmissionTest {
     met(3, Kind.FRESH, Opinion.OBJECTS);
     met(4, Kind.FRESH, Opinion.TRUSTS);
     met(5, Kind.FRESH, Opinion.TRUSTS);
-    asks(3 * AcceptorAdmission.PATIENCE);
+    asks(3 * AcceptorAdmission.TIMEOUT);
     assertEquals(Kind.FRESH, status());
     assertFalse(promises());
 
@@ -272,7 +272,7 @@ class AcceptorAdmissionTest {
     met(2, Kind.RETURNING, Opinion.TRUSTS);
     met(4, Kind.RETURNING, Opinion.VOUCHES);
 
-    asks(AcceptorAdmission.PATIENCE - 1);
+    asks(AcceptorAdmission.TIMEOUT - 1);
     Kind early = status();
     asks(1);
 
@@ -311,10 +311,10 @@ class AcceptorAdmissionTest {
     given(OLD, Kind.RETURNING);
     met(2, Kind.RETURNING, Opinion.TRUSTS);
     met(4, Kind.RETURNING, Opinion.TRUSTS);
-    asks(AcceptorAdmission.PATIENCE - 1);
+    asks(AcceptorAdmission.TIMEOUT - 1);
 
     met(3, Kind.RETURNING, Opinion.DOUBTS);
-    asks(AcceptorAdmission.PATIENCE);
+    asks(AcceptorAdmission.TIMEOUT);
     Kind early = status();
     asks(1);
 

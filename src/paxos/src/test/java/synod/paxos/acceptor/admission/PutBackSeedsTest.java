@@ -41,7 +41,7 @@ class PutBackSeedsTest {
       new AdmittedAcceptor.Settings(Probe.replicas(5), Quorums.majority(5), 100);
   private static final int SEEDS = 500;
   private static final int STEPS = 100;
-  private static final int MOST_DISKS = 4;
+  private static final int MAX_DISKS = 4;
 
   private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -173,7 +173,7 @@ class PutBackSeedsTest {
     /** With these alone, until there is nothing to say, or until a crash. */
     private void talk(List<ReplicaId> reachable) {
       int most = chance.nextInt(3) == 0 ? chance.nextInt(12) : Integer.MAX_VALUE;
-      int rounds = chance.nextInt(4) == 0 ? 2 * AcceptorAdmission.PATIENCE : 5;
+      int rounds = chance.nextInt(4) == 0 ? 2 * AcceptorAdmission.TIMEOUT : 5;
       for (int round = 0; round < rounds; round++) {
         now += 100;
         int next = sent.size();
@@ -295,7 +295,7 @@ class PutBackSeedsTest {
       } else {
         disk = wiped();
       }
-      while (disks.size() > MOST_DISKS) {
+      while (disks.size() > MAX_DISKS) {
         disks.remove(0);
       }
       restart();

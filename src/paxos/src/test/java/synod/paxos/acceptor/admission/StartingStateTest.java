@@ -3,7 +3,7 @@ package synod.paxos.acceptor.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static synod.paxos.acceptor.admission.StartingState.PATIENCE_MS;
+import static synod.paxos.acceptor.admission.StartingState.TIMEOUT_MS;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -104,10 +104,10 @@ class StartingStateTest implements StartingState.Host {
   void withoutALeaderAVoterGivesItsSlotsAfterAWhile() {
     Envelope<?> hint = new Envelope<>(ONE, TWO, new Message.Chosen(Ballot.NONE, 10));
     assertFalse(gives(1, 100));
-    assertFalse(gives(1, 99 + PATIENCE_MS));
+    assertFalse(gives(1, 99 + TIMEOUT_MS));
     assertFalse(start.maySend(hint));
 
-    assertTrue(gives(1, 100 + PATIENCE_MS));
+    assertTrue(gives(1, 100 + TIMEOUT_MS));
     assertTrue(start.maySend(hint));
   }
 
@@ -115,11 +115,11 @@ class StartingStateTest implements StartingState.Host {
   void aDiskThatMayNotVoteGivesItsSlotsOnlyToAnEarlierEpoch() {
     disk = Kind.RETURNING;
     assertTrue(gives(11, 0));
-    assertFalse(gives(10, PATIENCE_MS));
+    assertFalse(gives(10, TIMEOUT_MS));
 
     epoch = new Epoch(1, 5, FIRST.level(), FIRST.mark(), FIRST.members(), FIRST.quorums());
 
-    assertTrue(gives(10, PATIENCE_MS));
+    assertTrue(gives(10, TIMEOUT_MS));
   }
 
   private static Envelope<?> ofALaterEpoch(Message message) {

@@ -18,7 +18,7 @@ import synod.paxos.learner.Learner.Settings.Retain;
 
 /** A learner truncates the log, but keeps the slots after a snapshot that a peer receives. */
 class LogForPeersTest {
-  private static final long PATIENCE = 6_000;
+  private static final long TIMEOUT = 6_000;
 
   private final Probe probe = new Probe(1);
   private final RecordingMachine machine = new RecordingMachine((slot, batch) -> {});
@@ -80,8 +80,8 @@ class LogForPeersTest {
     givenAPeerThatTakesAState();
 
     assertEquals(20, truncatedAt(1_010));
-    assertEquals(20, truncatedAt(1_000 + PATIENCE - 1));
-    assertEquals(30, truncatedAt(1_000 + PATIENCE));
+    assertEquals(20, truncatedAt(1_000 + TIMEOUT - 1));
+    assertEquals(30, truncatedAt(1_000 + TIMEOUT));
   }
 
   @Test
@@ -90,8 +90,8 @@ class LogForPeersTest {
     learner.tick(3_000, probe.outbox());
     probe.tell(learner, 3, new Message.FetchSnapshot(offered, 0));
 
-    assertEquals(20, truncatedAt(3_000 + PATIENCE - 1));
-    assertEquals(30, truncatedAt(3_000 + PATIENCE));
+    assertEquals(20, truncatedAt(3_000 + TIMEOUT - 1));
+    assertEquals(30, truncatedAt(3_000 + TIMEOUT));
   }
 
   @Test

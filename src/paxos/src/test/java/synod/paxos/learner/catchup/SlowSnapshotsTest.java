@@ -33,7 +33,7 @@ class SlowSnapshotsTest {
   private static final int MANY = 1_000;
 
   /** The steps after which a replica that was not heard is given up. */
-  private static final int PATIENCE = 60;
+  private static final int TIMEOUT = 60;
 
   private static final Batch SMALL = Probe.batch("x");
   private static final Learner.Settings SETTINGS =
@@ -141,14 +141,14 @@ class SlowSnapshotsTest {
   @ValueSource(booleans = {false, true})
   void howeverLongItIsChecked(boolean restarts) {
     away.machine.snapshots().checkForEver();
-    for (int i = 0; i < 2 * PATIENCE; i++) {
+    for (int i = 0; i < 2 * TIMEOUT; i++) {
       step();
       exchange(away);
     }
     if (restarts) {
       away.restart();
     }
-    for (int i = 0; i < 2 * PATIENCE; i++) {
+    for (int i = 0; i < 2 * TIMEOUT; i++) {
       step();
       exchange(away);
     }
@@ -198,7 +198,7 @@ class SlowSnapshotsTest {
     exchange(away);
     long before = sender.probe.journal().truncated();
 
-    for (int i = 1; i < PATIENCE; i++) {
+    for (int i = 1; i < TIMEOUT; i++) {
       step();
     }
     assertEquals(before, sender.probe.journal().truncated());

@@ -71,7 +71,7 @@ public final class LivenessCheck {
   private static final long IDLE = 1_500_000;
 
   /** A replica keeps up if it has applied all that any other had applied so long ago. */
-  private static final long MOST_LAG = 200_000;
+  private static final long MAX_LAG = 200_000;
 
   /** With such disks, a crowd may bring more commands than the replicas can ever take. */
   private static final long SLOW_SYNC = 30_000;
@@ -198,7 +198,7 @@ public final class LivenessCheck {
     long now = world.timeline().now();
     highest.put(now, slots.getMax());
     // Replicas outside the quorum receive slots in bursts, so under load they may never be level.
-    var earlier = highest.floorEntry(now - MOST_LAG);
+    var earlier = highest.floorEntry(now - MAX_LAG);
     boolean keepUp = earlier != null && slots.getMin() >= earlier.getValue();
     return alive.stream().map(SimulatedReplica::leader).distinct().count() == 1
         && (keepUp || slots.getMax() - slots.getMin() <= 2)

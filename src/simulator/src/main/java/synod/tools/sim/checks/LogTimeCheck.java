@@ -62,7 +62,7 @@ public final class LogTimeCheck implements Observer {
   /**
    * How far the time of the log was ahead of the fastest clock, at the slot where that was least.
    */
-  private long leastAhead = Long.MAX_VALUE / 2;
+  private long minAhead = Long.MAX_VALUE / 2;
 
   private long strays;
 
@@ -136,11 +136,11 @@ public final class LogTimeCheck implements Observer {
     boolean isStray = !counts && slot > own;
     lastOfRun = counts ? Optional.of(stamp) : Optional.empty();
     strays += isStray ? 1 : 0;
-    leastAhead += isStray && !hasRuns ? step : 0;
+    minAhead += isStray && !hasRuns ? step : 0;
     if (counts || !stamp.batch().noOp()) {
-      leastAhead = Math.min(leastAhead, time - stamp.fastest());
+      minAhead = Math.min(minAhead, time - stamp.fastest());
     }
-    long early = time - fastest() - leastAhead;
+    long early = time - fastest() - minAhead;
     Invariant.check(early <= ROUNDING, "I18: slot %s ends keys %s ms too soon", slot, early);
     if (counts) {
       long due = before.map(last -> stamp.clock() - last.clock()).orElse(stamp.sinceApplied());

@@ -26,13 +26,13 @@ import synod.tools.sim.world.World;
  *
  * <p>There is one excuse. The disk of a replica may be an older copy of itself, and all replicas
  * that met its later incarnation may be out of reach. It may vote then, if it has asked each of
- * them {@link #LEAST_QUESTIONS} times and {@code n / 2} other voters have met its new incarnation.
+ * them {@link #MIN_QUESTIONS} times and {@code n / 2} other voters have met its new incarnation.
  * From then on the cluster may lose commands, and the run proves nothing more, except that the
  * first objection must stop the replica. The run ends when the copy is recognised. Who was the only
  * voter when the copy was made has nobody to ask.
  */
 public final class VoterCheck implements Observer {
-  private static final int LEAST_QUESTIONS = 8;
+  private static final int MIN_QUESTIONS = 8;
 
   /** Ends the run: an old copy of a disk has voted, was excused, and is recognised now. */
   public static final class Excused extends Error {
@@ -202,7 +202,7 @@ public final class VoterCheck implements Observer {
           excused.contains(at.self())
               || !isVoter(other)
               || !other.hasMetLaterLife(at)
-              || questions.getOrDefault(other.self(), 0) >= LEAST_QUESTIONS,
+              || questions.getOrDefault(other.self(), 0) >= MIN_QUESTIONS,
           "I16: %s votes on an old copy, and has not waited for %s",
           at,
           other);

@@ -11,18 +11,18 @@ import java.util.stream.IntStream;
 final class KeyRange {
   private final int lowest;
   private final int size;
-  private final int mostUnknown;
+  private final int maxUnknown;
   private int unknown;
 
-  KeyRange(int lowest, int size, int mostUnknown) {
+  KeyRange(int lowest, int size, int maxUnknown) {
     this.lowest = lowest;
     this.size = size;
-    this.mostUnknown = mostUnknown;
+    this.maxUnknown = maxUnknown;
   }
 
   /** The first of the keys in use. */
   int first() {
-    return lowest + unknown / mostUnknown * size;
+    return lowest + unknown / maxUnknown * size;
   }
 
   int size() {

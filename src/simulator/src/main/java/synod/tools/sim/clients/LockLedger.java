@@ -56,9 +56,9 @@ final class LockLedger implements Observer {
     private long queuedAt;
 
     /** By the time of the log: it lasts at least and at most so long. */
-    private long leastUntil = Long.MIN_VALUE;
+    private long minUntil = Long.MIN_VALUE;
 
-    private long mostUntil;
+    private long maxUntil;
     private long askedAt;
     private long token;
     private boolean isAsking;
@@ -91,9 +91,9 @@ final class LockLedger implements Observer {
       isAsking = false;
       hasUnknownOutcome |= Replies.isUnknown(reply);
       if (reply instanceof Reply.Int || reply instanceof Reply.Array) {
-        queuedAt = leastUntil < time ? timeline.now() : queuedAt;
-        leastUntil = askedAt + ms;
-        mostUntil = time + ms;
+        queuedAt = minUntil < time ? timeline.now() : queuedAt;
+        minUntil = askedAt + ms;
+        maxUntil = time + ms;
       }
       if (reply instanceof Reply.Int given) {
         granted(given.value());
@@ -125,14 +125,14 @@ final class LockLedger implements Observer {
     private void checkAsHolder() {
       Invariant.check(!hasLeft, "I41: %s has left, and has the lock", owner);
       Invariant.check(
-          time <= mostUntil || !isKnown(),
+          time <= maxUntil || !isKnown(),
           "I41: %s has the lock %s ms too long",
           owner,
-          time - mostUntil);
+          time - maxUntil);
     }
 
     private void checkPromise(Optional<Holder> holder) {
-      if (isLeaving || leastUntil < time) {
+      if (isLeaving || minUntil < time) {
         return;
       }
       boolean isKept =
@@ -146,7 +146,7 @@ final class LockLedger implements Observer {
           "I41: %s %s for %s ms more, and the lock is %s",
           owner,
           holds() ? "has the token " + token : "waits",
-          leastUntil - time,
+          minUntil - time,
           holder.map(Holder::toString).orElse("free"));
     }
   }

@@ -21,7 +21,7 @@ final class PipeliningClient {
   private static final int DEPTH = 8;
 
   /** So many of them may be writes. Each unknown outcome doubles the work of the checker. */
-  private static final int MOST_WRITES = 3;
+  private static final int MAX_WRITES = 3;
 
   /** The longest pause between two pipelines, in microseconds: usually, and in a burst. */
   private static final long PAUSE = 400_000;
@@ -103,7 +103,7 @@ final class PipeliningClient {
     SimulatedRequest request;
     do {
       request = SimulatedRequest.any(random, firstKey, clients.pipelinedKeys().size(), mark);
-    } while (writes >= MOST_WRITES && request.writes());
+    } while (writes >= MAX_WRITES && request.writes());
     return request;
   }
 

@@ -17,7 +17,7 @@ import synod.tools.sim.world.World;
  * that was led to another replica while no leader was known.
  */
 final class SentinelClients implements Listeners.Listener {
-  private static final int MOST = 2;
+  private static final int MAX = 2;
 
   private final ClientNetwork network;
   private final World world;
@@ -78,7 +78,7 @@ final class SentinelClients implements Listeners.Listener {
   @Override
   public void act() {
     followers.removeIf(one -> !one.connection.isOpen());
-    if (followers.size() < MOST) {
+    if (followers.size() < MAX) {
       world.anyAlive(random).ifPresent(at -> followers.add(follow(at)));
     } else if (random.nextInt(10) == 0) {
       world

@@ -24,7 +24,7 @@ import synod.tools.sim.world.World;
  * command under the same number. A client without a session may ask for the outcome.
  */
 final class SimulatedClient {
-  private static final int MOST_ATTEMPTS = 6;
+  private static final int MAX_ATTEMPTS = 6;
   private static final long TIMEOUT = 5_000_000;
   private static final Pattern UNKNOWN = Pattern.compile("UNKNOWN session=(\\d+) number=(\\d+) .*");
 
@@ -179,7 +179,7 @@ final class SimulatedClient {
 
   private void again(Pending one) {
     boolean canRepeat = one.isNumbered || !one.mayTakeEffect;
-    if (canRepeat && one.attempts < MOST_ATTEMPTS) {
+    if (canRepeat && one.attempts < MAX_ATTEMPTS) {
       world.timeline().in(1_000 + random.nextLong(200_000), () -> attempt(one));
     } else {
       giveUp(one);

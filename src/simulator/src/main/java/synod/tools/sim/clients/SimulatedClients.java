@@ -22,7 +22,7 @@ public final class SimulatedClients {
   static final String MARK = "|";
 
   /** See {@link KeyRange}. */
-  private static final int MOST_UNKNOWN = 8;
+  private static final int MAX_UNKNOWN = 8;
 
   /** Pipelines have keys of their own, since the checker has to search all of these together. */
   private static final int FIRST_PIPELINED_KEY = 10_000;
@@ -51,7 +51,7 @@ public final class SimulatedClients {
     this.network = network;
     this.world = network.world();
     this.slotOrder = slotOrder;
-    this.keys = new KeyRange(0, world.settings().number(Knob.KEYS), MOST_UNKNOWN);
+    this.keys = new KeyRange(0, world.settings().number(Knob.KEYS), MAX_UNKNOWN);
     for (int i = 1; i <= world.settings().number(Knob.CLIENTS); i++) {
       clients.add(new SimulatedClient("c" + i, this, random.split()));
     }

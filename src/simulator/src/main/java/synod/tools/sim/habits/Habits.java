@@ -19,7 +19,7 @@ import synod.tools.sim.world.World;
  */
 public final class Habits {
   /** The keys of an interrupted habit may stay, and must leave room for those of the others. */
-  private static final int MOST_DURING_FAULTS = 3;
+  private static final int MAX_DURING_FAULTS = 3;
 
   private static final List<Habit> ALL = List.of(Habit.values());
 
@@ -42,7 +42,7 @@ public final class Habits {
       return;
     }
     Timeline timeline = world.timeline();
-    int count = world.settings().is(Knob.HABITS) ? MOST_DURING_FAULTS : 0;
+    int count = world.settings().is(Knob.HABITS) ? MAX_DURING_FAULTS : 0;
     for (int left = count; left > 0 && timeline.now() < end; left--) {
       timeline.run(timeline.now() + random.nextLong((end - timeline.now()) / left + 1));
       Habit habit =

@@ -102,7 +102,7 @@ public final class OrdinaryDay implements Observer {
       process
           .service()
           .followStore(
-              new KvStateMachine.Follower() {
+              new KvStateMachine.ApplyListener() {
                 @Override
                 public void works(boolean isFirst) {
                   process.loop().work(slowMicros);

@@ -17,7 +17,7 @@ import synod.tools.sim.world.World;
 /** The connections, keys and choices of one run of a habit. */
 final class Program implements AutoCloseable {
   /** In microseconds: the longest wait for one reply. */
-  private static final long PATIENCE = 5_000_000;
+  private static final long TIMEOUT = 5_000_000;
 
   /** The most bytes that a habit stores or sends in one step, if the plan has room for more. */
   private static final int LARGEST_VOLUME = 600_000;
@@ -117,7 +117,7 @@ final class Program implements AutoCloseable {
 
   /** {@code what} names the condition for an error. */
   void await(BooleanSupplier condition, Supplier<String> what) {
-    if (!world.timeline().runUntil(condition, Math.min(end, world.timeline().now() + PATIENCE))) {
+    if (!world.timeline().runUntil(condition, Math.min(end, world.timeline().now() + TIMEOUT))) {
       throw new Interrupted("waits in vain for " + what.get());
     }
   }

@@ -28,8 +28,8 @@ import synod.tools.sim.world.SimulatedProcess;
 @SuppressWarnings("FutureReturnValueIgnored") // the server hears of each failure by an event
 final class SimulatedSocket extends AbstractChannel implements DuplexChannel, TcpState.Source {
   private static final ChannelMetadata METADATA = new ChannelMetadata(false);
-  private static final int MOST_BYTES_PER_READ = 32 << 10;
-  private static final int MOST_READS_PER_PASS = 16;
+  private static final int MAX_BYTES_PER_READ = 32 << 10;
+  private static final int MAX_READS_PER_PASS = 16;
   private static final int CLIENT_PORT = 40_000;
   private static final SocketAddress CLIENT = address(100, CLIENT_PORT);
 
@@ -117,8 +117,8 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
       close();
       return;
     }
-    for (int i = 0; i < MOST_READS_PER_PASS && hasInput() && wire.inbound.isReadable(); i++) {
-      int length = Math.min(MOST_BYTES_PER_READ, wire.inbound.readableBytes());
+    for (int i = 0; i < MAX_READS_PER_PASS && hasInput() && wire.inbound.isReadable(); i++) {
+      int length = Math.min(MAX_BYTES_PER_READ, wire.inbound.readableBytes());
       ByteBuf bytes = alloc().buffer(length).writeBytes(wire.inbound, length);
       wire.serverHasRead();
       pipeline().fireChannelRead(bytes);

@@ -23,7 +23,7 @@ import synod.tools.sim.world.World;
  */
 public final class Wire {
   /** Tiny segments would make the run of a large request too long. */
-  private static final int MOST_SEGMENTS_PER_WINDOW = 16;
+  private static final int MAX_SEGMENTS_PER_WINDOW = 16;
 
   /** In microseconds: the time of a keep-alive probe of a worker. */
   private static final long PROBE = 1_000_000;
@@ -158,7 +158,7 @@ public final class Wire {
   }
 
   private int segment(int ready) {
-    int most = Math.max(line.segment(), ready / MOST_SEGMENTS_PER_WINDOW);
+    int most = Math.max(line.segment(), ready / MAX_SEGMENTS_PER_WINDOW);
     return ready <= most ? ready : most / 2 + 1 + random.nextInt(most / 2);
   }
 

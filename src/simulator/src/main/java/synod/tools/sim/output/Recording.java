@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import synod.diagnostics.Entry;
 import synod.diagnostics.EventText;
 import synod.diagnostics.Fact;
+import synod.diagnostics.MessageSummary;
 import synod.diagnostics.MessageText;
 import synod.diagnostics.RoleName;
-import synod.diagnostics.Said;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
@@ -28,7 +28,7 @@ import synod.tools.sim.world.World;
  */
 public final class Recording implements Observer {
   /** More than a diagram shows. */
-  private static final int MOST_ENTRIES = 200_000;
+  private static final int MAX_ENTRIES = 200_000;
 
   private final TraceLog log = new TraceLog(this::now);
   private final TreeSet<ReplicaId> leaders = new TreeSet<>();
@@ -66,7 +66,7 @@ public final class Recording implements Observer {
   }
 
   private void add(ReplicaId at, Supplier<Fact> fact) {
-    if (on && now() <= end && log.size() < MOST_ENTRIES) {
+    if (on && now() <= end && log.size() < MAX_ENTRIES) {
       log.add(at.number(), fact.get());
     }
   }
@@ -92,7 +92,7 @@ public final class Recording implements Observer {
     return "m" + number;
   }
 
-  private static Said said(Envelope<?> envelope) {
+  private static MessageSummary said(Envelope<?> envelope) {
     return MessageText.of(envelope.message()).holding(CommandArguments.of(envelope.message()));
   }
 

@@ -16,10 +16,10 @@ import synod.tools.sim.script.WorldSettings;
  */
 public final class LeaseFaults {
   /** In a thousand: the bound that {@code LeaseTimes} assumes of each clock. */
-  public static final long MOST_DRIFT = 40;
+  public static final long MAX_DRIFT = 40;
 
   /** In microseconds: late answers must still fit into a lease. */
-  private static final long MOST_JITTER = 30_000;
+  private static final long MAX_JITTER = 30_000;
 
   private final SplittableRandom random;
   private final int replicas;
@@ -39,8 +39,8 @@ public final class LeaseFaults {
     WorldSettings bounded =
         settings
             .with(Knob.LEASES, 1)
-            .with(Knob.SKEW, Math.min(settings.get(Knob.SKEW), MOST_DRIFT))
-            .with(Knob.JITTER, Math.min(settings.get(Knob.JITTER), MOST_JITTER))
+            .with(Knob.SKEW, Math.min(settings.get(Knob.SKEW), MAX_DRIFT))
+            .with(Knob.JITTER, Math.min(settings.get(Knob.JITTER), MAX_JITTER))
             .with(Knob.MIXED, 0)
             .with(Knob.UPGRADE, 0);
     return new Script(bounded, actions, script.ms()).until(script.ms());
@@ -69,9 +69,9 @@ public final class LeaseFaults {
   /** The worst case: the clock of the leader is slow, and all others are fast. */
   private void drift(long at) {
     for (int i = 1; i <= replicas; i++) {
-      add(at, "drift", i, MOST_DRIFT);
+      add(at, "drift", i, MAX_DRIFT);
     }
-    add(at, "drift", "leader", -MOST_DRIFT);
+    add(at, "drift", "leader", -MAX_DRIFT);
   }
 
   /** The leader may never learn how the handover has ended. */

@@ -22,8 +22,8 @@ final class TimeScenarios {
   static Script drift(long seed) {
     Draft draft = new Draft(seed, 3).set(Knob.LEASES, 1).set(Knob.TICK, 1).set(Knob.JITTER, 0);
     draft.set(Knob.SYNC, 50).set(Knob.CLIENTS, 1).set(Knob.THINK, 10);
-    List.of(1, 2, 3).forEach(one -> draft.at(900, "drift", one, LeaseFaults.MOST_DRIFT));
-    draft.at(900, "drift", "leader", -LeaseFaults.MOST_DRIFT);
+    List.of(1, 2, 3).forEach(one -> draft.at(900, "drift", one, LeaseFaults.MAX_DRIFT));
+    draft.at(900, "drift", "leader", -LeaseFaults.MAX_DRIFT);
     draft.at(1_000, "isolate", "leader");
     draft.at(1_001, "lead", 1 + Math.floorMod(seed, 3), 0);
     return draft.until(1_200);

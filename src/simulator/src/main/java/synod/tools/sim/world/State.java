@@ -31,7 +31,7 @@ public final class State implements StateMachine {
   /** On average a snapshot is made after so many slots. */
   private static final int SLOTS_PER_SNAPSHOT = 20;
 
-  private static final int MOST_TICKS_TO_LOAD = 4;
+  private static final int MAX_TICKS_TO_LOAD = 4;
 
   private final SimulatedJournal disk;
   private final Listener listener;
@@ -223,7 +223,7 @@ public final class State implements StateMachine {
   @Override
   public boolean load() {
     if (!machine.isLoading()) {
-      ticksToLoad = snapshots().incoming().orElseThrow().slot() % MOST_TICKS_TO_LOAD;
+      ticksToLoad = snapshots().incoming().orElseThrow().slot() % MAX_TICKS_TO_LOAD;
     }
     return machine.load() && ticksToLoad-- <= 0;
   }

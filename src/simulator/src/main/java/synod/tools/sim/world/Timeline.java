@@ -10,7 +10,7 @@ import synod.base.Invariant;
  */
 public final class Timeline {
   /** About a hundred times what a long run needs. A run that plans more never ends. */
-  private static final long MOST_EVENTS = 30_000_000;
+  private static final long MAX_EVENTS = 30_000_000;
 
   private static final long POLL = 100_000;
 
@@ -32,7 +32,7 @@ public final class Timeline {
 
   /** Plans an event. If the time is past, the event is the next one. */
   public void at(long time, Runnable action) {
-    Invariant.check(planned < MOST_EVENTS, "endless: %s events within %s us", planned, now);
+    Invariant.check(planned < MAX_EVENTS, "endless: %s events within %s us", planned, now);
     events.add(new PlannedEvent(Math.max(time, now), planned++, action));
   }
 

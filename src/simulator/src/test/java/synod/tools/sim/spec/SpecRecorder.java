@@ -257,7 +257,7 @@ public final class SpecRecorder implements RoleWatcher {
   /** An acceptor has handled a message. {@code answers}: it may answer, and has not failed. */
   private void handled(ReplicaId self, Message message, boolean answers, Ballot promised) {
     boolean wrote = !written(self).isEmpty();
-    if (message instanceof Message.Accept accept && !accept.pressing()) {
+    if (message instanceof Message.Accept accept && !accept.requestsVote()) {
       if (answers && accept.ballot().isBelow(promised)) {
         refuses(self, accept.ballot());
       }

@@ -24,7 +24,7 @@ public final class ImportTally {
   static final String LONG_VALUES = "values longer than clients.max-value";
 
   private static final int NAMED = 5;
-  private static final int MOST_REASONS = 50;
+  private static final int MAX_REASONS = 50;
   private static final int SHOWN_BYTES = 100;
 
   private final Map<String, Refused> refused = new TreeMap<>();
@@ -79,7 +79,7 @@ public final class ImportTally {
 
   /** Lists a key. */
   public void refuse(String reason, String name) {
-    boolean hasRow = refused.size() < MOST_REASONS || refused.containsKey(reason);
+    boolean hasRow = refused.size() < MAX_REASONS || refused.containsKey(reason);
     refused.merge(
         hasRow ? reason : "other reasons",
         new Refused(1, List.of(name)),

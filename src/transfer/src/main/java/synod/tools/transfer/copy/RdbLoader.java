@@ -43,7 +43,7 @@ public final class RdbLoader {
   private static final int BATCH_KEYS = 500;
 
   /** Old servers have an auxiliary field for each script, and Valkey has one for each slot. */
-  private static final int MOST_AUX = 100;
+  private static final int MAX_AUX = 100;
 
   /**
    * Where keys go, and when they expire.
@@ -213,7 +213,7 @@ public final class RdbLoader {
         loadLibrary(library.code());
       } else if (item instanceof RdbItem.Skipped skipped) {
         notes.add("skipped: " + skipped.what());
-      } else if (item instanceof RdbItem.Aux field && aux.size() < MOST_AUX) {
+      } else if (item instanceof RdbItem.Aux field && aux.size() < MAX_AUX) {
         aux.put(field.name().utf8(), field.value().utf8());
       }
     }

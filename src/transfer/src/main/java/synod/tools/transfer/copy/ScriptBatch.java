@@ -24,7 +24,7 @@ final class ScriptBatch implements Sink<List<String>> {
       end
       """;
 
-  private static final int MOST_ARGUMENTS = 1000;
+  private static final int MAX_ARGUMENTS = 1000;
 
   private final String key;
   private final Sink<List<String>> commands;
@@ -52,7 +52,7 @@ final class ScriptBatch implements Sink<List<String>> {
   }
 
   private boolean fits(int count, long size) {
-    return arguments.size() + count < MOST_ARGUMENTS && bytes + size < KeyReader.LARGE;
+    return arguments.size() + count < MAX_ARGUMENTS && bytes + size < KeyReader.LARGE;
   }
 
   void flush() throws ConsoleCommand.Failed {

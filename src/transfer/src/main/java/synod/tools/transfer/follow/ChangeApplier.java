@@ -19,16 +19,16 @@ import synod.tools.transfer.follow.Translator.Rest;
 
 /**
  * Applies the changes of all masters, in as few transactions as the store takes. The keys of a
- * change that it refuses become {@link Doubts}. State: the last write of a program.
+ * change that it refuses become {@link UnverifiedKeys}. State: the last write of a program.
  */
 final class ChangeApplier {
   static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private static final int MOST_REASONS = 50;
+  private static final int MAX_REASONS = 50;
 
   private final Source source;
   private final Target target;
-  private final Doubts doubts;
+  private final UnverifiedKeys unverified;
   private final ImportReport report;
   private final Set<String> reasons = new HashSet<>();
   private long count;
@@ -36,10 +36,10 @@ final class ChangeApplier {
   private String lastWrite = "";
   private boolean examinesDeletions;
 
-  ChangeApplier(Source source, Target target, Doubts doubts, ImportReport report) {
+  ChangeApplier(Source source, Target target, UnverifiedKeys unverified, ImportReport report) {
     this.source = source;
     this.target = target;
-    this.doubts = doubts;
+    this.unverified = unverified;
     this.report = report;
   }
 
@@ -121,7 +121,7 @@ final class ChangeApplier {
     if (effect.rest() == Rest.ALL) {
       tell(change, "Synod cannot repeat it");
     }
-    doubts.changed(change.command(), effect);
+    unverified.changed(change.command(), effect);
   }
 
   private void noteWriteOfProgram(List<Change> batch) throws ConsoleCommand.Failed {
@@ -152,14 +152,14 @@ final class ChangeApplier {
       return;
     }
     tell(changes.get(0), refused.get().display());
-    doubts.refused(changes.get(0).command(), changes.get(0).effect());
+    unverified.refused(changes.get(0).command(), changes.get(0).effect());
     write(List.of(new Change(changes.get(0).command(), Translator.NOTHING)));
   }
 
   /** Once for each kind of reason. Numbers and quoted names would make a kind of each. */
   private void tell(Change change, String reason) {
     String kind = change.command().name() + reason.replaceAll("'.*'|\\d+", "");
-    if (reasons.size() < MOST_REASONS && reasons.add(kind)) {
+    if (reasons.size() < MAX_REASONS && reasons.add(kind)) {
       report.event(
           "not applied, so its keys are copied again: "
               + change.command().describe()

@@ -89,8 +89,8 @@ final class FencedStore {
   }
 
   /** Holds a database that has at most so many keys. */
-  void hold(int database, long mostKeys, boolean empties) throws ConsoleCommand.Failed {
-    Write hold = Write.of(database, "SYNOD", "IMPORT", "HOLD", String.valueOf(mostKeys));
+  void hold(int database, long maxKeys, boolean empties) throws ConsoleCommand.Failed {
+    Write hold = Write.of(database, "SYNOD", "IMPORT", "HOLD", String.valueOf(maxKeys));
     commitSure(empties ? List.of(hold, Write.of(database, "FLUSHDB")) : List.of(hold));
     state.databases().add(database);
   }

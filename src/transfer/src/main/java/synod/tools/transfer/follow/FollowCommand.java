@@ -230,8 +230,8 @@ public final class FollowCommand {
   }
 
   private void warnOfDoubts(ImportState state) {
-    int doubted = state.notesWith(Doubts.NOTE).size();
-    if (state.note(Doubts.COMPARED).isEmpty()) {
+    int doubted = state.notesWith(UnverifiedKeys.NOTE).size();
+    if (state.note(UnverifiedKeys.COMPARED).isEmpty()) {
       screen.print("warning: not all keys were compared with the source, so some may be missing");
     } else if (doubted > 0) {
       screen.print("warning: " + KeyText.counted(doubted) + " may differ from the source");

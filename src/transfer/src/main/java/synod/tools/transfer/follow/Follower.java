@@ -28,12 +28,12 @@ final class Follower {
   private static final long REMINDER_NS = TimeUnit.SECONDS.toNanos(5);
 
   /** So many copies of a master in a row may be in vain, because the store never catches up. */
-  private static final int MOST_COPIES = 4;
+  private static final int MAX_COPIES = 4;
 
   private final Source source;
   private final Target target;
   private final ImportReport report;
-  private final Doubts doubts;
+  private final UnverifiedKeys unverified;
   private final ChangeApplier changes;
   private final KeyComparison comparison;
 
@@ -60,9 +60,9 @@ final class Follower {
     this.target = target;
     this.report = report;
     this.old = old;
-    this.doubts = new Doubts(target.fence());
-    this.changes = new ChangeApplier(source, target, doubts, report);
-    this.comparison = new KeyComparison(source, target, changes, doubts);
+    this.unverified = new UnverifiedKeys(target.fence());
+    this.changes = new ChangeApplier(source, target, unverified, report);
+    this.comparison = new KeyComparison(source, target, changes, unverified);
   }
 
   /** Follows, and then switches over. Fails unless the store has all that the source has. */
@@ -81,7 +81,7 @@ final class Follower {
       }
     }
     announce(finish);
-    new Switchover(source, target, report, screen).run(comparison, doubts, changes);
+    new Switchover(source, target, report, screen).run(comparison, unverified, changes);
   }
 
   private boolean takeWhatHasArrived() throws ConsoleCommand.Failed {
@@ -127,9 +127,9 @@ final class Follower {
 
   private StreamPosition copy(Upstream server, StreamPosition start)
       throws IOException, ConsoleCommand.Failed {
-    if (++copies > MOST_COPIES * source.masters().all().size()) {
+    if (++copies > MAX_COPIES * source.masters().all().size()) {
       throw new ConsoleCommand.Failed(
-          MOST_COPIES
+          MAX_COPIES
               + " full copies in a row were too old to resume from. Raise repl-backlog-size at the"
               + " source, or import when it has fewer writes");
     }
@@ -152,7 +152,7 @@ final class Follower {
                         + " (repl-backlog-size)")
             .orElse("copying " + source.nameOf(server)));
     adoptOldImport(server);
-    doubts.doubtAll();
+    unverified.doubtAll();
     save(server, start);
     return copy.load(survey, start);
   }
@@ -211,7 +211,7 @@ final class Follower {
     if (source.refresh()) {
       report.event("the Redis Cluster has other masters or slots: comparing all keys again");
       comparison.restart();
-      doubts.doubtAll();
+      unverified.doubtAll();
     }
   }
 
@@ -224,7 +224,7 @@ final class Follower {
     if (!hasCaughtUp && comparison.hasPassed()) {
       hasCaughtUp = true;
       target.consent().end();
-      int failed = doubts.failed().size();
+      int failed = unverified.failed().size();
       report.event(
           "caught up"
               + (failed == 0 ? "" : ", but " + KeyText.counted(failed) + " cannot be copied")

@@ -21,7 +21,7 @@ import synod.tools.console.shell.ConsoleCommand;
  */
 record ImportState(
     String name, String step, SortedSet<Integer> databases, SortedMap<String, String> notes) {
-  /** How the names of all notes begin, except those for {@link Doubts}. */
+  /** How the names of all notes begin, except those for {@link UnverifiedKeys}. */
   static final String ABOUT = "=";
 
   /** The address from which the keys were copied. */

@@ -9,8 +9,8 @@ import synod.tools.transfer.copy.KeyCopier;
 import synod.tools.transfer.follow.DatabaseMapping.SourceKey;
 
 /**
- * Works off the {@link Doubts}, a few keys at a time, while the programs still use the source.
- * State: the pass over all keys that is under way.
+ * Works off the {@link UnverifiedKeys}, a few keys at a time, while the programs still use the
+ * source. State: the pass over all keys that is under way.
  */
 final class KeyComparison {
   private static final int KEYS_AT_ONCE = 200;
@@ -18,11 +18,11 @@ final class KeyComparison {
   /** A large key that keeps changing must not keep both sides busy. */
   private static final int REST_PER_WORK = 4;
 
-  private static final long LEAST_REST_NS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long MIN_REST_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Source source;
   private final Target target;
-  private final Doubts doubts;
+  private final UnverifiedKeys unverified;
   private final Repair repair;
   private Optional<Pass> pass = Optional.empty();
   private List<SourceKey> page = List.of();
@@ -31,23 +31,23 @@ final class KeyComparison {
   private boolean wantsSample;
   private long restsUntil = System.nanoTime();
 
-  KeyComparison(Source source, Target target, ChangeApplier changes, Doubts doubts) {
+  KeyComparison(Source source, Target target, ChangeApplier changes, UnverifiedKeys unverified) {
     this.source = source;
     this.target = target;
-    this.doubts = doubts;
-    this.repair = new Repair(source, target, changes, doubts);
-    this.hasPassed = doubts.hasComparedAll();
+    this.unverified = unverified;
+    this.repair = new Repair(source, target, changes, unverified);
+    this.hasPassed = unverified.hasComparedAll();
   }
 
   /** A link is new, or slots have moved: the cursor of a pass means nothing any more. */
   void restart() {
     if (pass.isPresent() && !pass.get().isSample()) {
-      doubts.doubtAll();
+      unverified.doubtAll();
     }
     wantsSample |= pass.filter(Pass::isSample).isPresent();
     pass = Optional.empty();
     page = List.of();
-    doubts.retryFailed();
+    unverified.retryFailed();
   }
 
   /**
@@ -55,15 +55,15 @@ final class KeyComparison {
    * as a consumer that has found no work.
    */
   void prepareTheEnd() throws ConsoleCommand.Failed {
-    wantsSample = doubts.hasComparedAll();
-    doubts.retryFailed();
+    wantsSample = unverified.hasComparedAll();
+    unverified.retryFailed();
     for (int database : target.state().databases()) {
       int there = target.scope().source(database);
       target
           .in(database)
           .scan(
               KeyCopier.UNFINISHED,
-              parts -> parts.forEach(name -> doubts.doubt(new SourceKey(there, name))));
+              parts -> parts.forEach(name -> unverified.doubt(new SourceKey(there, name))));
     }
   }
 
@@ -75,9 +75,9 @@ final class KeyComparison {
   /** Whether more work would change nothing, as long as the source does not. */
   boolean isSettled() {
     return pass.isEmpty()
-        && !doubts.hasNext()
-        && !doubts.needsLibraries()
-        && (!doubts.failed().isEmpty() || (!doubts.needsPass() && !wantsSample));
+        && !unverified.hasNext()
+        && !unverified.needsLibraries()
+        && (!unverified.failed().isEmpty() || (!unverified.needsPass() && !wantsSample));
   }
 
   /** How many keys the present pass has compared. */
@@ -101,18 +101,18 @@ final class KeyComparison {
    */
   boolean step(boolean isUrgent) throws ConsoleCommand.Failed {
     long began = System.nanoTime();
-    boolean mayWork = isUrgent || doubts.areMany() || began - restsUntil >= 0;
-    boolean hasPass = pass.isPresent() || doubts.needsPass() || wantsSample;
+    boolean mayWork = isUrgent || unverified.areMany() || began - restsUntil >= 0;
+    boolean hasPass = pass.isPresent() || unverified.needsPass() || wantsSample;
     try {
-      if (doubts.needsLibraries() && mayWork) {
+      if (unverified.needsLibraries() && mayWork) {
         otherLibraries = new LibraryCopier(source, target).makeEqual();
-        doubts.comparedLibraries();
-      } else if (doubts.hasNext() && mayWork && (isUrgent || !hasPass || !hasPassed)) {
-        return rest(began, repair.settle(doubts.next(KEYS_AT_ONCE)));
+        unverified.comparedLibraries();
+      } else if (unverified.hasNext() && mayWork && (isUrgent || !hasPass || !hasPassed)) {
+        return rest(began, repair.settle(unverified.next(KEYS_AT_ONCE)));
       } else if (hasPass && !hasPassed) {
         return continuePass();
       } else if (hasPass && mayWork) {
-        return rest(began, continuePass() && repair.settle(doubts.next(KEYS_AT_ONCE)));
+        return rest(began, continuePass() && repair.settle(unverified.next(KEYS_AT_ONCE)));
       } else {
         return false;
       }
@@ -127,14 +127,14 @@ final class KeyComparison {
 
   private boolean rest(long began, boolean result) {
     long now = System.nanoTime();
-    restsUntil = now + Math.max(LEAST_REST_NS, REST_PER_WORK * (now - began));
+    restsUntil = now + Math.max(MIN_REST_NS, REST_PER_WORK * (now - began));
     return result;
   }
 
   private boolean continuePass() throws ConsoleCommand.Failed {
     if (pass.isEmpty()) {
-      pass = Optional.of(new Pass(source, target, !doubts.needsPass()));
-      doubts.beginPass();
+      pass = Optional.of(new Pass(source, target, !unverified.needsPass()));
+      unverified.beginPass();
       wantsSample = false;
     }
     Pass present = pass.get();
@@ -146,7 +146,7 @@ final class KeyComparison {
     if (present.isOver()) {
       pass = Optional.empty();
       if (!present.isSample()) {
-        doubts.endPass(present.keys());
+        unverified.endPass(present.keys());
         hasPassed = true;
       }
     }

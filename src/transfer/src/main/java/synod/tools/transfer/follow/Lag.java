@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Lag {
   /** An hour of samples. Then the newest one is replaced. */
-  private static final int MOST_SAMPLES = 18_000;
+  private static final int MAX_SAMPLES = 18_000;
 
   /** A store that is less behind has caught up. */
   static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -23,7 +23,7 @@ final class Lag {
   private record Sample(long askedAt, long offset) {}
 
   void sourceIsAt(long offset, long askedAt) {
-    if (ahead.size() == MOST_SAMPLES) {
+    if (ahead.size() == MAX_SAMPLES) {
       ahead.removeLast();
     }
     ahead.add(new Sample(askedAt, offset));

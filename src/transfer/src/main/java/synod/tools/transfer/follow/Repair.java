@@ -22,12 +22,12 @@ import synod.tools.transfer.values.KeyReader;
  * So a key stays in doubt until it is found equal after its copy.
  */
 final class Repair {
-  private static final int MOST_COPIES = 2;
+  private static final int MAX_COPIES = 2;
 
   private final Source source;
   private final Target target;
   private final ChangeApplier changes;
-  private final Doubts doubts;
+  private final UnverifiedKeys unverified;
   private long copied;
 
   /** Keys of one database at one master. */
@@ -37,11 +37,11 @@ final class Repair {
     }
   }
 
-  Repair(Source source, Target target, ChangeApplier changes, Doubts doubts) {
+  Repair(Source source, Target target, ChangeApplier changes, UnverifiedKeys unverified) {
     this.source = source;
     this.target = target;
     this.changes = changes;
-    this.doubts = doubts;
+    this.unverified = unverified;
   }
 
   /** How many keys were copied again, or deleted. */
@@ -56,7 +56,7 @@ final class Repair {
       if (!changes.catchUp()) {
         return false;
       }
-      doubts.watch(open);
+      unverified.watch(open);
       Map<SourceKey, Difference> found = new LinkedHashMap<>();
       for (Group group : groups(open)) {
         compare(group, found);
@@ -64,8 +64,8 @@ final class Repair {
       if (!found.isEmpty() && !changes.catchUp()) {
         return false;
       }
-      found.keySet().removeIf(key -> !doubts.isSurelyWrong(key));
-      open = copy(found, copies == MOST_COPIES);
+      found.keySet().removeIf(key -> !unverified.isSurelyWrong(key));
+      open = copy(found, copies == MAX_COPIES);
     }
     return true;
   }
@@ -92,7 +92,7 @@ final class Repair {
       String problem = KeyReader.problemOfKey(e);
       for (String name : group.names()) {
         if (group.names().size() == 1) {
-          doubts.fail(group.key(name), problem);
+          unverified.fail(group.key(name), problem);
         } else {
           compare(new Group(group.server(), group.database(), List.of(name)), found);
         }
@@ -102,9 +102,9 @@ final class Repair {
     for (String name : group.names()) {
       Difference difference = differences.get(name);
       if (difference == null) {
-        doubts.foundEqual(group.key(name));
+        unverified.foundEqual(group.key(name));
       } else {
-        doubts.doubt(group.key(name));
+        unverified.doubt(group.key(name));
         found.put(group.key(name), difference);
       }
     }
@@ -131,9 +131,9 @@ final class Repair {
     found.forEach(
         (key, difference) -> {
           if (target.scope().target(key.database()) == DatabaseMapping.NONE) {
-            doubts.fail(key, "databases beyond clients.databases");
+            unverified.fail(key, "databases beyond clients.databases");
           } else if (givesUp || mayBeOfAProgram(key, difference)) {
-            doubts.fail(key, difference.description());
+            unverified.fail(key, difference.description());
           } else {
             keys.add(key);
           }
@@ -160,7 +160,7 @@ final class Repair {
   private boolean mayBeOfAProgram(SourceKey key, Difference difference) {
     return !target.state().note(ImportState.SHARED).isEmpty()
         && difference != Difference.EXPIRY
-        && !doubts.hasMissedAChange(key);
+        && !unverified.hasMissedAChange(key);
   }
 
   private boolean copy(Upstream server, SourceKey key, boolean isExtra)
@@ -174,8 +174,8 @@ final class Repair {
       server.select(key.database());
       new KeyCopier(server, store, server.times(), tally).copy(List.of(key.name()));
     }
-    doubts.copied(key);
-    tally.refused().keySet().forEach(reason -> doubts.fail(key, reason));
+    unverified.copied(key);
+    tally.refused().keySet().forEach(reason -> unverified.fail(key, reason));
     return tally.refused().isEmpty();
   }
 }

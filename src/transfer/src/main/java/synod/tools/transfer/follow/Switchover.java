@@ -21,12 +21,12 @@ import synod.tools.transfer.follow.ProgramWrites.Change;
 record Switchover(Source source, Target target, ImportReport report, Screen screen) {
   private static final int NAMED = 5;
 
-  void run(KeyComparison comparison, Doubts doubts, ChangeApplier changes)
+  void run(KeyComparison comparison, UnverifiedKeys unverified, ChangeApplier changes)
       throws ConsoleCommand.Failed {
     report.close();
-    print(comparison, doubts);
-    if (!doubts.areNone() || !comparison.otherLibraries().isEmpty()) {
-      throw different(doubts);
+    print(comparison, unverified);
+    if (!unverified.areNone() || !comparison.otherLibraries().isEmpty()) {
+      throw different(unverified);
     }
     target.fence().end();
     report.event("all is equal: start the programs with Synod now");
@@ -39,9 +39,9 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
     }
   }
 
-  private void print(KeyComparison comparison, Doubts doubts) {
-    if (doubts.hasComparedAll()) {
-      long keys = Long.parseLong(target.state().note(Doubts.COMPARED));
+  private void print(KeyComparison comparison, UnverifiedKeys unverified) {
+    if (unverified.hasComparedAll()) {
+      long keys = Long.parseLong(target.state().note(UnverifiedKeys.COMPARED));
       screen.print("compared", keys, "compared: " + keys);
     }
     if (screen.isJson()) {
@@ -50,10 +50,10 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
     }
     long copied = comparison.copiedAgain();
     screen.print("copied_again", copied, "copied again: " + copied);
-    long different = doubts.failed().size() + (long) comparison.otherLibraries().size();
+    long different = unverified.failed().size() + (long) comparison.otherLibraries().size();
     screen.print("different", different, "different: " + different);
-    if (!doubts.failed().isEmpty()) {
-      screen.print(table(doubts.failed()));
+    if (!unverified.failed().isEmpty()) {
+      screen.print(table(unverified.failed()));
     }
     comparison.otherLibraries().forEach(screen::print);
   }
@@ -75,12 +75,13 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
         + (key.database() == 0 ? "" : " (db" + key.database() + ")");
   }
 
-  private ConsoleCommand.Failed different(Doubts doubts) {
+  private ConsoleCommand.Failed different(UnverifiedKeys unverified) {
     String keys =
-        (doubts.hasComparedAll() ? "" : "at least ") + KeyText.counted(doubts.failed().size());
+        (unverified.hasComparedAll() ? "" : "at least ")
+            + KeyText.counted(unverified.failed().size());
     boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
     return new ConsoleCommand.Failed(
-        (doubts.failed().isEmpty() ? "libraries" : keys)
+        (unverified.failed().isEmpty() ? "libraries" : keys)
             + " could not be copied, so the import is not finished and its databases take no"
             + " writes. "
             + (isShared

@@ -16,7 +16,7 @@
  *   <li>Only the last run of an import changes its databases, and nothing expires in them ({@link
  *       synod.commands.Imports}).
  *   <li>The notes name each key that may be wrong, or say that all keys are still to be compared
- *       ({@link Doubts}). The import finishes only when they do neither.
+ *       ({@link UnverifiedKeys}). The import finishes only when they do neither.
  *   <li>Keys that did not come from the history that is followed are replaced only with {@link
  *       Consent}.
  * </ol>

@@ -19,7 +19,7 @@ public final class HashPieces {
   public static final String EXPIRE = "HPEXPIREAT";
 
   private static final long NEVER = -1;
-  private static final int MOST_FIELDS = 512;
+  private static final int MAX_FIELDS = 512;
 
   private final String to;
   private final Sink<List<String>> commands;
@@ -45,8 +45,8 @@ public final class HashPieces {
       throws ConsoleCommand.Failed {
     List<String> kept = new ArrayList<>();
     Map<String, Long> expiries = new LinkedHashMap<>();
-    for (int from = 0; from < pairs.size(); from += 2 * MOST_FIELDS) {
-      List<String> part = pairs.subList(from, Math.min(pairs.size(), from + 2 * MOST_FIELDS));
+    for (int from = 0; from < pairs.size(); from += 2 * MAX_FIELDS) {
+      List<String> part = pairs.subList(from, Math.min(pairs.size(), from + 2 * MAX_FIELDS));
       List<Long> times = times(server, key, part);
       for (int i = 0; i < times.size(); i++) {
         long time = Math.max(1, times.get(i) + clock.shift());

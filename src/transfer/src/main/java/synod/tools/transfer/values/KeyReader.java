@@ -26,7 +26,7 @@ public final class KeyReader {
   static final int FIRST_PIECE = 4;
 
   /** Elements of which nobody knows the length: long ones may come behind short ones. */
-  private static final int MOST_ASKED = 32;
+  private static final int MAX_ASKED = 32;
 
   private static final int LONG_STRING = 1 << 20;
 
@@ -261,7 +261,7 @@ public final class KeyReader {
   /** How many elements to ask for after a reply with so many elements and bytes. */
   static long nextCount(long asked, int found, long bytes) {
     long fitting = PIECE_BYTES * (1L + found) / (1 + bytes);
-    return Math.max(1, Math.min(Math.min(4 * asked, fitting), MOST_ASKED));
+    return Math.max(1, Math.min(Math.min(4 * asked, fitting), MAX_ASKED));
   }
 
   /** The scores come after the members, and go before them. */

@@ -40,7 +40,7 @@ final class KeyCopierTest extends TransferFixture {
   private static final class Server implements CommandSender {
     private final Map<String, RespReply> answers = new TreeMap<>();
     private final List<String> requests = new ArrayList<>();
-    private long mostValues;
+    private long maxValues;
 
     private Server with(String command, RespReply answer) {
       answers.put(command, answer);
@@ -58,7 +58,7 @@ final class KeyCopierTest extends TransferFixture {
     @Override
     public List<RespReply> call(List<List<String>> commands) {
       long values = commands.stream().filter(arguments -> arguments.get(0).equals("DUMP")).count();
-      mostValues = Math.max(mostValues, values);
+      maxValues = Math.max(maxValues, values);
       return commands.stream().map(this::answer).toList();
     }
 
@@ -225,7 +225,7 @@ final class KeyCopierTest extends TransferFixture {
             .with("DUMP", dumped("x"));
 
     assertEquals("SET a x SET b x SET c x", exported(store, directory));
-    assertEquals(1, store.mostValues);
+    assertEquals(1, store.maxValues);
   }
 
   @Test

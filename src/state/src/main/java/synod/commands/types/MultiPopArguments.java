@@ -13,9 +13,9 @@ import synod.commands.Decimal;
  * @param first the index of the first key
  * @param end the index of the argument that names an end
  */
-record Several(int first, int end) {
+record MultiPopArguments(int first, int end) {
   /** {@code index} is that of the number of keys. */
-  static Several of(Arguments arguments, int index) {
+  static MultiPopArguments of(Arguments arguments, int index) {
     long keys = Decimal.parse(arguments.get(index)).orElse(0);
     if (keys <= 0) {
       throw CommandError.of("numkeys should be greater than 0");
@@ -23,7 +23,7 @@ record Several(int first, int end) {
     if (keys >= arguments.size() - index - 1) {
       throw CommandError.syntax();
     }
-    return new Several(index + 1, index + 1 + (int) keys);
+    return new MultiPopArguments(index + 1, index + 1 + (int) keys);
   }
 
   List<Bytes> keys(Arguments arguments) {

@@ -18,7 +18,7 @@ import synod.store.log.CommandId;
  * @param value the commands in words, such as {@code x=1}; empty in the trace of a server, which
  *     never shows what clients store
  */
-public record Said(
+public record MessageSummary(
     String kind,
     String from,
     String to,
@@ -29,15 +29,16 @@ public record Said(
     String value) {
 
   /** A message without commands. */
-  public Said(String kind, String from, String to, String ballot, long slot, String text) {
+  public MessageSummary(
+      String kind, String from, String to, String ballot, long slot, String text) {
     this(kind, from, to, ballot, slot, text, List.of(), "");
   }
 
-  public Said asking(List<CommandId.Range> asked) {
-    return new Said(kind, from, to, ballot, slot, text, asked, value);
+  public MessageSummary asking(List<CommandId.Range> asked) {
+    return new MessageSummary(kind, from, to, ballot, slot, text, asked, value);
   }
 
-  public Said holding(String words) {
-    return new Said(kind, from, to, ballot, slot, text, commands, words);
+  public MessageSummary holding(String words) {
+    return new MessageSummary(kind, from, to, ballot, slot, text, commands, words);
   }
 }

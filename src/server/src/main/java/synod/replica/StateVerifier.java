@@ -12,7 +12,7 @@ import synod.store.KvStateMachine;
  * Audits the whole store on a thread of its own. One audit runs at a time, and answers all requests
  * that arrive while it runs.
  */
-final class Auditor implements KvStateMachine.Follower, AutoCloseable {
+final class StateVerifier implements KvStateMachine.ApplyListener, AutoCloseable {
   private final KvStateMachine machine;
   private final Executor worker;
   private final Consumer<String> fatal;
@@ -21,7 +21,7 @@ final class Auditor implements KvStateMachine.Follower, AutoCloseable {
   private boolean closed;
 
   /** {@code fatal} is called with the reason when the store cannot be read. */
-  Auditor(KvStateMachine machine, Executor worker, Consumer<String> fatal) {
+  StateVerifier(KvStateMachine machine, Executor worker, Consumer<String> fatal) {
     this.worker = worker;
     this.machine = machine;
     this.fatal = fatal;

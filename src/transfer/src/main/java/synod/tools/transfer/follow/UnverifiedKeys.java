@@ -21,18 +21,18 @@ import synod.tools.transfer.follow.Translator.Rest;
  * <p>The notes of the import have the doubted keys, and {@link #COMPARED} once all others were
  * equal. If there is no room for a doubt, all keys are compared again.
  */
-final class Doubts {
+final class UnverifiedKeys {
   /** The note with the number of keys in the last pass over all of them. */
   static final String COMPARED = ImportState.ABOUT + "compared";
 
   /** Before the database and the name of a doubted key. */
   static final String NOTE = "?";
 
-  private static final int MOST_KEYS = 8192;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_KEYS = 8192;
+  private static final int MAX_BYTES = 1 << 20;
 
   /** As a precaution, so many keys are compared again after changes that were applied. */
-  private static final int MOST_RECENT = 2000;
+  private static final int MAX_RECENT = 2000;
 
   private static final int LONGEST_RECENT = 4096;
 
@@ -53,7 +53,7 @@ final class Doubts {
   private boolean needsPass;
   private boolean needsLibraries = true;
 
-  Doubts(FencedStore fence) {
+  UnverifiedKeys(FencedStore fence) {
     this.fence = fence;
     this.needsPass = !hasComparedAll();
     for (String note : fence.state().notesWith(NOTE).keySet()) {
@@ -111,7 +111,7 @@ final class Doubts {
   }
 
   private void remember(SourceKey key) {
-    if (recent.size() < MOST_RECENT && key.name().length() <= LONGEST_RECENT) {
+    if (recent.size() < MAX_RECENT && key.name().length() <= LONGEST_RECENT) {
       recent.add(key);
     }
   }
@@ -121,7 +121,7 @@ final class Doubts {
     if (doubted.contains(key)) {
       return;
     }
-    if (doubted.size() == MOST_KEYS || bytes + key.name().length() > MOST_BYTES) {
+    if (doubted.size() == MAX_KEYS || bytes + key.name().length() > MAX_BYTES) {
       doubtAll();
       return;
     }
@@ -153,7 +153,7 @@ final class Doubts {
   }
 
   boolean areMany() {
-    return doubted.size() - failed.size() > MOST_KEYS / 4;
+    return doubted.size() - failed.size() > MAX_KEYS / 4;
   }
 
   /** From now on, {@link #isSurelyWrong} knows whether these keys change. */
@@ -187,7 +187,7 @@ final class Doubts {
 
   void fail(SourceKey key, String reason) {
     doubt(key);
-    if (doubted.contains(key) || failed.size() < MOST_KEYS) {
+    if (doubted.contains(key) || failed.size() < MAX_KEYS) {
       failed.put(key, reason);
     }
   }
