@@ -3,6 +3,7 @@ package synod.client;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +27,13 @@ public final class Candidate implements AutoCloseable {
   /** Completes when the task has ended for good, and the resignation is on its way. */
   private final ClientFuture<Boolean> ended;
 
-  /** Guards the two fields below. The application can hold the monitor of the candidate. */
+  /**
+   * Guards changes of the two fields below. The application can hold the monitor of the candidate.
+   */
   private final Object guard = new Object();
 
   private LockFuture<HeldLock> campaign;
-  private Optional<Run> run = Optional.empty();
-
-  private record Run(Thread thread, HeldLock leadership) {}
+  private volatile Optional<Run> run = Optional.empty();
 
   /** It campaigns before it returns, so candidates keep the order of their creation. */
   Candidate(Context context, LockTerms terms, LeaderTask task) {
@@ -43,12 +44,12 @@ public final class Candidate implements AutoCloseable {
     this.ended = new ClientFuture<>(context.host);
     this.campaign = LockFuture.acquire(context, terms);
     context.add(this);
-    context.host.workers().execute(this::campaignUntilStopped);
+    context.host.startWorker(this::campaignUntilStopped);
   }
 
   /** Whether the task is running and this candidate certainly still leads. Sends nothing. */
   public boolean isLeader() {
-    return currentRun().filter(one -> one.leadership().isHeld()).isPresent();
+    return run.filter(one -> one.leadership.isHeld()).isPresent();
   }
 
   /**
@@ -73,26 +74,20 @@ public final class Candidate implements AutoCloseable {
     synchronized (guard) {
       if (stopped.complete(true)) {
         campaign.cancel(false);
-        run.ifPresent(one -> one.thread().interrupt());
+        run.ifPresent(one -> one.thread.interrupt());
       }
     }
   }
 
   boolean isCalledByTask() {
-    return currentRun().filter(one -> one.thread().equals(Thread.currentThread())).isPresent();
+    return run.filter(one -> one.thread.equals(Thread.currentThread())).isPresent();
   }
 
   private void abandon() {
-    Optional<Run> stuck = currentRun();
+    Optional<Run> stuck = run;
     if (stuck.isPresent()) {
-      stuck.get().leadership().abandon();
+      stuck.get().leadership.abandon();
       warn("does not stop its task, so its leadership is left to expire", null);
-    }
-  }
-
-  private Optional<Run> currentRun() {
-    synchronized (guard) {
-      return run;
     }
   }
 
@@ -129,48 +124,92 @@ public final class Candidate implements AutoCloseable {
       warn("cannot campaign, and retries: " + refusal.getCause(), null);
       return DELAY_AFTER_REFUSAL;
     }
-    if (begin(leadership)) {
-      runTask(leadership);
-    }
-    if (!leadership.isHeld()) {
-      leadership.close();
-      return 0;
-    }
-    // The process may exit as soon as close() returns.
-    leadership.unlock().awaitUninterruptibly(DELAY_AFTER_TASK);
-    return DELAY_AFTER_TASK;
+    return new Run(leadership).lead();
   }
 
-  private boolean begin(HeldLock leadership) {
-    Run next = new Run(Thread.currentThread(), leadership);
-    synchronized (guard) {
-      if (stopped.isDone()) {
-        return false;
+  /** One term of leadership, on the thread of the task. */
+  private final class Run {
+    private final Thread thread = Thread.currentThread();
+    private final HeldLock leadership;
+
+    /** Completes when the task has ended, and the store has had time to confirm the release. */
+    private final ClientFuture<Boolean> released = new ClientFuture<>(context.host);
+
+    /** The thread that has released the leadership while it was still held. */
+    private volatile @Nullable Thread resignedBy;
+
+    Run(HeldLock leadership) {
+      this.leadership = leadership;
+    }
+
+    /** Returns the delay before the next campaign. */
+    long lead() {
+      if (begin()) {
+        runTask();
       }
-      run = Optional.of(next);
+      long delay = leadership.isHeld() || resignedBy != null ? DELAY_AFTER_TASK : 0;
+      // The process may exit as soon as close() returns.
+      leadership.unlock().awaitUninterruptibly(delay);
+      released.complete(true);
+      return delay;
     }
-    leadership.onLost(() -> interrupt(next));
-    return true;
-  }
 
-  /** A late notice must not hit the next run. */
-  private void interrupt(Run lost) {
-    synchronized (guard) {
-      run.filter(lost::equals).ifPresent(one -> one.thread().interrupt());
-    }
-  }
-
-  private void runTask(HeldLock leadership) {
-    try {
-      task.run(leadership);
-    } catch (Throwable failure) {
-      if (!stopped.isDone() && leadership.isHeld()) {
-        warn("resigns and campaigns again, since its task has failed", failure);
-      }
-    } finally {
+    private boolean begin() {
       synchronized (guard) {
-        run = Optional.empty();
-        Thread.interrupted();
+        if (stopped.isDone()) {
+          return false;
+        }
+        run = Optional.of(this);
+      }
+      leadership.onLost(this::interrupt);
+      leadership.releaseThrough(this::resign);
+      return true;
+    }
+
+    /** A late notice must not hit the next run. */
+    private void interrupt() {
+      synchronized (guard) {
+        run.filter(this::equals).ifPresent(same -> thread.interrupt());
+      }
+    }
+
+    /** The lock stays in the store until the task has ended, so no successor runs beside it. */
+    private CompletableFuture<Boolean> resign() {
+      boolean wasHeld = leadership.isHeld();
+      if (wasHeld) {
+        resignedBy = Thread.currentThread();
+      }
+      leadership.stopRenewing();
+      interrupt();
+      ClientFuture<Boolean> result = new ClientFuture<>(context.host);
+      if (thread.equals(Thread.currentThread())) {
+        result.complete(wasHeld);
+      } else {
+        context.host.startWorker(
+            () -> {
+              released.awaitUninterruptibly(Math.min(context.timeout(), terms.timeToLive()));
+              result.complete(wasHeld);
+            });
+      }
+      return result;
+    }
+
+    private void runTask() {
+      try {
+        task.run(leadership);
+      } catch (Throwable failure) {
+        boolean failsByItself =
+            leadership.isHeld()
+                || (thread.equals(resignedBy) && !(failure instanceof InterruptedException));
+        if (failsByItself && !stopped.isDone()) {
+          Thread.interrupted(); // an interrupt would close a logger's file channel
+          warn("resigns and campaigns again, since its task has failed", failure);
+        }
+      } finally {
+        synchronized (guard) {
+          run = Optional.empty();
+          Thread.interrupted();
+        }
       }
     }
   }

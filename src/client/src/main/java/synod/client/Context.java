@@ -1,5 +1,6 @@
 package synod.client;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,15 @@ final class Context {
 
   final Host host;
   final Listeners listeners;
+  final Set<LockFuture<?>> pendingLocks = ConcurrentHashMap.newKeySet();
   final Map<FencedLock.Holder, FencedLock.Hold> holds = new ConcurrentHashMap<>();
 
   private final ClientSettings settings;
   private final Set<Candidate> candidates = new LinkedHashSet<>();
 
-  /** The ends of the {@code onLost} tasks that are queued or running. */
-  private final Set<ClientFuture<Boolean>> lossTasks = new LinkedHashSet<>();
+  /** The ends of the {@code onLost} tasks that are queued or running. No caller locks this set. */
+  private final Set<ClientFuture<Boolean>> lossTasks =
+      Collections.synchronizedSet(new LinkedHashSet<>());
 
   private final ClientFuture<Boolean> closed;
   private boolean isClosed;
@@ -63,7 +66,7 @@ final class Context {
     ClientFuture<T> future = new ClientFuture<>(host);
     Consumer<Outcome> listener =
         outcome -> future.deliver(() -> complete(future, outcome, conversion));
-    host.run(core -> request.accept(core, listener));
+    host.post(core -> request.accept(core, listener));
     return future;
   }
 
@@ -94,7 +97,7 @@ final class Context {
   }
 
   /** No other callback can delay the task, not even one of the same lock. */
-  synchronized void reportLoss(Runnable task) {
+  void reportLoss(Runnable task) {
     ClientFuture<Boolean> end = new ClientFuture<>(host);
     lossTasks.add(end);
     host.workers().execute(() -> runLossTask(task, end));
@@ -104,9 +107,7 @@ final class Context {
     try {
       task.run();
     } finally {
-      synchronized (this) {
-        lossTasks.remove(end);
-      }
+      lossTasks.remove(end);
       end.complete(true);
     }
   }
@@ -119,9 +120,9 @@ final class Context {
       isClosed = true;
     }
     // The task of a leader has to return before it can resign.
-    boolean isCalledByTask = copy(candidates).stream().anyMatch(Candidate::isCalledByTask);
+    boolean isCalledByTask = candidates().stream().anyMatch(Candidate::isCalledByTask);
     if (isFirst) {
-      Executor closer = isCalledByTask ? host.workers() : Runnable::run;
+      Executor closer = isCalledByTask ? host::startWorker : Runnable::run;
       closer.execute(this::shutDown);
     }
     if (!isCalledByTask) {
@@ -130,21 +131,29 @@ final class Context {
   }
 
   private void shutDown() {
-    Candidate.close(copy(candidates), this);
+    Candidate.close(candidates(), this);
     // A thread inside a FencedLock cannot be told to stop, so its lock is never released for it.
     holds.values().forEach(hold -> hold.lock().abandon());
-    List<Ownership> held = host.call(core -> core.locks().close());
+    LostLocks lost = loseLocks();
     // A lock whose owner has not stopped must not pass to the next one early.
-    if (awaitAll(copy(lossTasks), ON_LOST_TIMEOUT) && settings.releasesOnClose()) {
-      host.run(core -> held.forEach(lock -> lock.release(outcome -> {})));
+    if (awaitAll(lost.tasks(), ON_LOST_TIMEOUT) && settings.releasesOnClose()) {
+      host.post(core -> lost.locks().forEach(lock -> lock.release(outcome -> {})));
     }
-    host.run(core -> core.close(() -> closed.deliver(() -> closed.complete(true))));
+    host.post(core -> core.close(() -> closed.deliver(() -> closed.complete(true))));
     closed.join();
     host.machine().close();
   }
 
-  private synchronized <T> List<T> copy(Set<T> guarded) {
-    return List.copyOf(guarded);
+  private record LostLocks(List<Ownership> locks, List<ClientFuture<Boolean>> tasks) {}
+
+  private LostLocks loseLocks() {
+    ClientFuture<LostLocks> lost = new ClientFuture<>(host);
+    host.post(core -> lost.complete(new LostLocks(core.locks().close(), List.copyOf(lossTasks))));
+    return lost.join();
+  }
+
+  private synchronized List<Candidate> candidates() {
+    return List.copyOf(candidates);
   }
 
   /** Returns whether all are done within one timeout. */

@@ -25,9 +25,13 @@ public final class Election {
    * closed. This method returns at once, and the task gets a daemon thread, which does not keep the
    * JVM running.
    *
-   * <p>If the leadership is lost, the thread is interrupted. The candidate campaigns again when the
-   * task has ended, so two of its runs never overlap. If the task returns or throws by itself, the
-   * candidate resigns, and campaigns again after a second.
+   * <p>If the leadership ends for any reason, the thread is interrupted. The candidate campaigns
+   * again when the task has ended, so two of its runs never overlap. If the task returns or throws
+   * by itself, the candidate resigns, and campaigns again after a second.
+   *
+   * <p>{@link HeldLock#release} also resigns. It stops the renewals and interrupts the task, and a
+   * successor leads when the task has ended or the leadership has expired. If the task itself calls
+   * it, the future is complete at once.
    *
    * @param candidate any text without {@code #}; observers see it
    * @throws NotDoneException if the client is closed
@@ -47,8 +51,8 @@ public final class Election {
   }
 
   /**
-   * The lock whose owner is the leader. Use its {@link Lock#tryAcquire} to campaign without
-   * waiting.
+   * The lock whose owner is the leader. Use its {@link Lock#tryAcquire(java.time.Duration)} to
+   * campaign for a limited time.
    */
   public Lock lock(String candidate) {
     return new Lock(context, termsOf(candidate));

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import synod.client.core.Claim;
 import synod.client.core.LockTerms;
 import synod.client.host.ClientFuture;
 
@@ -31,8 +32,6 @@ import synod.client.host.ClientFuture;
  * which {@link Lock#acquire} fails.
  */
 public final class FencedLock implements java.util.concurrent.locks.Lock {
-  /** A free lock is taken even if the caller's timeout is shorter than a round trip. */
-  private static final long FIRST_ANSWER = TimeUnit.SECONDS.toNanos(1);
 
   private final Context context;
   private final LockTerms terms;
@@ -81,10 +80,10 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
       return true;
     }
     long left = Math.max(0, unit.toNanos(time));
-    if (left < FIRST_ANSWER) {
+    if (left < Claim.FIRST_ANSWER) {
       long begin = context.host.now().monotonic();
       var attempt = LockFuture.tryAcquire(context, List.of(terms));
-      if (enter(within(FIRST_ANSWER, attempt).flatMap(lock -> lock))) {
+      if (enter(within(Claim.FIRST_ANSWER, attempt).flatMap(lock -> lock))) {
         return true;
       }
       left -= context.host.now().monotonic() - begin;

@@ -1,7 +1,10 @@
 package synod.client;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import synod.client.core.Ownership;
 import synod.client.host.ClientFuture;
 
@@ -20,6 +23,18 @@ import synod.client.host.ClientFuture;
 public final class HeldLock implements AutoCloseable {
   private final Context context;
   private final Ownership ownership;
+  private final AtomicReference<Delivery> delivery = new AtomicReference<>(Delivery.PENDING);
+
+  /** Takes effect before the client's thread has seen the end. */
+  private volatile boolean hasEnded;
+
+  private volatile Optional<Supplier<CompletableFuture<Boolean>>> resignation = Optional.empty();
+
+  private enum Delivery {
+    PENDING,
+    RECEIVED,
+    WITHDRAWN
+  }
 
   HeldLock(Context context, Ownership ownership) {
     this.context = context;
@@ -31,6 +46,7 @@ public final class HeldLock implements AutoCloseable {
    * from a backup.
    */
   public long token() {
+    markReceived();
     return ownership.token();
   }
 
@@ -39,7 +55,7 @@ public final class HeldLock implements AutoCloseable {
    * live counts from when the client sent the last confirmed request.
    */
   public boolean isHeld() {
-    return remaining() > 0;
+    return markReceived() && remaining() > 0;
   }
 
   /**
@@ -49,36 +65,67 @@ public final class HeldLock implements AutoCloseable {
    */
   public void onLost(Runnable task) {
     Objects.requireNonNull(task);
-    context.host.run(core -> ownership.onLost(() -> context.reportLoss(task)));
+    markReceived();
+    context.host.post(core -> ownership.onLost(() -> context.reportLoss(task)));
   }
 
   /**
-   * Releases the lock.
+   * Releases the lock. For the leadership of a task, see {@link Election#whileLeading}.
    *
    * @return whether this owner still had it
    */
   public CompletableFuture<Boolean> release() {
-    return unlock();
+    markReceived();
+    return resignation.map(Supplier::get).orElseGet(this::unlock);
   }
 
   /** Releases the lock without waiting for the answer. */
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // without an answer, the lock expires
   public void close() {
-    context.host.run(core -> ownership.release(outcome -> {}));
+    release();
+  }
+
+  /** From now on, {@link #release} calls this function instead of {@link #unlock}. */
+  void releaseThrough(Supplier<CompletableFuture<Boolean>> function) {
+    resignation = Optional.of(function);
+  }
+
+  /** Records that the application has this object. Returns false if it was withdrawn before. */
+  boolean markReceived() {
+    return delivery.compareAndExchange(Delivery.PENDING, Delivery.RECEIVED) != Delivery.WITHDRAWN;
+  }
+
+  /** Releases the lock unless the application has received it. Returns whether it did. */
+  boolean withdraw() {
+    boolean isWithdrawn = delivery.compareAndSet(Delivery.PENDING, Delivery.WITHDRAWN);
+    if (isWithdrawn) {
+      abandon();
+      close();
+    }
+    return isWithdrawn;
+  }
+
+  /** Stops the renewals without reporting a loss. */
+  void stopRenewing() {
+    hasEnded = true;
+    context.host.post(core -> ownership.stop());
   }
 
   ClientFuture<Boolean> unlock() {
+    hasEnded = true;
     return context.ask((core, listener) -> ownership.release(listener), reply -> reply.equals(1L));
   }
 
   /** Counts the lock as lost, and lets it expire. */
   void abandon() {
-    context.host.run(core -> ownership.lose());
+    hasEnded = true;
+    context.host.post(core -> ownership.lose());
   }
 
   /** How long the lock is certainly still held, in nanoseconds. */
   long remaining() {
-    return ownership.remainingAt(context.host.now());
+    return hasEnded ? 0 : ownership.remainingAt(context.host.now());
   }
 
   /** In nanoseconds. */

@@ -28,7 +28,7 @@ import synod.client.host.Mailbox;
  * catches up by itself.
  */
 public final class LiveMap implements AutoCloseable {
-  /** A step must not wait for the monitor of this object, which the application can hold. */
+  /** Guards the entries and observers. Callers take it, so no step may: see {@link Updates}. */
   private final Object guard = new Object();
 
   private final Context context;
@@ -48,7 +48,7 @@ public final class LiveMap implements AutoCloseable {
   static CompletableFuture<LiveMap> open(Context context, String prefix) {
     LiveMap map = new LiveMap(context);
     Updates updates = map.new Updates();
-    context.host.run(core -> map.mirror = Optional.of(core.mirror(prefix, updates)));
+    context.host.post(core -> map.mirror = Optional.of(core.mirror(prefix, updates)));
     return updates.opened;
   }
 
@@ -84,7 +84,7 @@ public final class LiveMap implements AutoCloseable {
   /** Stops following the store. The map keeps its last state. */
   @Override
   public void close() {
-    context.host.run(core -> mirror.ifPresent(PrefixMirror::close));
+    context.host.post(core -> mirror.ifPresent(PrefixMirror::close));
   }
 
   private void apply(boolean isComplete, List<WatchEvent.Changed> changes) {
@@ -140,16 +140,19 @@ public final class LiveMap implements AutoCloseable {
     }
   }
 
+  /** Passes the changes from the steps to a worker, which applies them in order. */
   private final class Updates implements PrefixMirror.Listener {
+    private final Mailbox mailbox = new Mailbox(context.host, context.host.workers());
     private final ClientFuture<LiveMap> opened = new ClientFuture<>(context.host);
     private boolean isLoaded;
 
     @Override
     public void update(boolean isComplete, List<WatchEvent.Changed> changes) {
-      apply(isComplete, changes);
+      List<WatchEvent.Changed> copy = List.copyOf(changes);
+      mailbox.execute(() -> apply(isComplete, copy));
       if (!isLoaded) {
         isLoaded = true;
-        opened.deliver(this::handOver);
+        mailbox.execute(() -> opened.deliver(this::handOver));
       }
     }
 

@@ -11,10 +11,15 @@ import synod.client.core.LockTerms;
  * own, so the lock is not reentrant, and belongs to no thread. For a reentrant lock that a thread
  * owns, use {@link FencedLock}.
  *
- * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile. If
- * a {@code get} on the future is interrupted or times out, the request stays active. The client
- * then releases the lock unless the application retrieves it from the future within one time to
- * live. A continuation that gets the lock has retrieved it, and has to release it.
+ * <p>To wait for a limited time, use {@link #tryAcquire(Duration)}.
+ *
+ * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile,
+ * unless the application has received it. The application has received a lock once it has read it
+ * from this future, got it in a continuation of this future, or called a method of the {@link
+ * HeldLock}. The winner of an {@code anyOf} among waiting requests of one client is received too.
+ *
+ * <p>If a {@code get} on the future is interrupted or times out, the request stays active. The
+ * client then releases the lock unless the application receives it within one time to live.
  */
 public final class Lock {
   private final Context context;
@@ -47,6 +52,17 @@ public final class Lock {
    */
   public CompletableFuture<Optional<HeldLock>> tryAcquire() {
     return LockFuture.tryAcquire(context, List.of(terms));
+  }
+
+  /**
+   * Waits for the lock like {@link #acquire}, but only until the timeout. Even with a shorter
+   * timeout, it waits up to a second for the store to answer whether the lock is free.
+   *
+   * @return the lock, or empty if the time is over or the lock expired on its way. After an empty
+   *     result, the request holds nothing and needs no clean-up
+   */
+  public CompletableFuture<Optional<HeldLock>> tryAcquire(Duration timeout) {
+    return LockFuture.within(context, timeout, (locks, listener) -> locks.acquire(terms, listener));
   }
 
   /**

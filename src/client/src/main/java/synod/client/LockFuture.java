@@ -1,5 +1,6 @@
 package synod.client;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,17 +19,18 @@ import synod.client.host.ClientFuture;
 
 /**
  * A lock on its way to the application, which may give up at the moment when the lock arrives. So
- * until it has collected the result, it can cancel this future, and the lock is released.
+ * until it has received the lock, it can cancel this future, and the lock is released. {@link Lock}
+ * says what counts as receiving.
  */
 final class LockFuture<T> extends ClientFuture<T> {
   private final Context context;
   private final BiFunction<Locks, Claim.Listener, Claim> newClaim;
   private final Function<HeldLock, T> withLock;
 
-  /** The result without the lock. A future that waits has none. */
+  /** The result without the lock. A future that waits without a deadline has none. */
   private final Optional<T> withoutLock;
 
-  /** Timeouts depend on this. As stages of the future, they would count as collecting the lock. */
+  /** Timeouts depend on this. As stages of the future, they would count as receiving the lock. */
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();
 
   /** These two are used only inside a step. */
@@ -39,7 +41,14 @@ final class LockFuture<T> extends ClientFuture<T> {
   /** Guards the fields below. The application can hold the monitor of the future. */
   private final Object guard = new Object();
 
-  private Optional<HeldLock> uncollected = Optional.empty();
+  private Optional<HeldLock> granted = Optional.empty();
+
+  /** A future of the JDK may have passed the lock on, so only {@link #cancel} takes it back. */
+  private boolean isCombined;
+
+  /** That future is being completed, and its continuations may be using the lock. */
+  private boolean isPassingOn;
+
   private final List<CompletableFuture<?>> stages = new ArrayList<>();
   private int waitingThreads;
 
@@ -56,6 +65,7 @@ final class LockFuture<T> extends ClientFuture<T> {
     this.newClaim = newClaim;
     this.withLock = withLock;
     this.withoutLock = withoutLock;
+    context.pendingLocks.add(this);
     claim();
   }
 
@@ -80,10 +90,21 @@ final class LockFuture<T> extends ClientFuture<T> {
         Optional.of(Optional.empty()));
   }
 
+  /** Ends a waiting claim at a deadline. The client's thread decides between that and the grant. */
+  static LockFuture<Optional<HeldLock>> within(
+      Context context, Duration timeout, BiFunction<Locks, Claim.Listener, Claim> newClaim) {
+    long nanos = TimeUnit.NANOSECONDS.convert(timeout);
+    return new LockFuture<>(
+        context,
+        newClaim.andThen(claim -> claim.endingAfter(nanos)),
+        Optional::of,
+        Optional.of(Optional.empty()));
+  }
+
   // ---------------------------------------------------------------- the claim
 
   private void claim() {
-    context.host.run(
+    context.host.post(
         core -> {
           if (!isStopped) {
             claim = Optional.of(newClaim.apply(core.locks(), new Answers()));
@@ -93,18 +114,23 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   /** Comes before the future ends, since a continuation could delay it afterwards. */
   private void stopClaim() {
-    end.complete(true);
-    context.host.run(
+    endWait();
+    context.host.post(
         core -> {
           isStopped = true;
           claim.ifPresent(Claim::giveUp);
         });
   }
 
+  private void endWait() {
+    context.pendingLocks.remove(this);
+    end.complete(true);
+  }
+
   private final class Answers implements Claim.Listener {
     @Override
     public void ended(Optional<Ownership> lock) {
-      deliver(() -> arrive(lock.map(granted -> new HeldLock(context, granted))));
+      deliver(() -> arrive(lock.map(owned -> new HeldLock(context, owned))));
     }
 
     @Override
@@ -117,7 +143,7 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   /** The lock may have ended on its way. */
   private void arrive(Optional<HeldLock> lock) {
-    if (lock.isPresent() && lock.get().isHeld()) {
+    if (lock.isPresent() && lock.get().remaining() > 0) {
       handOver(lock.get());
     } else {
       lock.ifPresent(HeldLock::close);
@@ -125,23 +151,41 @@ final class LockFuture<T> extends ClientFuture<T> {
     }
   }
 
-  /**
-   * A stage that has ended early will not get the lock. Only the number of dependents shows the
-   * stage that {@link CompletableFuture#anyOf} adds.
-   */
+  /** A stage that has ended early will not get the lock. */
   private void handOver(HeldLock lock) {
+    endWait();
+    boolean combined = hasCombiner();
+    List<LockFuture<?>> others =
+        combined
+            ? context.pendingLocks.stream().filter(LockFuture::hasCombiner).toList()
+            : List.of();
     synchronized (guard) {
-      boolean isCollected =
-          stages.stream().anyMatch(stage -> !stage.isDone())
-              || getNumberOfDependents() > waitingThreads + stages.size();
-      uncollected = isCollected ? Optional.empty() : Optional.of(lock);
+      if (stages.stream().anyMatch(stage -> !stage.isDone())) {
+        lock.markReceived();
+      }
+      granted = Optional.of(lock);
+      isCombined = combined;
+      isPassingOn = combined;
       wasLeft |= !stages.isEmpty();
     }
-    end.complete(true);
-    if (super.complete(withLock.apply(lock))) {
-      withdrawLaterIfLeft();
-    } else {
+    if (!super.complete(withLock.apply(lock))) {
       lock.close();
+      return;
+    }
+    // Unlike allOf, an anyOf that has taken this lock no longer waits for the other requests.
+    if (!others.stream().allMatch(LockFuture::hasCombiner)) {
+      lock.markReceived();
+    }
+    synchronized (guard) {
+      isPassingOn = false;
+    }
+    withdrawLaterIfLeft();
+  }
+
+  /** Whether a future such as that of {@link CompletableFuture#allOf} waits for this one. */
+  private boolean hasCombiner() {
+    synchronized (guard) {
+      return getNumberOfDependents() > waitingThreads + stages.size();
     }
   }
 
@@ -182,33 +226,35 @@ final class LockFuture<T> extends ClientFuture<T> {
   private void withdrawLaterIfLeft() {
     Optional<HeldLock> lock;
     synchronized (guard) {
-      lock = uncollected.filter(any -> wasLeft);
+      lock = granted.filter(any -> wasLeft && !isCombined);
     }
     if (lock.isPresent()) {
       Runnable task = () -> context.host.workers().execute(() -> withdraw(withoutLock));
-      context.host.run(core -> core.after(lock.get().timeToLive(), task));
+      context.host.post(core -> core.after(lock.get().timeToLive(), task));
     }
   }
 
-  /** Releases an uncollected lock. The future gets this result instead, or counts as cancelled. */
+  /**
+   * Releases a lock that was not received. The future gets this result instead, or counts as
+   * cancelled.
+   */
   private boolean withdraw(Optional<T> result) {
-    HeldLock lock;
     synchronized (guard) {
-      if (uncollected.isEmpty() || isCompletedExceptionally()) {
+      if (granted.isEmpty()
+          || isPassingOn
+          || isCompletedExceptionally()
+          || !granted.get().withdraw()) {
         return false;
       }
-      lock = uncollected.get();
-      uncollected = Optional.empty();
       result.ifPresentOrElse(
           this::obtrudeValue,
           () -> obtrudeException(new CancellationException("the lock was not collected")));
     }
-    lock.abandon();
-    lock.close();
+
     return true;
   }
 
-  // ---------------------------------------------------------------- collecting
+  // ---------------------------------------------------------------- receiving
 
   @Override
   public boolean await(long nanos) throws InterruptedException {
@@ -234,8 +280,19 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   private void collect() {
     synchronized (guard) {
-      uncollected = Optional.empty();
+      granted.ifPresent(HeldLock::markReceived);
     }
+  }
+
+  /** Overrides the method of Java 19, which would read the result unnoticed. */
+  public T resultNow() {
+    if (isDone()) {
+      collect();
+      if (!isCompletedExceptionally()) {
+        return join();
+      }
+    }
+    throw new IllegalStateException("the future has no result");
   }
 
   @Override

@@ -23,7 +23,7 @@ import synod.client.resp.RespWriter;
  *
  * <p>One thread connects and reads, and another one writes. A server may stop reading until its
  * replies are read, so the reader must never wait for a write. Only a short request to an idle
- * connection is written by its caller, which saves the wake-up of the writer.
+ * connection is written inside its step, which saves the wake-up of the writer.
  */
 final class RespSocket implements Connection {
   private static final int BUFFER = 1 << 16;

@@ -1,5 +1,6 @@
 package synod.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,12 @@ public final class Semaphore {
   /** Takes a permit if one is free. To give up, cancel the future. */
   public CompletableFuture<Optional<HeldLock>> tryAcquire() {
     return LockFuture.tryAcquire(context, permits);
+  }
+
+  /** Waits for a permit until the timeout, like {@link Lock#tryAcquire(Duration)}. */
+  public CompletableFuture<Optional<HeldLock>> tryAcquire(Duration timeout) {
+    return LockFuture.within(
+        context, timeout, (locks, listener) -> locks.acquireAny(prefix, permits, listener));
   }
 
   /**

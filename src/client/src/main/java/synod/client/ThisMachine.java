@@ -5,7 +5,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -24,8 +24,7 @@ final class ThisMachine implements Machine {
   private final Clock clock;
   private final Dialer dialer;
   private final RandomGenerator random = new SecureRandom();
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, daemons("synod-client-timer"));
+  private final ClientThread thread = new ClientThread(daemons("synod-client"), this::logFailure);
   private final ThreadPoolExecutor callbacks = pool("synod-client-callbacks");
   private final ThreadPoolExecutor sockets = pool("synod-client-socket");
 
@@ -80,17 +79,17 @@ final class ThisMachine implements Machine {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // a failure is written to the log
-  public void after(long nanos, Runnable task) {
-    timer.schedule(() -> runLogged(task), nanos, TimeUnit.NANOSECONDS);
+  public void post(Runnable task) {
+    thread.post(task);
   }
 
-  private void runLogged(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException | Error failure) {
-      start(() -> warn("A timer of the client has failed", failure));
-    }
+  @Override
+  public void after(long nanos, Runnable task) {
+    thread.after(nanos, task);
+  }
+
+  private void logFailure(Throwable failure) {
+    start(() -> warn("A step of the client has failed", failure));
   }
 
   @Override
@@ -99,8 +98,8 @@ final class ThisMachine implements Machine {
   }
 
   @Override
-  public void await(Wait wait, long nanos) throws InterruptedException {
-    wait.block(nanos);
+  public void await(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    BlockingWait.await(future, nanos);
   }
 
   @Override
@@ -110,9 +109,9 @@ final class ThisMachine implements Machine {
 
   @Override
   public void close() {
-    for (ThreadPoolExecutor pool : List.of(timer, callbacks, sockets)) {
+    thread.close();
+    for (ThreadPoolExecutor pool : List.of(callbacks, sockets)) {
       pool.setKeepAliveTime(IDLE_MS_AFTER_CLOSE, TimeUnit.MILLISECONDS);
-      pool.allowCoreThreadTimeOut(true);
     }
   }
 }

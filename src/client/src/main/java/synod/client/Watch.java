@@ -3,6 +3,7 @@ package synod.client;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import synod.client.core.ClientCore;
@@ -19,12 +20,10 @@ import synod.client.host.Mailbox;
  */
 public final class Watch implements AutoCloseable {
   private static final long MAX_QUEUED_BYTES = 8 << 20;
+  private static final long RESUME_BYTES = MAX_QUEUED_BYTES / 2;
 
   /** The objects of a queued change, without its key and value. */
   private static final int EVENT_BYTES = 160;
-
-  /** A step must not wait for the monitor of this object, which the application can hold. */
-  private final Object guard = new Object();
 
   private final Context context;
   private final Object identity;
@@ -32,12 +31,13 @@ public final class Watch implements AutoCloseable {
   private final Mailbox mailbox;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  /** Used only inside a step. */
+  /** These two are used only inside a step. */
   private Optional<Subscription> subscription = Optional.empty();
 
-  private volatile long version;
-  private long queuedBytes;
   private boolean isPaused;
+
+  private volatile long version;
+  private final AtomicLong queuedBytes = new AtomicLong();
 
   /** {@code identity}: the object of the application that the listener calls. */
   Watch(Context context, Object identity, WatchListener listener, long version) {
@@ -49,7 +49,7 @@ public final class Watch implements AutoCloseable {
   }
 
   Watch begin(BiFunction<ClientCore, Consumer<WatchEvent>, Subscription> subscribe) {
-    context.host.run(core -> subscription = Optional.of(subscribe.apply(core, this::enqueue)));
+    context.host.post(core -> subscription = Optional.of(subscribe.apply(core, this::enqueue)));
     return this;
   }
 
@@ -67,7 +67,7 @@ public final class Watch implements AutoCloseable {
   @Override
   public void close() {
     if (!isClosed.getAndSet(true)) {
-      context.host.run(core -> subscription.ifPresent(Subscription::close));
+      context.host.post(core -> subscription.ifPresent(Subscription::close));
       mailbox.execute(() -> context.listeners.remove(identity));
     }
   }
@@ -75,27 +75,28 @@ public final class Watch implements AutoCloseable {
   // ---------------------------------------------------------------- the queue
 
   private void enqueue(WatchEvent event) {
-    synchronized (guard) {
-      if (event instanceof WatchEvent.Began) {
-        version = event.version();
-        return;
-      }
-      mailbox.execute(() -> deliver(event));
-      queuedBytes += size(event);
-      if (queuedBytes > MAX_QUEUED_BYTES) {
-        isPaused = true;
-        subscription.ifPresent(Subscription::pause);
-      }
+    if (event instanceof WatchEvent.Began) {
+      version = event.version();
+      return;
+    }
+    if (queuedBytes.addAndGet(size(event)) > MAX_QUEUED_BYTES) {
+      isPaused = true;
+      subscription.ifPresent(Subscription::pause);
+    }
+    mailbox.execute(() -> deliver(event));
+  }
+
+  private void dequeue(WatchEvent event) {
+    long before = queuedBytes.getAndAdd(-size(event));
+    if (before > RESUME_BYTES && before - size(event) <= RESUME_BYTES) {
+      context.host.post(core -> resume());
     }
   }
 
-  /** Returns whether the subscription has to resume. */
-  private boolean dequeue(WatchEvent event) {
-    synchronized (guard) {
-      queuedBytes -= size(event);
-      boolean resumes = isPaused && queuedBytes <= MAX_QUEUED_BYTES / 2;
-      isPaused &= !resumes;
-      return resumes;
+  private void resume() {
+    if (isPaused && queuedBytes.get() <= RESUME_BYTES) {
+      isPaused = false;
+      subscription.ifPresent(Subscription::resume);
     }
   }
 
@@ -108,9 +109,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private void deliver(WatchEvent event) {
-    if (dequeue(event)) {
-      context.host.run(core -> subscription.ifPresent(Subscription::resume));
-    }
+    dequeue(event);
     if (!isClosed.get()) {
       version = event.version();
       tell(event, event.version());

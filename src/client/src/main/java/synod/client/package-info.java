@@ -13,9 +13,9 @@
  * <p>A request has one of three outcomes: its result; {@link synod.client.NotDoneException}, if it
  * had no effect and never will; and {@link synod.client.UnknownOutcomeException}.
  *
- * <p>The client sends everything to one replica at a time. If that replica fails, it sends all
- * unanswered requests again to the next one. Commands carry numbers of a session, so that each
- * takes effect once.
+ * <p>The client sends all requests but renewals to one replica at a time. If that replica fails, it
+ * sends all unanswered requests again to the next one. Commands carry numbers of a session, so that
+ * each takes effect once.
  */
 @NullMarked
 package synod.client;

@@ -44,6 +44,7 @@ final class LockLeaseTest extends ClientFixture {
     client.delete("l").join(); // opens the session, so the next request leaves at once
     LockLease lease = lease();
     note("acquired", lease.acquire(reason -> events.add("lost")));
+    pass(0);
     local.sleep(7_000);
     pass(7_300);
 

@@ -72,7 +72,7 @@ final class OtherMembersTest extends ClientFixture {
 
   /** However many requests there are. */
   @Test
-  void asksOnceASecond() {
+  void eachConnectionAsksOnceASecond() {
     acquired();
     int before = sent("SYNOD MEMBERS").size();
     List<CompletableFuture<Optional<Value>>> reads = new ArrayList<>();
@@ -81,17 +81,17 @@ final class OtherMembersTest extends ClientFixture {
       pass(10);
     }
 
-    assertEquals(10, sent("SYNOD MEMBERS").size() - before, 1);
+    assertEquals(2 * 10, sent("SYNOD MEMBERS").size() - before, 2);
     reads.forEach(read -> assertEquals(Optional.empty(), read.join()));
   }
 
   @Test
-  void asksOldReplicasOnce() {
+  void eachConnectionAsksOldReplicasOnce() {
     refuse("SYNOD MEMBERS"::equals, "ERR unknown subcommand");
     HeldLock held = acquired();
     pass(60_000);
 
     assertTrue(held.isHeld());
-    assertEquals(1, sent("SYNOD MEMBERS").size());
+    assertEquals(2, sent("SYNOD MEMBERS").size());
   }
 }

@@ -1,12 +1,15 @@
 package synod.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** A lock ends if no code of the application will ever get it. */
@@ -61,6 +64,42 @@ final class UncollectedLocksTest extends ClientFixture {
   void aCampaignThatNobodyWaitsForKeepsItsLock() {
     acquire();
 
+    assertHeldLater("l");
+  }
+
+  @Test
+  void cancellingAfterATimeoutOfAllOfReleasesTheLockThatWasGranted() {
+    acquired();
+    CompletableFuture<HeldLock> free = client.lock("m", TIME_TO_LIVE).acquire();
+    CompletableFuture<HeldLock> taken = acquire();
+    CompletableFuture<Void> both = CompletableFuture.allOf(free, taken);
+    pass(3_000);
+    assertFalse(both.isDone());
+
+    assertTrue(free.cancel(false));
+    assertTrue(taken.cancel(false));
+    pass(300);
+
+    assertEquals(List.of("l"), keys());
+  }
+
+  @Test
+  void aLockThatWasUsedIsNotTakenBackHoweverItWasRead() {
+    CompletableFuture<HeldLock> result = acquire();
+    pass(300);
+    ((HeldLock) CompletableFuture.anyOf(result, new CompletableFuture<>()).join()).token();
+
+    assertFalse(result.cancel(false));
+    assertHeldLater("l");
+  }
+
+  @Test
+  void resultNowCollectsItAfterATimeout() throws ReflectiveOperationException {
+    CompletableFuture<HeldLock> result = acquire();
+    assertThrows(TimeoutException.class, () -> result.get(1, TimeUnit.MILLISECONDS));
+    pass(300);
+
+    assertInstanceOf(HeldLock.class, result.getClass().getMethod("resultNow").invoke(result));
     assertHeldLater("l");
   }
 }

@@ -26,7 +26,7 @@ final class Addresses {
   private final List<String> reserve = new ArrayList<>();
 
   /** So many of the first ones have been tried since an address has worked. */
-  private int tried;
+  private long tried;
 
   /** -1 until a replica has told the members. */
   private long epoch = -1;
@@ -48,6 +48,20 @@ final class Addresses {
   /** Clients begin at different replicas. */
   void beginAt(int index) {
     Collections.rotate(first, -index);
+  }
+
+  /** A copy for another connection, which tries this address first. */
+  Addresses copyBeginningAt(String address) {
+    Addresses copy = new Addresses(given);
+    copy.first.clear();
+    copy.first.addAll(first);
+    copy.reserve.addAll(reserve);
+    copy.epoch = epoch;
+    copy.count = count;
+    copy.sharesAddresses = sharesAddresses;
+    copy.worked(address);
+    copy.beginAt(copy.first.indexOf(address));
+    return copy;
   }
 
   /** The number of replicas, as far as the client knows. */

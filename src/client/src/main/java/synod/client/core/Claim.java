@@ -2,6 +2,7 @@ package synod.client.core;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -14,10 +15,18 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
   /** A lock that has expired is deleted a little later. */
   static final long EXPIRY_MARGIN = 100 * Timers.MILLISECOND;
 
+  /** A free lock is taken even if the caller's timeout is shorter than a round trip. */
+  public static final long FIRST_ANSWER = Timers.SECOND;
+
+  /** A longer timeout would overflow the clock. This one has over a hundred years. */
+  private static final long MAX_TIMEOUT = Long.MAX_VALUE / 2;
+
   final ClientCore core;
 
   private final Listener listener;
   private final Timers.Timer next;
+  private final Timers.Timer timeout;
+  private OptionalLong deadline = OptionalLong.empty();
   private final Backoff backoff = new Backoff();
   private Optional<Request> request = Optional.empty();
   private Optional<Subscription> subscription = Optional.empty();
@@ -30,7 +39,7 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
 
   /** Gets one call, unless the claim is given up before. */
   public interface Listener {
-    /** The lock is empty if a claim that does not wait has found it taken. */
+    /** The lock is empty if a claim that does not wait has found it taken, or after a timeout. */
     void ended(Optional<Ownership> lock);
 
     void failed(Outcome outcome);
@@ -40,6 +49,22 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     this.core = core;
     this.listener = listener;
     this.next = core.timers.timer(this::askAgain);
+    this.timeout = core.timers.timer(this::timeOut);
+  }
+
+  /** Limits the wait of this claim. */
+  public final Claim endingAfter(long nanos) {
+    long bounded = Math.max(0, Math.min(nanos, MAX_TIMEOUT));
+    if (!isOver) {
+      deadline = OptionalLong.of(core.timers.now() + bounded);
+      timeout.start(Math.max(bounded, FIRST_ANSWER));
+    }
+    return this;
+  }
+
+  private void timeOut() {
+    giveUp();
+    listener.ended(Optional.empty());
   }
 
   /** Sends the next request. */
@@ -60,16 +85,17 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
 
   final void send(LockTerms lock, Request.Kind kind, List<byte[]> words, Consumer<Outcome> then) {
     request = Optional.of(lock.request(kind, words, outcome -> answered(outcome, then)));
-    core.requests.submit(request.get());
+    core.send(request.get());
   }
 
   private void answered(Outcome outcome, Consumer<Outcome> then) {
-    boolean wasRepeated = request.orElseThrow().copies > 1;
+    Request last = request.orElseThrow();
     request = Optional.empty();
     if (!isOver) {
       then.accept(outcome);
-    } else if (wasRepeated) {
-      inStore.ifPresent(core.locks::undo); // the last copy may have followed the first UNLOCK
+    } else if (last.copies > 1 || last.kind.isRenewal()) {
+      // A repeat, or a request on the other connection, may have followed the first UNLOCK.
+      inStore.ifPresent(core.locks::undo);
     }
   }
 
@@ -82,6 +108,7 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
   /** Asks again after this delay at the latest. */
   final void waitFor(long delay) {
     backoff.reset();
+    deadline.ifPresent(end -> timeout.start(end - core.timers.now()));
     next.start(mustAskAgain ? 0 : delay);
   }
 
@@ -129,13 +156,14 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
   public final void giveUp() {
     if (!isOver) {
       stop();
-      request.filter(open -> !open.mayHaveEffect()).ifPresent(core.requests::withdraw);
+      request.filter(open -> !open.mayHaveEffect()).ifPresent(core::withdraw);
       inStore.ifPresent(core.locks::undo);
     }
   }
 
   void stop() {
     isOver = true;
+    timeout.stop();
     next.stop();
     stopAskingWhenFree();
     core.locks.claims.remove(this);

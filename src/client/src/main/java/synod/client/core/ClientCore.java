@@ -3,7 +3,6 @@ package synod.client.core;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import synod.client.core.Replies.Push;
 
@@ -20,7 +19,7 @@ public final class ClientCore {
   final Timers timers = new Timers();
   final RandomGenerator random;
   final Requests requests;
-  final HandOvers handOvers;
+  final Renewals renewals;
   final Locks locks;
 
   private final Environment environment;
@@ -46,26 +45,27 @@ public final class ClientCore {
     this.link = new Link(settings, environment, timers, new LinkEvents());
     this.requests = new Requests(link, timers, settings.timeout());
     this.watches = new Watches(link);
-    this.handOvers = new HandOvers(link, timers, watches);
+    this.renewals = new Renewals(settings, environment, timers, link);
+    link.open();
     this.locks = new Locks(this, random);
     timers.after(TICK, this::tick);
   }
 
   /** Handles an event, runs the timers that are due, and sends the requests that may leave. */
-  public <T> T step(Moment now, Function<ClientCore, T> event) {
+  public void step(Moment now, Consumer<ClientCore> event) {
     if (timers.advanceTo(now)) {
       locks.timeHasLeapt();
     }
-    T result = event.apply(this);
+    event.accept(this);
     timers.runDue();
+    renewals.requests.flush();
     requests.flush();
-    if (onClosed.isPresent() && requests.isEmpty()) {
-      requests.close(this::finishClosing);
+    if (onClosed.isPresent() && requests.isEmpty() && renewals.requests.isEmpty()) {
+      renewals.requests.close(() -> requests.close(this::finishClosing));
     }
     if (isClosed) {
       timers.stopAll();
     }
-    return result;
   }
 
   /** The {@link Moment#monotonic} time at which it needs a step; the maximum once it is closed. */
@@ -77,7 +77,26 @@ public final class ClientCore {
     timers.after(TICK, this::tick);
     link.checkSilence(requests.maxSilence());
     requests.expire();
-    handOvers.tick();
+    renewals.tick();
+    // For example, the replica has its maximum of clients, or the password has changed.
+    if (renewals.link.isRefusedBeside(link) && !renewals.requests.isEmpty()) {
+      warn(
+          "Renewals have no connection of their own, so other requests can delay them"
+              + renewals.link.diagnosis().details());
+      renewals.requests.moveTo(requests);
+    }
+  }
+
+  /**
+   * Submits a request about a lock to the connection for its kind, also while the client closes.
+   */
+  Request send(Request request) {
+    return (request.kind.isRenewal() ? renewals.requests : requests).submit(request);
+  }
+
+  void withdraw(Request request) {
+    renewals.requests.withdraw(request);
+    requests.withdraw(request);
   }
 
   // ---------------------------------------------------------------- the application
@@ -122,7 +141,9 @@ public final class ClientCore {
     if (!isClosed) {
       isClosed = true;
       link.close();
+      renewals.link.close();
       timers.stopAll();
+      renewals.requests.close(() -> {});
       requests.close(() -> {});
       onClosed.orElseThrow().run();
     }
@@ -134,7 +155,7 @@ public final class ClientCore {
   }
 
   void warnOfExpiry(String lock) {
-    warn("The lock " + lock + " was not renewed in time" + link.diagnosis().details());
+    warn("The lock " + lock + " was not renewed in time" + renewals.link.diagnosis().details());
   }
 
   /** One outage can hit thousands of locks, so it logs only the first in each interval. */
@@ -155,7 +176,6 @@ public final class ClientCore {
     @Override
     public void disconnected() {
       requests.disconnected();
-      handOvers.disconnected();
     }
 
     @Override
@@ -163,13 +183,12 @@ public final class ClientCore {
       environment.warn("The store has another cluster id: it was restored, or has lost its data");
       requests.storeReplaced();
       watches.storeReplaced();
+      renewals.storeReplaced();
     }
 
     @Override
     public void pushed(Push message) {
-      Optional<WatchEvent> event = Watches.eventOf(message);
-      event.ifPresent(handOvers::receive);
-      event.ifPresent(watches::receive);
+      Watches.eventOf(message).ifPresent(watches::receive);
     }
 
     @Override

@@ -13,7 +13,7 @@ final class Diagnosis {
 
   private boolean wasAdmitted;
   private boolean wasRejected;
-  private int unreachableInARow;
+  private long unreachableInARow;
 
   Diagnosis(int givenAddresses) {
     this.givenAddresses = givenAddresses;

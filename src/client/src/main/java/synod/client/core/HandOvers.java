@@ -28,7 +28,7 @@ final class HandOvers {
   /** False if the present replica is older than version 0.5. There, a waiter watches the key. */
   private boolean knowsOwners = true;
 
-  /** The waiters of one lock that have a watch on the present connection. */
+  /** The waiters of one lock that watch on the present connection, or will on the next one. */
   private final class Waiters {
     private final Map<String, Waiter> byOwner = new LinkedHashMap<>();
 
@@ -42,11 +42,13 @@ final class HandOvers {
 
   private static final class Waiter {
     private final QueuedClaim claim;
+    private final long version;
     private Optional<Subscription> ofKey = Optional.empty();
     private boolean isConfirmed;
     private boolean isRemoved;
 
-    Waiter(QueuedClaim claim) {
+    Waiter(QueuedClaim claim, long version) {
+      this.version = version;
       this.claim = claim;
     }
 
@@ -65,22 +67,27 @@ final class HandOvers {
     this.watches = watches;
   }
 
-  /** The present replica has just confirmed the entry of this claim, at this version. */
+  /** A replica has just confirmed the entry of this claim, at this version. */
   void watch(QueuedClaim claim, long version) {
-    Waiter waiter = new Waiter(claim);
+    Waiter waiter = new Waiter(claim, version);
     Waiters waiters = byLock.computeIfAbsent(waiter.lock(), lock -> new Waiters());
-    if (waiters.byOwner.putIfAbsent(claim.owner().name(), waiter) == null) {
-      request(waiter, version);
+    if (waiters.byOwner.putIfAbsent(claim.owner().name(), waiter) == null && link.isReady()) {
+      request(waiter);
     }
   }
 
-  private void request(Waiter waiter, long version) {
+  /** Begins the watches of the waiters that have joined their queues meanwhile. */
+  void connected() {
+    byLock.values().forEach(waiters -> waiters.byOwner.values().forEach(this::request));
+  }
+
+  private void request(Waiter waiter) {
     if (knowsOwners) {
       List<byte[]> words = waiter.words("WATCH");
-      words.addAll(Request.words("FROM", version));
-      link.send(words, reply -> answered(waiter, version, reply));
+      words.addAll(Request.words("FROM", waiter.version));
+      link.send(words, reply -> answered(waiter, reply));
     } else {
-      var target = Subscription.Target.ofKey(waiter.lock(), version);
+      var target = Subscription.Target.ofKey(waiter.lock(), waiter.version);
       waiter.ofKey = Optional.of(watches.subscribe(target, event -> askAfterGap(waiter, event)));
     }
   }
@@ -91,22 +98,22 @@ final class HandOvers {
     }
   }
 
-  private void answered(Waiter waiter, long version, Object reply) {
+  private void answered(Waiter waiter, Object reply) {
     if (!(reply instanceof Failure failure)) {
       waiter.isConfirmed = true;
       unwatchIfRemoved(waiter);
     } else if (!waiter.isRemoved) {
-      refused(waiter, version, failure);
+      refused(waiter, failure);
     }
   }
 
-  private void refused(Waiter waiter, long version, Failure failure) {
+  private void refused(Waiter waiter, Failure failure) {
     if (failure.is("TOOOLD")) {
-      link.send(waiter.words("WATCH"), reply -> answered(waiter, version, reply));
+      link.send(waiter.words("WATCH"), reply -> answered(waiter, reply));
       waiter.claim.askAgain();
     } else if (failure.is("ERR")) {
       knowsOwners = false;
-      request(waiter, version);
+      request(waiter);
     } else if (!failure.isPermanent()) {
       remove(waiter.claim);
     }

@@ -2,8 +2,10 @@ package synod.client.core;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import synod.client.core.Replies.Failure;
 import synod.client.core.Replies.Push;
@@ -37,6 +39,7 @@ final class Link {
   private Addresses addresses;
   private String address = "";
   private Optional<String> clusterId = Optional.empty();
+  private boolean followsAnother;
   private boolean isReady;
   private boolean isAtFormerMember;
 
@@ -47,7 +50,10 @@ final class Link {
   private long silentSince;
 
   /** The connections that have failed since a replica last served a request. */
-  private int failures;
+  private long failures;
+
+  /** The addresses that have turned this link away since it was last ready. */
+  private final Set<String> refusedAt = new LinkedHashSet<>();
 
   /** The events of all connections, one after the other. */
   interface Listener {
@@ -75,8 +81,27 @@ final class Link {
     this.replyTimeout = new ReplyTimeout(settings);
     this.reconnect = timers.timer(this::connect);
     this.heartbeat = timers.timer(this::sendHeartbeat);
+  }
+
+  /** Connects to one of the given addresses. */
+  void open() {
     addresses.beginAt(environment.random().nextInt(settings.addresses().size()));
     reconnect.start(0);
+  }
+
+  /** Connects to the replica of another link. It moves on by itself, but never to another store. */
+  void follow(Link first) {
+    followsAnother = true;
+    clusterId = first.clusterId;
+    addresses = first.addresses.copyBeginningAt(first.address);
+    replyTimeout.learnFrom(first.replyTimeout);
+    diagnosis.admitted();
+    reconnect.start(0);
+  }
+
+  /** Whether the replica that serves the other link has turned this one away. */
+  boolean isRefusedBeside(Link other) {
+    return other.isReady && refusedAt.contains(other.address);
   }
 
   boolean isReady() {
@@ -148,7 +173,7 @@ final class Link {
   /** Another cluster may have taken over the address of a member. Only given addresses count. */
   private void meetAnotherStore(String id) {
     drop(Connection.Fault.BROKEN, "it has another cluster id");
-    if (settings.addresses().contains(address)) {
+    if (!followsAnother && settings.addresses().contains(address)) {
       clusterId = Optional.of(id);
       addresses = new Addresses(settings.addresses());
       addresses.beginAt(settings.addresses().indexOf(address));
@@ -173,6 +198,7 @@ final class Link {
     heartbeat.start(HEARTBEAT);
     if (!isReady) {
       isReady = true;
+      refusedAt.clear();
       diagnosis.admitted();
       if (!isAtFormerMember) {
         addresses.worked(address);
@@ -238,18 +264,15 @@ final class Link {
   void checkSilence(long maxSilence) {
     boolean owesReply = attempt.isPresent() && (!isReady || !awaited.isEmpty());
     if (owesReply && timers.now() - silentSince > allowedSilence(maxSilence)) {
-      timedOut(maxSilence, "it does not answer" + (isReady ? ", and may lack a quorum" : ""));
+      replyTimeout.timedOut(maxSilence);
+      drop(
+          Connection.Fault.SILENT,
+          "it does not answer" + (isReady ? ", and may lack a quorum" : ""));
     }
   }
 
   long allowedSilence(long maxSilence) {
     return replyTimeout.of(maxSilence);
-  }
-
-  /** Leaves a replica that has exceeded the {@link #allowedSilence}. */
-  void timedOut(long maxSilence, String reason) {
-    replyTimeout.timedOut(maxSilence);
-    drop(Connection.Fault.SILENT, reason);
   }
 
   void served(Request request) {
@@ -270,6 +293,8 @@ final class Link {
         addresses.skip();
       }
       listener.disconnected();
+    } else if (fault == Connection.Fault.REJECTED || fault == Connection.Fault.BROKEN) {
+      refusedAt.add(address);
     }
   }
 

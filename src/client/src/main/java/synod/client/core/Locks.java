@@ -62,7 +62,7 @@ public final class Locks {
   }
 
   private void undo(Owner owner, long until) {
-    core.requests.submit(
+    core.send(
         owner.unlock(
             outcome -> {
               boolean isOver = outcome instanceof Outcome.Done || outcome.isPermanent();

@@ -35,6 +35,7 @@ public final class Ownership {
     this.renewal = core.timers.timer(this::renew);
     this.expiry = core.timers.timer(this::expire);
     core.locks.held.add(this);
+    core.renewals.open();
     expiry.start(0);
     confirmed(sentAt);
   }
@@ -64,7 +65,7 @@ public final class Ownership {
   public void release(Consumer<Outcome> listener) {
     stop();
     listeners.clear();
-    core.requests.submit(owner.unlock(listener));
+    core.send(owner.unlock(listener));
   }
 
   /** Stops the renewals and tells the listeners. The lock stays in the store until it expires. */
@@ -82,11 +83,12 @@ public final class Ownership {
     core.warnOfExpiry(owner.terms().name());
   }
 
-  private void stop() {
+  /** Stops the renewals, and reports no loss. */
+  public void stop() {
     heldUntil = ENDED;
     renewal.stop();
     expiry.stop();
-    request.ifPresent(core.requests::withdraw);
+    request.ifPresent(core::withdraw);
     core.locks.held.remove(this);
   }
 
@@ -99,10 +101,10 @@ public final class Ownership {
 
   private void renew() {
     renewal.stop();
-    request.ifPresent(core.requests::withdraw);
+    request.ifPresent(core::withdraw);
     List<byte[]> words = owner.terms().words("RENEW", owner.name());
     Request next = owner.terms().request(Request.Kind.LOCK_RENEWAL, words, this::answered);
-    request = Optional.of(core.requests.submit(next));
+    request = Optional.of(core.send(next));
   }
 
   /** A request that fails does not mean that the lock is lost. */

@@ -99,7 +99,8 @@ final class QueuedClaim extends Claim {
     hasJoined = true;
     entry = Optional.of(confirmed);
     stopAskingWhenFree();
-    core.handOvers.watch(this, confirmed.version());
+    core.renewals.open();
+    core.renewals.handOvers.watch(this, confirmed.version());
     waitFor(confirmed.sentAt() + lock.interval() - core.timers.elapsed());
   }
 
@@ -134,6 +135,6 @@ final class QueuedClaim extends Claim {
   @Override
   void stop() {
     super.stop();
-    core.handOvers.remove(this);
+    core.renewals.handOvers.remove(this);
   }
 }

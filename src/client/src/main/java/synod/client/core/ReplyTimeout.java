@@ -35,6 +35,12 @@ final class ReplyTimeout {
     return Math.min(maxSilence, settings.timeout() / PARTS_OF_TIMEOUT);
   }
 
+  /** The cluster is as slow for a new connection as for the one that is in use. */
+  void learnFrom(ReplyTimeout other) {
+    timeouts = other.timeouts;
+    exceeded = other.exceeded;
+  }
+
   void timedOut(long maxSilence) {
     exceeded = maxSilence;
     timeouts = Math.min(timeouts + 1, TIMEOUTS_PER_DOUBLING * MAX_DOUBLINGS);

@@ -13,8 +13,7 @@ import synod.client.core.Replies.Failure;
  * Gives each request one outcome within the timeout. Until then it sends the request again on each
  * new connection, and after each {@code BUSY}.
  *
- * <p>Only a window of requests is in flight, and the others wait here. So a renewal, which ignores
- * the window, does not wait behind a long backlog in a socket.
+ * <p>Only a window of requests is in flight, and the others wait here. Renewals ignore the window.
  */
 final class Requests {
   static final long RETRY = 50 * Timers.MILLISECOND;
@@ -81,6 +80,18 @@ final class Requests {
     return true;
   }
 
+  /** Passes the open requests to another connection. A number is valid only in its own session. */
+  void moveTo(Requests other) {
+    for (Request request : List.copyOf(open)) {
+      if (request.mayHaveEffect()) {
+        end(request, new Outcome.Unknown("its connection is refused"));
+      } else if (withdraw(request)) {
+        request.session = 0;
+        other.submit(request);
+      }
+    }
+  }
+
   boolean isEmpty() {
     return open.isEmpty();
   }
@@ -120,10 +131,7 @@ final class Requests {
     request.copies++;
     request.lastCopyAt = timers.now();
     countInFlight(request, 1);
-    if (request.kind == Request.Kind.LOCK_RENEWAL && inFlight > 0) {
-      long connection = disconnects;
-      timers.after(link.allowedSilence(request.maxSilence), () -> rescue(request, connection));
-    }
+
     link.send(
         request.kind.isNumbered ? session.numbered(request) : request.words,
         reply -> answered(request, reply));
@@ -133,13 +141,6 @@ final class Requests {
     if (!request.kind.isRenewal()) {
       inFlight += sign;
       bytesInFlight += sign * (request.bytes + request.replyBytes);
-    }
-  }
-
-  /** The window was slower than estimated. On a new connection, the renewal goes first. */
-  private void rescue(Request renewal, long connection) {
-    if (connection == disconnects && open.contains(renewal)) {
-      link.timedOut(renewal.maxSilence, "it does not answer a renewal in time");
     }
   }
 

@@ -11,6 +11,8 @@
  *       +----- Requests, Session --------- Link -----+          Timers
  * </pre>
  *
+ * <p>{@code Renewals} has a second {@code Link}, with its own requests and session.
+ *
  * <ol>
  *   <li>One step runs at a time, and never blocks.
  *   <li>A listener that is passed to this package runs inside a step. It belongs to the client, and

@@ -1,6 +1,5 @@
 package synod.client.host;
 
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * for a stage that depends on it.
  */
 public class ClientFuture<T> extends CompletableFuture<T> {
+  final Completions.Waits waits = new Completions.Waits();
   private final Host host;
 
   /** The future of the request, if this one is a dependent stage. */
@@ -28,7 +28,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     this.source = source;
   }
 
-  /** Queues the task that completes this future. It can be called inside a step. */
+  /** Queues the task that completes this future. Only threads of the client may call it. */
   public final void deliver(Runnable completion) {
     host.completions().add(this, completion);
   }
@@ -79,7 +79,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     if (!isDone() && nanos > 0) {
       host.completions().beginWait(source());
       try {
-        host.machine().await(new UntilDone(), nanos);
+        host.machine().await(this, nanos);
       } finally {
         host.completions().endWait(source());
       }
@@ -103,26 +103,6 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     } finally {
       if (wasInterrupted) {
         Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private final class UntilDone implements Machine.Wait {
-    @Override
-    public boolean isOver() {
-      return isDone();
-    }
-
-    @Override
-    public void block(long nanos) throws InterruptedException {
-      try {
-        if (nanos == Long.MAX_VALUE) {
-          ClientFuture.super.get();
-        } else {
-          ClientFuture.super.get(nanos, TimeUnit.NANOSECONDS);
-        }
-      } catch (ExecutionException | CancellationException | TimeoutException e) {
-        // The caller reads the outcome from the future.
       }
     }
   }

@@ -1,8 +1,6 @@
 package synod.client.host;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Completes futures in a {@link Lane}, in the order of their results. Their continuations run there
@@ -19,41 +17,43 @@ final class Completions {
   private final Machine machine;
   private final Lane lane;
 
-  /** How many threads wait for each future. */
-  private final Map<ClientFuture<?>, Integer> waiters = new LinkedHashMap<>();
-
-  private @Nullable ClientFuture<?> awaitedByLane;
+  /** The state of one future. Waiting threads change it without a lock. */
+  static final class Waits {
+    private final AtomicInteger threads = new AtomicInteger();
+    private volatile boolean includeLane;
+    private volatile boolean isResultQueued;
+  }
 
   Completions(Machine machine, Workers workers) {
     this.machine = machine;
     this.lane = new Lane(machine, workers);
   }
 
-  synchronized void add(ClientFuture<?> future, Runnable task) {
-    if (lane.add(future, task) && waiters.containsKey(future)) {
+  void add(ClientFuture<?> future, Runnable task) {
+    future.waits.isResultQueued = true;
+    if (lane.add(future, task) && future.waits.threads.get() > 0) {
       hurry(future);
     }
   }
 
-  synchronized void beginWait(ClientFuture<?> future) {
-    waiters.merge(future, 1, Integer::sum);
+  void beginWait(ClientFuture<?> future) {
     if (lane.isRunBy(Thread.currentThread())) {
-      awaitedByLane = future;
+      future.waits.includeLane = true;
     }
-    if (lane.has(future)) {
-      hurry(future);
+    future.waits.threads.incrementAndGet();
+    if (future.waits.isResultQueued) {
+      machine.post(() -> hurry(future));
     }
   }
 
-  synchronized void endWait(ClientFuture<?> future) {
-    waiters.merge(future, -1, Integer::sum);
-    if (waiters.remove(future, 0) && future.equals(awaitedByLane)) {
-      awaitedByLane = null;
+  void endWait(ClientFuture<?> future) {
+    if (future.waits.threads.decrementAndGet() == 0) {
+      future.waits.includeLane = false;
     }
   }
 
   private void hurry(ClientFuture<?> future) {
-    if (future.equals(awaitedByLane)) {
+    if (future.waits.includeLane) {
       lane.release(future);
     } else if (!future.hasContinuation()) {
       releaseAfter(OVERDUE_CHECKS, future);

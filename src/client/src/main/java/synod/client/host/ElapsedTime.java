@@ -1,5 +1,7 @@
 package synod.client.host;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import synod.client.core.Moment;
 
 /**
@@ -18,11 +20,15 @@ final class ElapsedTime {
   private final Runnable onLeap;
   private final long begin;
 
-  /** How far the wall clock is ahead of the monotonic one, but for the time that was added. */
-  private long offset;
+  private final AtomicReference<Correction> correction;
 
-  private long added;
-  private long leaps;
+  /**
+   * The leaps so far. Callers read the time too, so it changes without a lock.
+   *
+   * @param offset how far the wall clock was ahead of the monotonic one at the last change
+   * @param added the sum of all leaps
+   */
+  private record Correction(long offset, long added, long leaps) {}
 
   /**
    * Begins at 0.
@@ -34,32 +40,31 @@ final class ElapsedTime {
     this.machine = machine;
     this.onLeap = onLeap;
     this.begin = machine.monotonicTime();
-    this.offset = machine.wallTime() - begin;
+    this.correction = new AtomicReference<>(new Correction(machine.wallTime() - begin, 0, 0));
   }
 
   Moment now() {
-    Moment time;
-    boolean hasLeapt;
-    synchronized (this) {
+    while (true) {
+      Correction known = Objects.requireNonNull(correction.get());
       // Between two readings of the monotonic clock, so that a pause in between is no leap.
       long before = machine.monotonicTime();
       long wall = machine.wallTime();
       long after = machine.monotonicTime();
-      long ahead = wall - after - offset;
-      hasLeapt = ahead > MAX_STEP;
-      if (hasLeapt) {
-        leaps++;
-        added += ahead;
-        offset += ahead;
-      } else if (wall - before - offset < -MAX_STEP) {
-        offset = wall - before;
-      }
+      long ahead = wall - after - known.offset();
       long monotonic = after - begin;
-      time = new Moment(monotonic, monotonic + added + (hasLeapt ? 0 : Math.max(0, ahead)), leaps);
+      long elapsed = monotonic + known.added() + Math.max(0, ahead);
+      if (ahead <= MAX_STEP) {
+        if (wall - before - known.offset() < -MAX_STEP) {
+          correction.compareAndSet(
+              known, new Correction(wall - before, known.added(), known.leaps()));
+        }
+        return new Moment(monotonic, elapsed, known.leaps());
+      }
+      var next = new Correction(wall - after, known.added() + ahead, known.leaps() + 1);
+      if (correction.compareAndSet(known, next)) {
+        onLeap.run();
+        return new Moment(monotonic, elapsed, next.leaps());
+      }
     }
-    if (hasLeapt) {
-      onLeap.run();
-    }
-    return time;
   }
 }

@@ -3,14 +3,17 @@ package synod.client.host;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import synod.client.core.ClientCore;
 import synod.client.core.Connection;
 import synod.client.core.Environment;
 import synod.client.core.Moment;
 
-/** Runs the steps of a {@link ClientCore}, each on the thread that has the event. */
+/**
+ * Runs the steps of a {@link ClientCore}. Callers {@link #post} their events to the client's
+ * thread. Only that thread and the readers of the sockets run steps, and enter the monitor of this
+ * object.
+ */
 public final class Host {
   private final Machine machine;
   private final ElapsedTime time;
@@ -24,17 +27,26 @@ public final class Host {
   /** The first step connects. */
   public Host(ClientCore.Settings settings, Machine machine) {
     this.machine = machine;
-    this.time = new ElapsedTime(machine, () -> machine.after(0, this::wake));
+    this.time = new ElapsedTime(machine, this::wake);
     this.workers = new Workers(machine);
     this.completions = new Completions(machine, workers);
     this.core = new ClientCore(settings, new Effects());
   }
 
-  /** Runs a step. The event must not block, and not begin another step. */
-  public synchronized <T> T call(Function<ClientCore, T> event) {
+  /** Queues an event, which must not block. Events run in the order in which they were posted. */
+  public void post(Consumer<ClientCore> event) {
+    machine.post(() -> run(event));
+  }
+
+  /** Runs a task that may block on a worker. Unlike {@link Workers}, it takes no lock. */
+  public void startWorker(Runnable task) {
+    machine.post(() -> workers.execute(task));
+  }
+
+  private synchronized void run(Consumer<ClientCore> event) {
     Moment now = time.now();
     try {
-      return core.step(now, event);
+      core.step(now, event);
     } finally {
       long due = core.nextStep();
       if (due < (alarms.isEmpty() ? Long.MAX_VALUE : alarms.first())) {
@@ -44,18 +56,9 @@ public final class Host {
     }
   }
 
-  /** The same without a result. */
-  public void run(Consumer<ClientCore> event) {
-    call(
-        present -> {
-          event.accept(present);
-          return present;
-        });
-  }
-
-  /** Runs a step without an event. */
+  /** Asks for a step without an event. */
   public void wake() {
-    run(any -> {});
+    post(any -> {});
   }
 
   public Moment now() {

@@ -25,12 +25,12 @@ public final class Lane implements Executor {
   private final Map<Object, Runnable> queue = new LinkedHashMap<>();
 
   /** The drain that owns the queue. Earlier ones end after their present task. */
-  private @Nullable Drain drain;
+  private volatile @Nullable Drain drain;
 
   private boolean isChecking;
 
   private static final class Drain {
-    private @Nullable Thread thread;
+    private volatile @Nullable Thread thread;
 
     /** How long its present task has run. */
     private int checks;
@@ -72,8 +72,10 @@ public final class Lane implements Executor {
     }
   }
 
-  synchronized boolean isRunBy(Thread thread) {
-    return drain != null && thread.equals(drain.thread);
+  /** Callers ask this, so it takes no lock. */
+  boolean isRunBy(Thread thread) {
+    Drain current = drain;
+    return current != null && thread.equals(current.thread);
   }
 
   private void startDrain(int released) {

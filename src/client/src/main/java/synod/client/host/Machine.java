@@ -1,5 +1,6 @@
 package synod.client.host;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import synod.client.core.Connection;
@@ -18,30 +19,27 @@ public interface Machine {
   /** Begins to connect to {@code host:port}. The listener is never called inside this method. */
   Connection connect(String address, Connection.Listener listener);
 
-  /** Runs a task that does not block, after so much monotonic time. */
+  /**
+   * Runs a task that does not block on the client's thread, after all earlier ones. Takes no lock.
+   */
+  void post(Runnable task);
+
+  /** Runs such a task after so much monotonic time. */
   void after(long nanos, Runnable task);
 
   /** Runs a task that may block, on a thread that has nothing else to do. */
   void start(Runnable task);
 
   /**
-   * Blocks until the wait is over, or for so much monotonic time. The client blocks nowhere else.
+   * Blocks until the future is done, or for so much monotonic time. The client blocks nowhere else.
    *
    * @param nanos {@link Long#MAX_VALUE} for no limit
    */
-  void await(Wait wait, long nanos) throws InterruptedException;
+  void await(CompletableFuture<?> future, long nanos) throws InterruptedException;
 
   /** Writes to the log of the application, which may block. */
   void warn(String text, @Nullable Throwable cause);
 
   /** The client is closed, so idle threads may end. All methods still work. */
   void close();
-
-  /** A condition that another thread will make true. */
-  interface Wait {
-    boolean isOver();
-
-    /** Waits in real time. */
-    void block(long nanos) throws InterruptedException;
-  }
 }

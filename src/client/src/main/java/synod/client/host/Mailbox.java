@@ -1,20 +1,23 @@
 package synod.client.host;
 
-import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs the callbacks of one listener in their order, one at a time. Its owner bounds the queue. */
+/**
+ * Runs the callbacks of one listener in their order, one at a time. Its owner bounds the queue. The
+ * callbacks may run on threads of the application, so it takes no lock.
+ */
 public final class Mailbox implements Executor {
   /** After this time it lets the other listeners of its executor run. */
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final Host host;
   private final Executor executor;
-  private final Queue<Runnable> callbacks = new ArrayDeque<>();
-  private boolean isRunning;
+  private final Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean isRunning = new AtomicBoolean();
 
   /** The executor is a {@link Lane}, or one from {@link Workers#through}. */
   public Mailbox(Host host, Executor executor) {
@@ -23,28 +26,23 @@ public final class Mailbox implements Executor {
   }
 
   @Override
-  public synchronized void execute(Runnable callback) {
+  public void execute(Runnable callback) {
     callbacks.add(callback);
-    if (!isRunning) {
-      executor.execute(this::drain);
-      isRunning = true;
+    schedule();
+  }
+
+  private void schedule() {
+    if (!callbacks.isEmpty() && isRunning.compareAndSet(false, true)) {
+      host.machine().post(() -> executor.execute(this::drain));
     }
   }
 
   private void drain() {
     long begin = host.machine().monotonicTime();
-    while (host.machine().monotonicTime() - begin < SLICE_NANOS) {
-      Runnable next = take();
-      if (next == null) {
-        return;
-      }
-      host.workers().runSafely(next);
+    while (!callbacks.isEmpty() && host.machine().monotonicTime() - begin < SLICE_NANOS) {
+      host.workers().runSafely(callbacks.remove());
     }
-    executor.execute(this::drain);
-  }
-
-  private synchronized @Nullable Runnable take() {
-    isRunning = !callbacks.isEmpty();
-    return callbacks.poll();
+    isRunning.set(false);
+    schedule();
   }
 }

@@ -4,13 +4,14 @@
  * its own.
  *
  * <pre>
- *   callers ---+                        +--> Completions   futures and continuations, in a Lane
- *   socket  ---+--> Host --> ClientCore +--> Mailbox       one for each listener, in a Lane
- *   timer   ---+                        +--> Workers       each onLost, and each leader's task
+ *   callers --> queue --+                        +--> Completions   futures, in a Lane
+ *   timers -------------+--> Host --> ClientCore +--> Mailbox       for each listener, in a Lane
+ *   sockets ------------+                        +--> Workers       onLost, and a leader's task
  * </pre>
  *
- * <p>No code of the application runs on the thread of the socket or of the timer, or under a lock
- * of the client. That includes its executor and its logger.
+ * <p>No code of the application runs on the client's thread or on that of a socket. That includes
+ * its executor and its logger. A step takes no lock that a thread of the application can hold or
+ * wait for.
  */
 @NullMarked
 package synod.client.host;

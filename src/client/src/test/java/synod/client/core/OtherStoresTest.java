@@ -3,6 +3,8 @@ package synod.client.core;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +49,7 @@ final class OtherStoresTest implements Environment, Connection {
   public void close() {}
 
   private void step(Runnable event) {
-    core.step(
-        new Moment(now, now, 0),
-        any -> {
-          event.run();
-          return any;
-        });
+    core.step(new Moment(now, now, 0), any -> event.run());
   }
 
   private void answer(Object reply) {
@@ -138,6 +135,7 @@ final class OtherStoresTest implements Environment, Connection {
     answer(1L);
     byte[] owner = sent.get(1).replaceAll(".*(#\\S+).*", "$1").getBytes(UTF_8);
     answer(List.of(new byte[0], 9_000L, 1L, 70L));
+    admit("ours");
     sent.clear();
 
     answer(new Failure("ERR SYNOD WATCH [PREFIX] key [FROM version]"));
@@ -148,25 +146,68 @@ final class OtherStoresTest implements Environment, Connection {
     assertEquals(List.of(80L), events);
   }
 
-  @Test
-  void aRenewalBehindRepliesThatTrickleInGoesFirstOnANewConnection() {
+  /** Returns the first connection. Afterwards, {@link #replica} is that of the renewals. */
+  private Listener holdLock() {
     admit("ours");
+    Listener first = replica;
     LockTerms lock = new LockTerms("k", "", 3 * Timers.SECOND, Timers.SECOND, 0);
     step(() -> core.locks().acquire(lock, new Grants()));
     answer(1L);
     answer(80L);
-    for (int i = 0; i < 10; i++) {
-      step(() -> core.submit(Request.query(Request.words("GET", "k"), outcome -> {})));
-    }
+    assertNotSame(first, replica);
+    return first;
+  }
+
+  private void pass(long ms) {
+    now += ms * Timers.MILLISECOND;
+    step(() -> {});
+  }
+
+  private long renewals() {
+    return sent.stream().filter(request -> request.startsWith("SYNOD RENEW")).count();
+  }
+
+  @Test
+  void aLockIsRenewedWhileARequestOfTheApplicationHasNoReply() {
+    holdLock();
+    admit("ours");
+    Listener second = replica;
+    submit("EVAL", "slow", 0);
 
     for (int i = 0; i < 4; i++) {
-      now += Timers.SECOND / 2;
-      answer(new byte[0]);
+      pass(1_000);
+      answer(List.of()); // the heartbeat
+      answer(80L);
     }
-    admit("ours");
 
-    assertEquals("b:2", address);
-    assertEquals("SYNOD RENEW k", sent.get(0).replaceAll(" #.*", ""));
+    assertEquals(4, renewals());
+    assertEquals(1, core.locks().held.size());
+    assertSame(second, replica, "no connection was replaced");
+  }
+
+  @Test
+  void renewalsUseTheFirstConnectionIfTheReplicaRefusesASecondOne() {
+    Listener first = holdLock();
+    fail(Fault.REJECTED);
+
+    pass(1_000);
+    pass(50);
+    step(() -> first.received(List.of())); // the heartbeat
+    step(() -> first.received(80L));
+    pass(2_200);
+
+    assertEquals(1, core.locks().held.size());
+  }
+
+  @Test
+  void theConnectionForRenewalsNeverAdoptsAnotherCluster() {
+    holdLock();
+    for (int i = 0; i < 4; i++) {
+      Listener attempt = replica;
+      admit("theirs");
+      pass(60);
+      assertNotSame(attempt, replica);
+    }
   }
 
   private final class Grants implements Claim.Listener {

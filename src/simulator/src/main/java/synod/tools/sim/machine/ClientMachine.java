@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -122,6 +123,11 @@ public final class ClientMachine implements Machine {
   }
 
   @Override
+  public void post(Runnable task) {
+    processor.after(0, task);
+  }
+
+  @Override
   public void after(long nanos, Runnable task) {
     processor.after(-Math.floorDiv(-nanos, 1_000), task);
   }
@@ -132,8 +138,8 @@ public final class ClientMachine implements Machine {
   }
 
   @Override
-  public void await(Wait wait, long nanos) throws InterruptedException {
-    blockUntil(wait::isOver, nanos);
+  public void await(CompletableFuture<?> future, long nanos) throws InterruptedException {
+    blockUntil(future::isDone, nanos);
   }
 
   /** An {@link Error} in a callback, such as a failed assertion, fails the run. */
