@@ -22,6 +22,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   waiters              the hand-over of a lock among 30 and among 3,000 waiters
   endless [waits|short]  waits beside endless scripts, and the speed of short ones
   sizes [KIND...]      doubles a script, pipeline, transaction or value; needs valkey-server
+  churn                resources of three replicas while clients come and go for --seconds (1800)
   counts [java|kernel]  the work for a request; kernel needs root and perf
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
@@ -40,7 +41,7 @@ Options of all benchmarks but counts, hits, jmh and scripts:
   --rtt N       round-trip time between zones in ms (10)
   --against DIRECTORY
                 also measures another built checkout, such as that of the last release
-                (not for redis, waiters, endless and sizes)
+                (not for redis, waiters, endless, sizes and churn)
 
 COUNTED=DIRECTORY makes counts measure another built checkout, of version 0.4.0 or later.
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.
@@ -95,7 +96,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | hits | scale | shapes | zones | queues | endless | sizes)
+  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -15,6 +15,7 @@ final class Main {
           case "scale" -> new Scale();
           case "queues" -> new Queues();
           case "endless" -> new EndlessScripts();
+          case "churn" -> new Churn();
           case "sizes" -> new Sizes();
           case "hits" -> new HitRate();
           case "shapes" -> BesideValkey::onOneHost;

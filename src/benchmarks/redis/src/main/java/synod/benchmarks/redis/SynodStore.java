@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import synod.benchmarks.Checkout;
@@ -128,6 +130,34 @@ public sealed class SynodStore implements Store, Servers {
   @Override
   public Cluster cluster() {
     return cluster;
+  }
+
+  /** Issues new certificates, and waits until each replica shows its new one to clients. */
+  void renewCertificates() throws Exception {
+    List<Certificate> old = new ArrayList<>();
+    for (int server = 0; server < layout.replicas(); server++) {
+      old.add(certificateOf(server));
+    }
+    Workspace.output(
+        launcher(
+            directory.resolve("synod.conf"),
+            "certificates",
+            directory.resolve("certificates").toString()));
+    cluster.await(
+        () -> {
+          for (int server = 0; server < layout.replicas(); server++) {
+            if (old.contains(certificateOf(server))) {
+              throw new IOException("replica " + (server + 1) + " keeps its old certificate");
+            }
+          }
+          return true;
+        });
+  }
+
+  private Certificate certificateOf(int server) throws IOException, GeneralSecurityException {
+    try (var socket = (SSLSocket) sockets().createSocket(network.host(server), port(server))) {
+      return socket.getSession().getPeerCertificates()[0];
+    }
   }
 
   String title() {
