@@ -33,7 +33,7 @@ public final class Elector implements Role<Message.ToElector> {
   private final RingElection election;
   private final LeadershipRequest request;
   private final boolean leadsAtOnce;
-  private BusyReplicas busy = BusyReplicas.NONE;
+  private final BusyReplicas busy;
   private boolean reachedLeader;
   private long now;
 
@@ -52,11 +52,18 @@ public final class Elector implements Role<Message.ToElector> {
     }
   }
 
-  public Elector(Origin origin, Ring ring, ElectorSettings settings, RandomGenerator random) {
+  /** Creates an elector. It does not suspect a leader that {@code busy} reports as busy. */
+  public Elector(
+      Origin origin,
+      Ring ring,
+      ElectorSettings settings,
+      RandomGenerator random,
+      BusyReplicas busy) {
     this.state = new ElectorState(origin, ring, settings, random);
     this.election = new RingElection(state, settings.lap());
     this.request = new LeadershipRequest(state);
     this.leadsAtOnce = origin.leads();
+    this.busy = busy;
   }
 
   /** The presumed leader. At first it is the own replica, until another one is heard. */
@@ -69,12 +76,6 @@ public final class Elector implements Role<Message.ToElector> {
   /** The highest ballot at which a leader was heard in this incarnation, or {@link Ballot#NONE}. */
   public Ballot leaderBallot() {
     return state.leadership.ballot();
-  }
-
-  /** From now on it does not suspect a leader that is busy. */
-  public Elector excusing(BusyReplicas replicas) {
-    busy = replicas;
-    return this;
   }
 
   /** One word: starting, following, leading, electing or suspecting. */

@@ -11,6 +11,7 @@ import synod.paxos.Message;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.time.TimeOfDay;
 
 /** Base of the tests of one elector, that of replica 2 of three. */
@@ -36,9 +37,14 @@ abstract class ElectorFixture {
   long now;
 
   Elector started(Ballot promised, long seed) {
+    return started(promised, seed, BusyReplicas.NONE);
+  }
+
+  Elector started(Ballot promised, long seed, BusyReplicas busy) {
     var origin = new Elector.Origin(SELF, promised, Clocks.standing());
     elector =
-        new Elector(origin, Ring.of(ALL), ElectorSettings.DEFAULTS, new SplittableRandom(seed));
+        new Elector(
+            origin, Ring.of(ALL), ElectorSettings.DEFAULTS, new SplittableRandom(seed), busy);
     elector.start(0, outbox);
     return elector;
   }

@@ -85,7 +85,9 @@ class ElectorTest extends ElectorFixture {
   /** Replica 3 is busy until the result is set to false. */
   private boolean[] makeThreeBusy() {
     boolean[] isBusy = {true};
-    elector.excusing(
+    started(
+        Ballot.NONE,
+        1,
         new BusyReplicas() {
           @Override
           public boolean isInGracePeriod(ReplicaId peer) {

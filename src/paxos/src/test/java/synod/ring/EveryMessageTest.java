@@ -16,6 +16,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 
 /** No message, however strange, stops an elector. It can only cost time. */
 class EveryMessageTest {
@@ -57,7 +58,8 @@ class EveryMessageTest {
             new Elector.Origin(SELF, Ballot.NONE, Clocks.standing()),
             Ring.of(List.of(new ReplicaId(1), SELF, THREE)),
             ElectorSettings.DEFAULTS,
-            new SplittableRandom(1));
+            new SplittableRandom(1),
+            BusyReplicas.NONE);
     elector.start(0, outbox);
     for (Message.ToElector heard : state) {
       elector.receive(new Envelope<>(SELF, SELF, heard), outbox);

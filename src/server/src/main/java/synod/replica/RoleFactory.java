@@ -71,8 +71,8 @@ final class RoleFactory {
             new ProposerSettings.Stamps(parts.platform().hooks().levels(), settings.downtime()));
     Lease.Holder lease =
         epoch.leases() ? new LeaderLease(parts.lease(), epoch.voters()) : Lease.Holder.NONE;
-    var proposer = new Proposer(journal, options, clock, this::epochOfLog, lease);
-    return in(epoch, proposer.excusing(busy));
+    var proposer = new Proposer(journal, options, clock, this::epochOfLog, lease, busy);
+    return in(epoch, proposer);
   }
 
   private int epochOfLog() {
@@ -124,8 +124,9 @@ final class RoleFactory {
         new Elector.Origin(
             parts.self(), epoch.number(), journal.promised(), clock, membership.takeLead());
     var elector =
-        new Elector(origin, ring(epoch), elections(settings), parts.platform().random().split());
-    return in(epoch, elector.excusing(busy));
+        new Elector(
+            origin, ring(epoch), elections(settings), parts.platform().random().split(), busy);
+    return in(epoch, elector);
   }
 
   /** The gateway lives as long as its process. */

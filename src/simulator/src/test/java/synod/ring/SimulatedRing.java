@@ -21,6 +21,7 @@ import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.proposer.BusyReplicas;
 
 /**
  * Replicas, a clock and a network, all under the control of the test. A seed determines the run.
@@ -101,7 +102,12 @@ final class SimulatedRing {
     FakePaxos fake = fake(replica);
     var origin = new Elector.Origin(replica, fake.promised(), Clocks.standing());
     Elector elector =
-        new Elector(origin, ring, settings, alike ? new SplittableRandom(1) : random.split());
+        new Elector(
+            origin,
+            ring,
+            settings,
+            alike ? new SplittableRandom(1) : random.split(),
+            BusyReplicas.NONE);
     electors.put(replica, elector);
     Network network = envelope -> postOf(elector, envelope);
     var owner =

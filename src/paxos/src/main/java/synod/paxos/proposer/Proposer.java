@@ -49,6 +49,7 @@ public final class Proposer implements Role<Message.ToProposer> {
   private final JournalView journal;
   private final ProposerSettings settings;
   private final IntSupplier epochOfLog;
+  private final BusyReplicas busy;
   private final Leader leader;
   private final RejectedBallot rejections;
   private State state = State.IDLE;
@@ -59,21 +60,27 @@ public final class Proposer implements Role<Message.ToProposer> {
   private long now;
   private long lastProgress;
   private long lastSent;
-  private BusyReplicas busy = BusyReplicas.NONE;
   private long excusedAt = Long.MIN_VALUE;
 
   /** For a log whose members never change. */
   public Proposer(JournalView journal, ProposerSettings settings, LogClock clock) {
-    this(journal, settings, clock, settings.group()::epoch, Lease.Holder.NONE);
+    this(journal, settings, clock, settings.group()::epoch, Lease.Holder.NONE, BusyReplicas.NONE);
   }
 
-  /** {@code epochOfLog}: the number of the {@link Epoch} to which the applied log has led. */
+  /**
+   * Creates an idle proposer from the ballots in the journal.
+   *
+   * @param epochOfLog the number of the {@link Epoch} that the applied log has reached
+   * @param busy the proposer's leader timeout does not run while a replica is busy
+   */
   public Proposer(
       JournalView journal,
       ProposerSettings settings,
       LogClock clock,
       IntSupplier epochOfLog,
-      Lease.Holder lease) {
+      Lease.Holder lease,
+      BusyReplicas busy) {
+    this.busy = busy;
     this.epochOfLog = epochOfLog;
     this.journal = journal;
     this.settings = settings;
@@ -117,12 +124,6 @@ public final class Proposer implements Role<Message.ToProposer> {
     } else if (message instanceof Message.Change change && state == State.LEADING) {
       Epoch.read(change.epoch()).ifPresent(next -> leader.change(next, out));
     }
-  }
-
-  /** From now on it does not give up while a replica is busy. */
-  public Proposer excusing(BusyReplicas replicas) {
-    busy = replicas;
-    return this;
   }
 
   @Override

@@ -22,6 +22,7 @@ import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Probe;
 import synod.paxos.Quorums;
+import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.proposer.Proposer;
 import synod.paxos.proposer.ProposerSettings;
 import synod.paxos.proposer.ProposerSettings.Sizes;
@@ -276,7 +277,7 @@ class LeaderLeaseTest {
 
   private Proposer newProposer() {
     var holder = new LeaderLease(lease, VOTERS);
-    return new Proposer(probe.journal(), SETTINGS, logClock, () -> 0, holder);
+    return new Proposer(probe.journal(), SETTINGS, logClock, () -> 0, holder, BusyReplicas.NONE);
   }
 
   /** Completes phase 1. The own no-op is then proposed in slot 1. */

@@ -105,7 +105,12 @@ class EndOfAnEpochTest {
     var settings =
         new ProposerSettings(REPLICAS, QUORUMS, new Timing(100, 50, 500), new Sizes(2, 8, 16));
     return new Proposer(
-        probe.journal(), settings, Clocks.standing(), epochOfLog::get, Lease.Holder.NONE);
+        probe.journal(),
+        settings,
+        Clocks.standing(),
+        epochOfLog::get,
+        Lease.Holder.NONE,
+        BusyReplicas.NONE);
   }
 
   /** A replaced disk does not know the ballots that its replica has made in the earlier epoch. */

@@ -28,6 +28,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.paxos.RoleInput;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.proposer.ProposerSettings;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.HostedRole;
@@ -167,6 +168,7 @@ abstract class RoleActorFixture {
         new Elector.Origin(ONE, journal.promised(), Clocks.standing()),
         Ring.of(REPLICAS),
         ElectorSettings.DEFAULTS,
-        new SplittableRandom(1));
+        new SplittableRandom(1),
+        BusyReplicas.NONE);
   }
 }
