@@ -14,7 +14,7 @@ import synod.replica.hosting.CrashedOnPurpose;
 import synod.replica.platform.Hooks;
 
 /** Injects faults into running replicas: roles that crash at a message, and lost envelopes. */
-final class Faults implements TestCluster.HooksOf {
+public final class Faults implements TestCluster.HooksOf {
   private volatile Trap trap = new Trap(none -> false);
   private volatile Predicate<Envelope<?>> lost = envelope -> false;
 
@@ -28,7 +28,7 @@ final class Faults implements TestCluster.HooksOf {
   }
 
   /** Drops all envelopes that match. The predicate runs on the thread of the sender. */
-  void lose(Predicate<Envelope<?>> which) {
+  public void lose(Predicate<Envelope<?>> which) {
     lost = which;
   }
 

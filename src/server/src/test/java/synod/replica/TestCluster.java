@@ -51,7 +51,7 @@ import synod.transport.EventLoopThread;
  * Replicas as ActorSystems of one JVM, with real links on the loopback interface that a test cuts
  * and heals, and with disks in memory that survive a kill. A new cluster has settled.
  */
-final class TestCluster implements RealCluster, AutoCloseable {
+public final class TestCluster implements RealCluster, AutoCloseable {
   /** With this setting, a command outlasts each wait of a test. */
   static final String LONG_TIMEOUTS = "gateway.command-timeout = 120 s";
 
@@ -339,7 +339,7 @@ final class TestCluster implements RealCluster, AutoCloseable {
         });
   }
 
-  static <T> T await(CompletableFuture<T> future) {
+  public static <T> T await(CompletableFuture<T> future) {
     return future.orTimeout(Waits.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 

@@ -1,4 +1,4 @@
-package synod.replica;
+package synod.replica.actors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -27,7 +27,10 @@ import synod.memory.state.MemoryState;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.actors.Guardian;
+import synod.replica.Faults;
+import synod.replica.ReplicaAssembly;
+import synod.replica.TestCluster;
+import synod.replica.TestSettings;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.GatheredRequests;
 import synod.replica.hosting.Roles;
