@@ -29,7 +29,8 @@ import synod.process.ClassArchive;
 @Tag("full")
 class FirstStepsIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
-  private static final List<String> LINKS = List.of("target/synod.jar", "target/lib");
+  private static final List<String> LINKS =
+      List.of("target/synod.jar", "target/synod-client.jar", "target/lib");
   private static final String SOURCE = "src/base/src/main/java/Broken.java";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -148,12 +149,9 @@ class FirstStepsIT {
   }
 
   private String runTheJavaExample(Tmux shell) throws IOException {
-    String program =
-        readme.replaceAll(
-            "(?s).*```java\n(?<imports>.*?)\n\n(?<body>.*?)```.*",
-            "${imports} class Example { public static void main(String[] args) { ${body} } }");
+    String program = readme.replaceAll("(?s).*```java\n(.*?)```.*", "$1");
     write("Example.java", withFreePorts(program));
-    return type(shell, "\"$JAVA_HOME/bin/java\" -cp target/synod.jar Example.java");
+    return typeFromReadme(shell, "java -cp target/synod-client.jar Example.java");
   }
 
   private String typeFromReadme(Tmux terminal, String line) {
@@ -188,15 +186,26 @@ class FirstStepsIT {
   private String shell() throws IOException {
     StringBuilder script = new StringBuilder("unset ENV SYNOD_URL SYNOD_DATA\nexec env");
     Map.of(
-            "PS1", "[$?]$ ",
-            "TERM", "screen",
-            "LC_ALL", "C.UTF-8",
-            "JAVA_HOME", System.getProperty("java.home"),
-            "SYNOD_CONF", copy.resolve("five.conf"),
-            "SYNOD_RUN", run(),
-            "SYNOD_NO_ARCHIVE", "1",
-            "SYNOD_START_TIMEOUT", TIMEOUT.toSeconds(),
-            "SYNOD_JAVA_OPTS", ClassArchive.forLauncher())
+            "PS1",
+            "[$?]$ ",
+            "TERM",
+            "screen",
+            "LC_ALL",
+            "C.UTF-8",
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "PATH",
+            System.getProperty("java.home") + "/bin:" + System.getenv("PATH"),
+            "SYNOD_CONF",
+            copy.resolve("five.conf"),
+            "SYNOD_RUN",
+            run(),
+            "SYNOD_NO_ARCHIVE",
+            "1",
+            "SYNOD_START_TIMEOUT",
+            TIMEOUT.toSeconds(),
+            "SYNOD_JAVA_OPTS",
+            ClassArchive.forLauncher())
         .forEach((name, value) -> script.append(" '" + name + "=" + value + "'"));
     return script + " sh -i\n";
   }

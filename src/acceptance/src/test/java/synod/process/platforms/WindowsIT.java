@@ -75,19 +75,15 @@ class WindowsIT {
     String example =
         Files.readString(wine.file("README.md"))
             .replaceAll(
-                "(?s).*```java\n(?<imports>.*?)\n\n(?<body>.*?)```.*",
+                "(?s).*```java\n(?<head>.*?void main.*?\n)(?<rest>.*?)```.*",
                 """
-    ${imports}
-    class Example {
-      public static void main(String[] none) {
+    ${head}
         try (var store = synod.testing.TestStore.start()) {
           store.client().put("a", "1").join();
           store.stop(1);
           store.restart(1);
         }
-        ${body}
-      }
-    }""");
+    ${rest}""");
     Files.writeString(
         wine.file("Example.java"),
         Pattern.compile("700(\\d)")
