@@ -43,6 +43,7 @@ class DocumentationTest {
   private static final Set<String> FOREIGN =
       Set.of(
           "BehaviorTestKit",
+          "Example",
           "Future",
           "LeaseProvider",
           "RedisLockProvider",
