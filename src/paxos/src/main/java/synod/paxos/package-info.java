@@ -9,8 +9,8 @@
  * synod.paxos.learner.StateMachine} and {@link synod.paxos.Network}.
  *
  * <p>Each role has a sub-package. This package has what they share, and knows none of them. {@code
- * time} is the time of the log, by which keys end. {@code lease} lets a leader serve reads without
- * a confirmation.
+ * time} is the time of the log, by which keys expire. {@code lease} lets a leader serve reads
+ * without a confirmation.
  *
  * <ol>
  *   <li>A role writes only through its {@link synod.paxos.Outbox}, which syncs before it sends.
@@ -22,7 +22,8 @@
  *
  * <p><b>The rules.</b> Comments in all packages cite these rules by their numbers. Each names its
  * main tests. The {@code .txt} files are scripts in {@code
- * src/simulator/src/test/resources/scripts}.
+ * src/simulator/src/test/resources/scripts}. A mark such as I4 names an invariant of the simulator,
+ * which the package {@code synod.tools.sim.checks} lists.
  *
  * <ul>
  *   <li>Rule 1. A ballot belongs to one incarnation of one proposer, and is on disk before its
@@ -72,12 +73,12 @@
  *       Tests: {@code ElectorTest}, {@code GatewayTest.commandsWaitUntilALeaderIsKnown}.
  *   <li>Rule 17. A command with a session and number is applied once. Tests: {@code
  *       GatewaySessionsTest}, {@code ClientSessionsTest}.
- *   <li>Rule 18. Linearizable reads need no slot. Only a read that meets a due key waits for a
- *       slot. Reads ride between the writes of a pipeline. Under a lease, reads need no
- *       confirmation. Tests: {@code LinearizableReadsTest}, {@code ProposerTest}, {@code
- *       paxos/reads.txt}, {@code DueKeysTest}, {@code ReadsOfDueKeysTest}, {@code PipelineTest},
- *       {@code InterimStateTest}, {@code RidingReadsTest}, {@code LeaderLeaseTest}, {@code
- *       LeaseGrantsTest}, {@code LeasesTest}, {@code LeasesIT}.
+ *   <li>Rule 18. Linearizable reads need no slot. Only a read that touches a key that is due to
+ *       expire waits for a slot. Reads are piggybacked on the writes of a pipeline. Under a lease,
+ *       reads need no confirmation. Tests: {@code LinearizableReadsTest}, {@code ProposerTest},
+ *       {@code paxos/reads.txt}, {@code DueKeysTest}, {@code ReadsOfDueKeysTest}, {@code
+ *       PipelineTest}, {@code InterimStateTest}, {@code RidingReadsTest}, {@code LeaderLeaseTest},
+ *       {@code LeaseGrantsTest}, {@code LeasesTest}, {@code LeasesIT}.
  *   <li>Rule 19. A command is done, not done or unknown, and an unknown outcome can be resolved.
  *       Tests: {@code GatewayTest}, {@code GatewaySessionsTest}.
  *   <li>Rule 20. The code assumes no number of replicas. Replicas that disagree about members or
@@ -85,14 +86,67 @@
  *       paxos/seven.txt}, {@code MembersTest}, {@code TcpNetworkTest}.
  *   <li>Rule 21. The thread that serves sockets never waits for a disk. Tests: {@code
  *       HungDiskTest}.
+ *   <li>Rule 22. The effect of a slot depends only on the log and its level: not on the version,
+ *       locale, time zone, charset, heap, processor or JDK. Tests: {@code RecordedLogsTest}, {@code
+ *       LevelTest}, {@code Arm64IT}.
+ *   <li>Rule 23. A version works with replicas of its own level and of the one before, and opens
+ *       the data of every earlier version. The operator raises the level; until then the old
+ *       version may return. A release adds at most one level. Tests: {@code VersionsIT}, {@code
+ *       ReleasedDataTest}, {@code RecordedLogsTest}.
+ *   <li>Rule 24. An operator's mistake, such as a wrong port, an old file or an empty disk, leads
+ *       to a refusal that names the cause, and never to a second history. Tests: {@code
+ *       ClusterIdTest}, {@code StateComparisonTest}, {@code MemberMistakesIT}.
+ *   <li>Rule 25. Every replica can send, apply and replay everything in the log. A limit that
+ *       protects the replicas is enforced when the command is applied, from the state and the log
+ *       alone. Tests: {@code AgreedLimitTest}, {@code CommandLimitsTest}, {@code
+ *       GatewayLimitsTest}.
+ *   <li>Rule 26. A command costs no more than the complexity that Redis documents for it. Tests:
+ *       {@code ComplexityTest}.
+ *   <li>Rule 27. No code of a client's connection runs, or can throw, while a slot is applied.
+ *       Tests: {@code StoreEventsTest}.
+ *   <li>Rule 28. Every state that an operator can reach has a documented way back, even without a
+ *       quorum. Tests: {@code RecoverTest}, {@code RecoverIT}.
  *   <li>Rule 29. Nothing on one disk takes a chosen slot from a cluster that has its quorum. Tests:
  *       {@code StartingStateTest}, {@code SeedsTest}.
  *   <li>Rule 30. A green {@code status} means that all is well, and its advice is safe. Tests:
  *       {@code VerdictTest}, {@code SeedsTest}.
+ *   <li>Rule 31. One plan divides the heap. When the memory for clients runs out, it is reclaimed
+ *       from the client that holds the most. Tests: {@code HeapPlanTest}, {@code ClientMemoryTest}.
+ *   <li>Rule 32. Only keys that the operator has marked as a cache are evicted, and each eviction
+ *       follows from the log. A lock is never evicted. Tests: {@code EvictionTest}.
+ *   <li>Rule 33. Housekeeping (garbage collection, snapshots, backups) causes no election. Replicas
+ *       with equal states do not all do it at the same moment. Tests: {@code SnapshotScheduleTest},
+ *       {@code SnapshotPaceTest}.
  *   <li>Rule 34. An element of a blocking pop is in its key, is held, or was reported as delivered.
  *       Tests: {@code TakesTest}, {@code WaitersTest}, {@code JobsSpecTest}, {@code QueuesIT}.
  *   <li>Rule 35. The memory that the log counts bounds the memory that the state takes, after any
  *       history. Tests: {@code OccupancyTest}.
+ *   <li>Rule 36. A limit stops work that would never end, but not the clearing of a backlog. Work
+ *       that Valkey finishes in five seconds also finishes here. Tests: {@code LongScriptsTest},
+ *       {@code BacklogsIT}.
+ *   <li>Rule 37. The simulator runs the replica that is shipped, from the bytes of a client to
+ *       those of the disk, on one clock. Tests: {@code SeedsTest}, {@code BugsTest}.
+ *   <li>Rule 38. A tool acts only after it has understood its whole command line. It ignores no
+ *       word, and a request for help changes nothing. Tests: {@code CommandLineTest}, {@code
+ *       SyntaxTest}, {@code WholeLineIT}.
+ *   <li>Rule 39. In the Java client, the application's code cannot delay a reply, a renewal or the
+ *       notice of a lost lock. A wait without a deadline outlasts every outage. Tests: {@code
+ *       CallbacksTest}, {@code BacklogsTest}.
+ *   <li>Rule 40. A script that does not end delays other clients only for a short, bounded time,
+ *       and evicts nothing. A client that may only read cannot stop the writes. Tests: {@code
+ *       TrialsTest}.
+ *   <li>Rule 41. After a change of users is acknowledged, no replica acts on the old rights, except
+ *       to repair a replica without a quorum. After a pause or a partition, a replica starts no
+ *       write whose client has left. Tests: {@code RevokedRightsTest}, {@code LateWritesTest}.
+ *   <li>Rule 42. Without a fault, and within the stated limits, each request that has arrived whole
+ *       is executed once and in order. Anything that a safeguard drops is counted and logged.
+ *       Tests: {@code ClosingSendersTest}, {@code FirstAttemptsTest}.
+ *   <li>Rule 43. A replica does not degrade with uptime. No counter wraps, clean-up keeps pace with
+ *       the fastest writer, and an expiry, such as that of a certificate, is announced in time.
+ *       Tests: {@code CleanupPaceTest}, {@code LongOperationTest}, {@code CertificateExpiryTest}.
+ *   <li>Rule 44. Each difference between operating systems is handled in one place. The commands of
+ *       the README must work on Linux, macOS and Windows. Production is Linux. Tests: {@code
+ *       WindowsIT}, {@code WithoutLinuxToolsTest}.
  * </ul>
  *
  * <p><b>Bounded queues.</b>
