@@ -11,18 +11,20 @@ import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 import synod.store.members.StoredCapacities;
 
-/** What this replica can hold, and what the log says that the members can. */
+/** The size limits of this replica, and those that the members have announced through the log. */
 public final class Capacities {
   private final Supplier<Capacity> present;
   private final Supplier<StoredCapacities> stored;
   private final long oldMaxCommand;
 
-  /** The gateway last found this capacity in this state. Both are immutable. */
+  /**
+   * Caches the last capacity and stored capacities that needed no announcement. Both are immutable.
+   */
   private @Nullable Capacity found;
 
   private @Nullable StoredCapacities foundIn;
 
-  /** {@code oldMaxCommand}: the size of a command that replicas of version 0.1 receive. */
+  /** {@code oldMaxCommand} is the largest command that a replica of version 0.1 can receive. */
   public Capacities(
       Supplier<Capacity> present, Supplier<StoredCapacities> stored, long oldMaxCommand) {
     this.present = present;
@@ -30,7 +32,7 @@ public final class Capacities {
     this.oldMaxCommand = oldMaxCommand;
   }
 
-  /** Those in the state of this replica. */
+  /** Returns the members' capacities as the local state records them. */
   public Supplier<StoredCapacities> stored() {
     return stored;
   }
@@ -39,7 +41,7 @@ public final class Capacities {
     return present.get();
   }
 
-  /** Why no link carries a command of so many bytes; empty if all do. */
+  /** Returns a refusal if a command of this size exceeds the limit of any member. */
   Optional<NotDone> refusal(int bytes, int level) {
     boolean isOld = level > 0 && level < Level.APPLIED_LIMITS;
     long most =
@@ -49,7 +51,10 @@ public final class Capacities {
         : Optional.of(NotDone.of(Cause.LARGE_COMMAND, bytes, most));
   }
 
-  /** Empty if the state knows the capacity of this replica, or cannot take it. */
+  /**
+   * Returns the command that announces this replica's capacity. It is empty if the state already
+   * records that capacity, if the log's level is too old, or if this replica is not a member.
+   */
   Optional<Command> announcement(ReplicaId self, MemberView view) {
     Capacity own = own();
     StoredCapacities state = stored.get();

@@ -1,7 +1,7 @@
 package synod.gateway;
 
 /**
- * The outcome of a change of the members, the quorums or the level. As for a command, an unknown
+ * The outcome of a membership change, the quorums or the level. As for a command, an unknown
  * outcome is never reported as a failure.
  */
 public sealed interface ChangeOutcome {
@@ -34,7 +34,7 @@ public sealed interface ChangeOutcome {
     OLD_VERSION,
     /** Too few voters are ready for the new quorums. */
     NO_QUORUM,
-    /** Another change is under way, or came first. */
+    /** Another change is in progress, or came first. */
     CONFLICT,
     /** This replica cannot make the change, and another member can. */
     ELSEWHERE,

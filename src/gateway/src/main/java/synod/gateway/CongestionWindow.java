@@ -13,7 +13,7 @@ import java.util.Deque;
  * commands again and again and accept only a few each time.
  */
 final class CongestionWindow {
-  /** At this size the limit ends. */
+  /** Once the window has grown to this size, it no longer limits sending. */
   private static final int UNLIMITED = 64;
 
   /** The last command of each message in flight. */

@@ -51,15 +51,17 @@ import synod.store.log.Outcome.NotDone;
  * continues until the log has settled and saved the outcome. While a replica applies a long slot,
  * timeouts are {@link #BUSY_FACTOR} times as long: the outcomes are late, and not in doubt.
  *
- * <p><b>Reads.</b> If no slot arrives for a read, the gateway sends an empty command in its place
- * and answers the read once that command is applied. It does the same for a read that has met a key
- * that is due at the leader's time, since only a slot may end a key.
+ * <p><b>Reads.</b> If no read index arrives for a read, the gateway sends an empty command in its
+ * place and answers the read once that command is applied. It does the same for a read that touches
+ * a key that is due to expire at the leader's time, since only a slot may delete a key.
  *
- * <p><b>Limits.</b> Every command enters the log here, so the gateway refuses one that no link
- * carries. It also announces what its replica can hold, ahead of the commands of its clients.
+ * <p><b>Limits.</b> Every command passes through the gateway, so it refuses one that is too large
+ * for the links. It also announces the size limits of its replica, ahead of the commands of its
+ * clients.
  *
  * <p><b>Large answers.</b> While clients have not taken unexpectedly large answers and memory is
- * short, commands wait, for half of their timeout at most. An answer that finds no memory is lost.
+ * short, commands wait, for half of their timeout at most. An answer is dropped if there is no
+ * memory for it.
  *
  * <p><b>After a pause</b> of its process, the commands of connections wait until the server knows
  * which clients have left. The gateway gives their commands up, and sends the others.
@@ -83,7 +85,9 @@ public final class Gateway implements Role<Message.ToGateway> {
   private static final int READ_BYTES = 256;
   private static final int BUSY_FACTOR = 10;
 
-  /** At a replica that is no member, a command ends after this many times the retry time. */
+  /**
+   * At a replica that is no longer a member, a command times out after this many retry intervals.
+   */
   private static final int LAST_RETRIES = 2;
 
   private final Settings settings;
@@ -103,12 +107,12 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** The time that does not count towards timeouts, because a replica applied a long slot. */
   private long graceMs;
 
-  /** The time of the last answer to a command, or the present time while no command is pending. */
+  /** The time of the last answer to a command, or the current time while no command is pending. */
   private long lastAnswer;
 
   /**
-   * The same for the reads that wait for a slot. The two are separate: otherwise a lost command
-   * would never be sent again as long as reads are answered.
+   * The time of the last read index. It is separate from {@link #lastAnswer}, because otherwise a
+   * lost command would never be retried as long as reads are answered.
    */
   private long lastReadIndex;
 
@@ -169,7 +173,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.members = new MemberChange(view);
   }
 
-  /** The state machine of this replica has to call it, or no read can be piggybacked on a write. */
+  /**
+   * Returns the observer that answers piggybacked reads. The caller must register it with the local
+   * state machine.
+   */
   public InterimState.Observer observer() {
     return commands;
   }
@@ -186,7 +193,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     write(command, PiggybackedReads.NONE, then);
   }
 
-  /** The same for a command that passes reads of its connection: see {@link Pipeline}. */
+  /**
+   * Accepts a command on which earlier reads of its connection are piggybacked: see {@link
+   * Pipeline}.
+   */
   public void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
     if (isFull()) {
       then.accept(overload());
@@ -198,7 +208,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       refuse(command, tooLarge.get(), then);
       return;
     }
-    // Large commands count apart, so they do not crowd out the others.
+    // Large commands have a separate quota, so they do not crowd out the others.
     if (Batch.isLarge(size)
         && commands.largeBytes() > HeapPlan.largestRequest(capacities.own().heap())) {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
@@ -207,7 +217,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     commands.add(command, size, deadline(), then, piggybacked);
   }
 
-  /** Only the log can refuse a numbered command: another replica may have sent a copy. */
+  /**
+   * Refuses a command. The refusal of a command in a client session goes through the log, because
+   * another replica may have submitted a copy of that command.
+   */
   private void refuse(Command command, NotDone reason, Consumer<Outcome> then) {
     SessionRequest.Refuse.inPlaceOf(command, reason)
         .ifPresentOrElse(
@@ -242,9 +255,11 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /**
-   * An operator wants other members, as {@link Epoch#next} makes them, without their disks.
+   * Starts a membership change.
    *
-   * @param needed must answer, since their disks are new
+   * @param wanted the result of {@link Epoch#next}, in which the members' disks are not filled in
+   *     yet
+   * @param needed the members that must answer, because their disks are new
    */
   public void change(
       Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then, Outbox out) {
@@ -427,7 +442,8 @@ public final class Gateway implements Role<Message.ToGateway> {
       retries = 0;
     } else if (isOverdue(lastAnswer) || isOverdue(lastReadIndex)) {
       if (isOverdue(lastReadIndex) && !leader.equals(Ballot.NONE)) {
-        // The leader may be reachable although its answers are lost, and a command takes a slot.
+        // The leader may be reachable although its answers are lost, so confirm the reads by a
+        // slot.
         reads.stopAsking();
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
@@ -438,7 +454,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     sendOwnCommands(out);
   }
 
-  /** All replicas keep the last answers of a session until its next command acknowledges them. */
+  /**
+   * Sends a due capacity announcement, resumes paused commands, or acknowledges large answers with
+   * an empty command. All replicas keep a session's last answers until its next command.
+   */
   private void sendOwnCommands(Outbox out) {
     if (leader.equals(Ballot.NONE)) {
       return;
@@ -455,7 +474,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     return view.epoch().member(out.self()).isPresent();
   }
 
-  /** Guesses once in each epoch. If the guess is wrong, {@link #notLeading} corrects it. */
+  /**
+   * Guesses the leader once in each epoch, because a former member is not told. If the guess is
+   * wrong, {@link #notLeading} corrects it.
+   */
   private void guessLeader(Epoch epoch, Outbox out) {
     if (leader.epoch() < epoch.number()) {
       ReplicaId first = epoch.firstLeader(leader.replica());

@@ -26,7 +26,7 @@ import synod.paxos.ReplicaId;
  * }</pre>
  *
  * <ol>
- *   <li>It proposes nothing unless the {@link RollCall} allows it.
+ *   <li>It proposes nothing unless the {@link ReadinessCheck} allows it.
  *   <li>A request is for one epoch number. It never follows a change that its operator has not
  *       seen.
  *   <li>It is done when exactly the proposed epoch has begun, and a slot of that epoch is applied.
@@ -51,36 +51,39 @@ final class MemberChange {
   }
 
   private enum Stage {
-    /** The roll call is under way. */
+    /** The readiness check is in progress. */
     ASKING,
-    /** The roll call allows the change, and no leader is known. */
+    /** The readiness check has passed, but no leader is known yet. */
     ALLOWED,
-    /** A leader may have the change. */
+    /** The change was sent to a leader, which may propose it. */
     SENT,
-    /** The log has the change. */
+    /** The change is chosen, and is applied at this replica. */
     CHOSEN
   }
 
   private static final class Request {
-    private final RollCall rollCall;
+    private final ReadinessCheck readiness;
     private final Consumer<ChangeOutcome> then;
     private final long begunAt;
     private Stage stage = Stage.ASKING;
 
-    /** With its disks after the roll call, and with its first slot once it is chosen. */
+    /**
+     * The requested epoch. The readiness check fills in its disks. Its first slot is set once the
+     * change is chosen.
+     */
     private Epoch next;
 
     private long sentAt;
 
-    Request(Epoch next, RollCall rollCall, long begunAt, Consumer<ChangeOutcome> then) {
+    Request(Epoch next, ReadinessCheck readiness, long begunAt, Consumer<ChangeOutcome> then) {
       this.next = next;
-      this.rollCall = rollCall;
+      this.readiness = readiness;
       this.begunAt = begunAt;
       this.then = then;
     }
   }
 
-  /** An operator wants this epoch after the present one, if all of {@code needed} are ready. */
+  /** Starts the change to {@code wanted}, which requires all of {@code needed} to be ready. */
   void begin(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then, Outbox out) {
     if (request.isPresent()) {
       then.accept(new NotDone(Cause.CONFLICT, "another change of the members is in progress"));
@@ -89,14 +92,14 @@ final class MemberChange {
           new NotDone(Cause.CONFLICT, "the members have changed meanwhile: look at them again"));
     } else {
       Request begun =
-          new Request(wanted, new RollCall(view, wanted, needed, ++questions), now, then);
+          new Request(wanted, new ReadinessCheck(view, wanted, needed, ++questions), now, then);
       request = Optional.of(begun);
       ask(begun, out);
     }
   }
 
   void answered(ReplicaId from, DiskIs disk) {
-    request.ifPresent(pending -> pending.rollCall.answered(from, disk));
+    request.ifPresent(pending -> pending.readiness.answered(from, disk));
   }
 
   void tick(long time, Ballot leader, Outbox out) {
@@ -109,7 +112,7 @@ final class MemberChange {
       giveUp(pending, "no leader has confirmed the change in time");
     } else if (pending.stage != Stage.ASKING) {
       propose(pending, leader, out);
-    } else if (pending.rollCall.isComplete(out.self()) || now - pending.begunAt >= ASK_MS) {
+    } else if (pending.readiness.isComplete(out.self()) || now - pending.begunAt >= ASK_MS) {
       decide(pending, leader, out);
     } else if (now - pending.sentAt >= RETRY_MS) {
       ask(pending, out);
@@ -120,16 +123,16 @@ final class MemberChange {
 
   private void ask(Request pending, Outbox out) {
     pending.sentAt = now;
-    pending.rollCall.ask(out);
+    pending.readiness.ask(out);
   }
 
   private void decide(Request pending, Ballot leader, Outbox out) {
-    Optional<NotDone> obstacle = pending.rollCall.obstacle(out.self(), applied);
+    Optional<NotDone> obstacle = pending.readiness.obstacle(out.self(), applied);
     if (obstacle.isPresent()) {
       end(pending, obstacle.get());
       return;
     }
-    pending.next = pending.rollCall.withDisks();
+    pending.next = pending.readiness.withDisks();
     pending.stage = Stage.ALLOWED;
     pending.sentAt = now - RETRY_MS;
     propose(pending, leader, out);
@@ -146,7 +149,7 @@ final class MemberChange {
 
   // ---------------------------------------------------------------- after it
 
-  /** This slot is applied here. */
+  /** Called after this replica has applied the slot. */
   void applied(long slot) {
     applied = Math.max(applied, slot);
     if (request.isPresent()) {
@@ -166,7 +169,8 @@ final class MemberChange {
         end(pending, new Done(number));
       }
     } else if (pending.stage == Stage.SENT && epoch.number() > number) {
-      // A snapshot, or a burst of slots, has passed the epoch before it was seen here.
+      // A snapshot or a burst of slots skipped the requested epoch, so its members are unknown
+      // here.
       end(pending, new Unknown(number, "the members have changed more than once: look at them"));
     } else if (epoch.number() >= number) {
       end(

@@ -16,21 +16,21 @@ public interface MemberView {
   /** The {@link synod.base.Level} of the log. */
   int level();
 
-  /** The process of another replica that the acceptor here has met last. */
+  /** Returns the latest incarnation of another replica that the local acceptor has recorded. */
   Optional<Incarnation> met(ReplicaId replica);
 
   /** How the state of another replica compares with this one. */
   Verdict compared(ReplicaId replica);
 
   /**
-   * Where the processes with this id that are connected to this replica say that they listen, the
-   * newest last. For this replica itself, where it listens.
+   * Returns the listen addresses that connected processes with this id have announced, the newest
+   * last. For this replica itself, it returns its own address.
    */
   List<Epoch.Address> announced(ReplicaId replica);
 
   /**
-   * From now on the links carry each {@link synod.paxos.Message.AskDisk} to these addresses,
-   * whichever the present epoch has.
+   * Routes each later {@link synod.paxos.Message.AskDisk} to these addresses, even if the current
+   * epoch lists others.
    */
   void askAt(Map<ReplicaId, Epoch.Address> addresses);
 }

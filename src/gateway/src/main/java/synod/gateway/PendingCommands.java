@@ -45,7 +45,7 @@ final class PendingCommands implements InterimState.Observer {
   /** The size of a {@link SessionRequest.GiveUp}, with the objects that belong to it. */
   private static final int GIVE_UP_BYTES = 256;
 
-  /** Fewer bytes of saved answers are not worth a slot that frees them. */
+  /** Above this many bytes of saved answers, the gateway uses an extra slot to free them. */
   private static final int LARGE_ANSWERS = 256 << 10;
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -74,7 +74,7 @@ final class PendingCommands implements InterimState.Observer {
   /** The number of the large command that was sent last. */
   private long lastLarge;
 
-  /** The bytes of all answers since a command was sent that acknowledged every earlier one. */
+  /** The total size of the answers that no later command has acknowledged yet. */
   private long unacknowledged;
 
   PendingCommands(long session, SessionRequest.Limits limits) {
@@ -98,7 +98,7 @@ final class PendingCommands implements InterimState.Observer {
     }
   }
 
-  /** The session whose numbers the commands get. */
+  /** Returns the session in which the commands are numbered. */
   long session() {
     return session;
   }
@@ -125,7 +125,7 @@ final class PendingCommands implements InterimState.Observer {
     add(command, CommandCodec.size(command), deadline, then, PiggybackedReads.NONE);
   }
 
-  /** {@code size} is that of {@link CommandCodec#size(Command)}. */
+  /** Queues a command. {@code size} must be its {@link CommandCodec#size(Command)}. */
   void add(
       Command command, int size, long deadline, Consumer<Outcome> then, PiggybackedReads reads) {
     unsent.add(new Pending(command, size, deadline, reads.before(then), reads));
@@ -156,15 +156,16 @@ final class PendingCommands implements InterimState.Observer {
   }
 
   /**
-   * Whether a large command is on its way, or several that are large together. With more, one
-   * gateway would fill the queue of the leader, and the commands of the others would be refused.
+   * Returns whether sending is paused because a large command is in flight, or several that are
+   * large together. Otherwise one gateway could fill the leader's queue, and the leader would
+   * refuse the commands of other gateways.
    */
   boolean isHeld() {
     return (sendAgainFrom > lastLarge && transferMs() > 0)
         || (Batch.isLarge(bytes - unsentBytes) && !hasRepeats());
   }
 
-  /** How much longer than usual the next answer may take. */
+  /** Returns the extra time that a large command in flight adds to the retry timeout. */
   long transferMs() {
     return sent.contains(lastLarge) ? Batch.transferMs(sent.get(lastLarge).size()) : 0;
   }
@@ -173,7 +174,7 @@ final class PendingCommands implements InterimState.Observer {
     return sendAgainFrom < nextNumber && sent.next(sendAgainFrom) < sent.end();
   }
 
-  /** Returns false if no command has been sent before. */
+  /** Marks all unanswered commands for retransmission. Returns false if there are none. */
   boolean sendAllAgain() {
     if (sent.isEmpty()) {
       return false;
@@ -192,7 +193,10 @@ final class PendingCommands implements InterimState.Observer {
     return sent.isEmpty() ? nextNumber : sent.first();
   }
 
-  /** After {@link #hasUnsent}: takes at least one command, and as many as fit in the limit. */
+  /**
+   * Encodes the next commands to send: at least one, and as many as fit in the limit. Call it only
+   * if {@link #hasUnsent} is true.
+   */
   Bytes takeUnsent(int maxBytes) {
     List<CommandCodec.Measured> taken = new ArrayList<>();
     int total = 0;

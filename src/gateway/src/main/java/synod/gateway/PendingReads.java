@@ -8,16 +8,17 @@ import synod.paxos.Message;
 import synod.store.log.Outcome;
 
 /**
- * The reads of one gateway that have no answer yet. A read waits until the leader is asked for its
- * slot, then for that slot, then until this replica has applied it. A read that needs a slot of its
- * own waits for an empty command instead.
+ * The unanswered reads of one gateway. A read first waits until the gateway requests a read index,
+ * then for the leader's answer, and then until this replica has applied that slot. A read that
+ * needs a new slot waits for an empty command instead.
  */
 final class PendingReads {
   private static final Outcome NO_QUORUM = Outcome.NotDone.of(Outcome.Cause.NO_QUORUM);
 
   /**
-   * The lower bits of an id count the questions of one process. Successive incarnations usually
-   * differ by about 100,000, so no process asks often enough to reach the ids of another one.
+   * The lower bits of an id count the read-index requests of one process. Successive incarnations
+   * usually differ by about 100,000, so no process asks often enough to reach the ids of another
+   * one.
    */
   private static final int ID_BITS = 23;
 
@@ -40,7 +41,9 @@ final class PendingReads {
     return session << ID_BITS;
   }
 
-  /** {@code confirmation}: the outcome once the slot of the read is applied. */
+  /**
+   * A waiting read. It receives {@code confirmation} once the slot of its read index is applied.
+   */
   private record Pending(long deadline, Consumer<Outcome> then, Outcome confirmation) {}
 
   int size() {
@@ -61,7 +64,10 @@ final class PendingReads {
     return !forSlot.isEmpty();
   }
 
-  /** The caller sends a command in place of these reads, and passes its outcome to the result. */
+  /**
+   * Removes the reads that need a new slot. The caller submits one command for all of them, and
+   * passes its outcome to the returned callback.
+   */
   Consumer<Outcome> takeForSlot() {
     List<Pending> taken = List.copyOf(forSlot);
     forSlot.clear();
@@ -74,7 +80,7 @@ final class PendingReads {
     return !unasked.isEmpty();
   }
 
-  /** Returns the id of one question for all new reads. */
+  /** Groups all new reads into one read-index request, and returns the id of that request. */
   long ask() {
     asked.put(++lastId, unasked);
     unasked = new ArrayList<>();
@@ -85,19 +91,19 @@ final class PendingReads {
     return !asked.isEmpty();
   }
 
-  /** Forgets all questions. The next {@link #ask} includes their reads. */
+  /** Forgets the read-index requests in flight. The next {@link #ask} includes their reads. */
   void askAllAgain() {
     asked.values().forEach(unasked::addAll);
     asked.clear();
   }
 
-  /** The reads that got no slot from the leader need one of their own. */
+  /** Gives up the read-index requests in flight. Their reads wait for an empty command instead. */
   void stopAsking() {
     asked.values().forEach(forSlot::addAll);
     asked.clear();
   }
 
-  /** The leader has named the slot for a question. Returns whether it was the oldest question. */
+  /** Handles a read index from the leader. Returns whether it answers the oldest request. */
   boolean index(Message.ReadIndex index, long applied) {
     boolean isOldest = !asked.isEmpty() && asked.firstKey() == index.id();
     List<Pending> reads = asked.remove(index.id());
@@ -143,7 +149,7 @@ final class PendingReads {
     waitingForSlot.values().removeIf(reads -> expire(reads, now, outcome));
   }
 
-  /** Returns whether no read is left. */
+  /** Ends the reads that are past their deadline, and returns whether the list is now empty. */
   private boolean expire(List<Pending> reads, long now, Outcome outcome) {
     reads.removeIf(
         read -> {

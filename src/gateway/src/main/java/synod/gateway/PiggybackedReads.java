@@ -5,7 +5,10 @@ import synod.heap.Accounts;
 import synod.store.InterimState;
 import synod.store.log.Outcome;
 
-/** The reads that are piggybacked on one write: those of its {@link Pipeline} up to a number. */
+/**
+ * The reads that are piggybacked on one write: all unfinished reads of the connection's {@link
+ * Pipeline}, up to the one with the number {@code last}.
+ */
 public final class PiggybackedReads {
   /** For a write that belongs to no connection. */
   public static final PiggybackedReads NONE =
@@ -32,14 +35,16 @@ public final class PiggybackedReads {
     return pipeline.isAbandoned();
   }
 
-  /** The write is about to run. */
+  /** Answers the reads from the state just before the write is applied. */
   public void answer(InterimState state) {
     if (!isEmpty()) {
       pipeline.answer(last, state);
     }
   }
 
-  /** A snapshot may contain the write. */
+  /**
+   * Refuses the reads, because a snapshot that may already contain the write replaces the state.
+   */
   void skip() {
     pipeline.skip(last);
   }

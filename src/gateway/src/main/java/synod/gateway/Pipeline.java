@@ -43,47 +43,50 @@ import synod.store.log.ScriptGrant;
  *       on the outcome of a write, and gets exactly one outcome: the first of the two.
  *   <li>A read needs a slot at most once. A piggybacked read never does: the slot of its write was
  *       stamped after it had arrived.
- *   <li>A read whose place in the log has passed without an answer is refused. It never gets a
+ *   <li>A read whose position in the log has passed without an answer is refused. It never gets a
  *       later state.
- *   <li>A write passes only reads whose keys fit into half of {@link Account#RIDING}, and into an
- *       eighth for one connection. The rest is for reads that are piggybacked already. A read does
- *       not run before its place is reached, so the elements of a collection do not count. A frozen
- *       state shares them with the store.
+ *   <li>A write overtakes only reads whose keys fit into half of {@link Account#RIDING}, and into
+ *       an eighth for one connection. The rest is for reads that are piggybacked already. A read
+ *       does not run before its position is reached, so the elements of a collection do not count.
+ *       A frozen state shares them with the store.
  * </ol>
  */
 public final class Pipeline {
   private static final Result SKIPPED = refusal(Cause.READ_SKIPPED);
   private static final Result OUTGROWN = refusal(Cause.READ_OUTGROWN);
 
-  /** A reply that needs so few further bytes is kept, whatever other connections hold. */
+  /** A reply that exceeds its read's reservation by at most this many bytes is always kept. */
   private static final int SMALL_REPLY = 1024;
 
   private final ClientMemory memory;
 
-  /** The reads that no write has passed yet. */
-  private final Deque<Read> unpassed = new ArrayDeque<>(2);
+  /** The reads that no write has overtaken yet. */
+  private final Deque<Read> notOvertaken = new ArrayDeque<>(2);
 
-  /** The reads that a write has passed, until their place in the log is reached. */
+  /** The reads that a write has overtaken, until the learner reaches their position in the log. */
   private final Deque<Read> piggybacked = new ArrayDeque<>(2);
 
-  /** The reads whose place was reached, until they have their outcome or have ended. */
+  /** The reads that have a result from their position in the log, which is not reported yet. */
   private final Deque<Read> arrived = new ArrayDeque<>(2);
 
-  /** All passed reads that have not ended. */
-  private final Deque<Read> passed = new ArrayDeque<>(2);
+  /** All unfinished reads that a write has overtaken. */
+  private final Deque<Read> overtaken = new ArrayDeque<>(2);
 
   private final PiggybackedReads noReads = new PiggybackedReads(this, 0);
   private long lastNumber;
   private boolean isAbandoned;
 
-  /** The newest frozen state, until all passed reads have ended. No write passes meanwhile. */
+  /**
+   * The newest frozen view of the state. It is kept until all overtaken reads have ended, and no
+   * write overtakes a read meanwhile.
+   */
   private InterimState.@Nullable Kept frozen;
 
   public Pipeline(ClientMemory memory) {
     this.memory = memory;
   }
 
-  /** What a read has found at its place in the log. */
+  /** The result of a read at its position in the log: a reply, or a frozen state to read later. */
   private sealed interface Result {}
 
   private record Ready(Reply reply) implements Result {}
@@ -104,14 +107,14 @@ public final class Pipeline {
    */
   public Read read(Query query, CallLimits limits, Consumer<Outcome> then) {
     Read read = new Read(++lastNumber, query, limits, then);
-    unpassed.add(read);
+    notOvertaken.add(read);
     return read;
   }
 
   /** Whether a write may start now. If not, ask again when a read has ended. */
   public boolean admitsWrite(StoreReader state) {
-    while (!unpassed.isEmpty()) {
-      Read read = unpassed.element();
+    while (!notOvertaken.isEmpty()) {
+      Read read = notOvertaken.element();
       long bytes = read.bytesOfKeys(state);
       long ofOne = memory.accounts().capacity(Account.RIDING) / 8;
       boolean fits = memory.held(Account.RIDING) + bytes <= ofOne && fitsIntoHalf(bytes);
@@ -119,7 +122,7 @@ public final class Pipeline {
         return false;
       }
       read.hold(bytes);
-      passed.add(unpassed.remove());
+      overtaken.add(notOvertaken.remove());
       piggybacked.add(read);
     }
     return true;
@@ -132,18 +135,19 @@ public final class Pipeline {
 
   /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
   public PiggybackedReads piggybacked() {
-    return passed.isEmpty() ? noReads : new PiggybackedReads(this, passed.getLast().number);
+    return overtaken.isEmpty() ? noReads : new PiggybackedReads(this, overtaken.getLast().number);
   }
 
-  /** The memory that only the frozen states of its reads keep by now. */
+  /** Returns the memory that is retained only by the frozen states of this connection's reads. */
   public long frozenBytes() {
-    return passed.stream()
-        .mapToLong(read -> read.atItsPlace instanceof Later later ? later.state().frozenBytes() : 0)
+    return overtaken.stream()
+        .mapToLong(
+            read -> read.resultInLog instanceof Later later ? later.state().frozenBytes() : 0)
         .max()
         .orElse(0);
   }
 
-  /** The client has left. After a pause, the gateway gives its writes up. */
+  /** Marks the client as disconnected. After a process pause, the gateway abandons its writes. */
   public void abandon() {
     isAbandoned = true;
   }
@@ -155,13 +159,13 @@ public final class Pipeline {
   /** Ends all reads, because the connection has closed. */
   public void close() {
     abandon();
-    unpassed.clear();
-    List.copyOf(passed).forEach(Read::end);
+    notOvertaken.clear();
+    List.copyOf(overtaken).forEach(Read::end);
   }
 
   // ---------------------------------------------------------------- the replica
 
-  /** Answers the piggybacked reads up to this one. Runs inside apply. */
+  /** Answers the piggybacked reads up to number {@code last}, while a slot is being applied. */
   void answer(long last, InterimState state) {
     for (Read read = poll(piggybacked, last); read != null; read = poll(piggybacked, last)) {
       Optional<Reply> reply =
@@ -176,7 +180,10 @@ public final class Pipeline {
     }
   }
 
-  /** This read and the other reads of the write share one frozen state. */
+  /**
+   * Freezes the state once for this read and the remaining reads of the same write. Refuses them if
+   * there is no memory for that.
+   */
   private void freeze(Read first, long last, InterimState state) {
     Result result = OUTGROWN;
     Optional<InterimState.Kept> kept =
@@ -199,7 +206,7 @@ public final class Pipeline {
   }
 
   private void arrive(Read read, Result result, long bytes) {
-    read.atItsPlace = result;
+    read.resultInLog = result;
     read.hold(bytes);
     arrived.add(read);
   }
@@ -216,7 +223,10 @@ public final class Pipeline {
     return !reads.isEmpty() && reads.element().number <= last ? reads.remove() : null;
   }
 
-  /** One read, from its start until its reply is written. It takes its confirmation. */
+  /**
+   * One read, from its start until its reply is written. It is also the callback that receives the
+   * read's confirmation.
+   */
   public final class Read implements Consumer<Outcome> {
     private static final long UNKNOWN = -1;
 
@@ -229,7 +239,7 @@ public final class Pipeline {
     private boolean hasOutcome;
 
     private long time;
-    private @Nullable Result atItsPlace;
+    private @Nullable Result resultInLog;
 
     private Read(long number, Query query, CallLimits limits, Consumer<Outcome> then) {
       this.number = number;
@@ -270,44 +280,47 @@ public final class Pipeline {
     }
 
     /**
-     * The reply from the read's place in the log, or else from the present state. It may be a
+     * The reply from the read's place in the log, or else from the current state. It may be a
      * {@link Reply.Slow}, and may be asked for again until {@link #end}. After {@link
      * Reply#NEEDS_SLOT}, also from a slow read, call {@link #again}.
      */
     public Reply reply(StoreReader state) {
-      if (atItsPlace instanceof Later later) {
+      if (resultInLog instanceof Later later) {
         return later.state().read(query, limits);
       }
-      return atItsPlace instanceof Ready ready ? ready.reply() : state.read(query, limits, time);
+      return resultInLog instanceof Ready ready ? ready.reply() : state.read(query, limits, time);
     }
 
     /**
-     * The trial after {@link Reply#NEEDS_TRIAL}. Empty if {@link #reply} has another reply by now.
+     * Returns a trial run of the script on a frozen state, after {@link Reply#NEEDS_TRIAL}. It is
+     * empty if {@link #reply} has another reply by now.
      */
     public Optional<ScriptTrial> trial(StoreReader state, ScriptGrant grant) {
-      if (atItsPlace instanceof Ready) {
+      if (resultInLog instanceof Ready) {
         return Optional.empty();
       }
       Optional<FrozenState> copy =
-          atItsPlace instanceof Later later ? Optional.of(later.state()) : state.freeze(time);
+          resultInLog instanceof Later later ? Optional.of(later.state()) : state.freeze(time);
       Optional<ScriptGrant> larger = limits.grant().map(first -> grant.with(first.terms()));
       return copy.map(keys -> keys.trial(query, limits.with(larger)));
     }
 
-    /** The client has its reply or its error. Reads end in their order. */
+    /**
+     * Releases the read once the client has its reply or error. Reads end in the order of arrival.
+     */
     public void end() {
-      if (unpassed.peek() == this) {
-        unpassed.remove();
-      } else if (passed.remove(this)) {
+      if (notOvertaken.peek() == this) {
+        notOvertaken.remove();
+      } else if (overtaken.remove(this)) {
         removeFirst(piggybacked);
         removeFirst(arrived);
         hold(0);
-        if (passed.isEmpty()) {
+        if (overtaken.isEmpty()) {
           memory.set(Account.RIDING, 0);
           frozen = null;
         }
       } else {
-        unpassed.remove(this);
+        notOvertaken.remove(this);
       }
     }
 

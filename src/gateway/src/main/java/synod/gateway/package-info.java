@@ -13,11 +13,12 @@
  * replica then wait, each for at most half of {@code gateway.command-timeout}. After that, the
  * large answers of the clients that hold the most are dropped.
  *
- * <p><b>Reads of due keys.</b> A read meets each key and field that it looks at, also through a
- * script or a scan. {@code HLEN} meets all fields of its hash, and {@code DBSIZE} the keys of all
- * databases. A read that has met a due key runs again after the next slot, at the time of the state
- * alone, so it waits once at most. {@code WATCH} and blocking commands first wait until their due
- * keys have ended, so such an end aborts no {@code EXEC}. A read that needs the time of day also
+ * <p><b>Reads of due keys.</b> A key is <em>due</em> when its time to live is over, but no slot has
+ * deleted it yet. A read touches each key and field that it looks at, also through a script or a
+ * scan. {@code HLEN} touches all fields of its hash, and {@code DBSIZE} the keys of all databases.
+ * A read that has touched a due key runs again after the next slot, at the time of the state alone,
+ * so it waits once at most. {@code WATCH} and blocking commands first wait until their due keys
+ * have expired, so such an expiry aborts no {@code EXEC}. A read that needs the time of day also
  * waits for a slot if the last one has none. A stale read runs at the time of the last applied
  * slot, so it can show a due key.
  *
@@ -31,10 +32,10 @@
  *       read counts 256 bytes ({@code gateway.max-pending}). At the bound: {@code BUSY}; after
  *       {@code gateway.command-timeout} {@code BUSY} or {@code UNKNOWN}.
  *   <li>Commands of more than 2 MiB without an answer ({@code Gateway}). Bound: a tenth of the
- *       heap, and one more; one is on its way at a time. At the bound: {@code BUSY}.
- *   <li>Commands on their way from one gateway ({@code PendingCommands}). Bound: 2 MiB and one
- *       more, so that the queue of the leader holds those of all gateways. At the bound: they wait
- *       in the gateway.
+ *       heap, and one more; one is in flight at a time. At the bound: {@code BUSY}.
+ *   <li>Commands in transit from one gateway ({@code PendingCommands}). Bound: 2 MiB and one more,
+ *       so that the queue of the leader holds those of all gateways. At the bound: they wait in the
+ *       gateway.
  * </ul>
  */
 @NullMarked

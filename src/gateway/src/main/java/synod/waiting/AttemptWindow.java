@@ -8,7 +8,8 @@ import synod.store.log.Outcome;
 import synod.store.log.ReplyCodec;
 
 /**
- * Bounds the attempts that are on their way to the log. The others wait here, in their order.
+ * Limits how many attempts of blocked clients are in flight to the log. The others wait here, in
+ * their order.
  *
  * <p>A slot gives out only a few large elements. If all attempts were sent at once, the last ones
  * would pass their deadline, and the store does not keep a large answer for a client that has given
@@ -20,11 +21,11 @@ final class AttemptWindow {
 
   private final Deque<Waiter> queued = new ArrayDeque<>();
   private int size = FIRST_SIZE;
-  private int onTheirWay;
+  private int inFlight;
 
   /** Whether a new attempt can be sent at once. */
   boolean isOpen() {
-    return onTheirWay < size && queued.isEmpty();
+    return inFlight < size && queued.isEmpty();
   }
 
   void add(Waiter waiter) {
@@ -34,7 +35,7 @@ final class AttemptWindow {
 
   /** Removes the oldest attempt, if the window allows to send it. */
   Optional<Waiter> next() {
-    if (onTheirWay >= size || queued.isEmpty()) {
+    if (inFlight >= size || queued.isEmpty()) {
       return Optional.empty();
     }
     Waiter oldest = queued.remove();
@@ -43,20 +44,21 @@ final class AttemptWindow {
   }
 
   void sent() {
-    onTheirWay++;
+    inFlight++;
   }
 
   /**
-   * A timeout or a refusal has a small reply too, but shows that the window is too wide.
+   * Adjusts the window after an attempt. A timeout or a refusal resets it, as a large reply does.
    *
-   * @param isInVain the attempt got no element, so its reply tells nothing about their size
+   * @param isFruitless the attempt got no element, so its reply says nothing about the size of
+   *     elements
    */
-  void answered(Outcome outcome, Reply reply, boolean isInVain) {
-    onTheirWay--;
+  void answered(Outcome outcome, Reply reply, boolean isFruitless) {
+    inFlight--;
     boolean isSmall = outcome instanceof Outcome.Done && ReplyCodec.size(reply) <= SMALL_REPLY;
-    if (!isSmall || onTheirWay == 0) {
+    if (!isSmall || inFlight == 0) {
       size = FIRST_SIZE;
-    } else if (!isInVain && !queued.isEmpty()) {
+    } else if (!isFruitless && !queued.isEmpty()) {
       size++;
     }
   }

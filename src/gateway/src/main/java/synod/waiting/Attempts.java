@@ -22,11 +22,11 @@ import synod.waiting.WaitingClient.Permission;
 import synod.waiting.WaitingClient.Presence;
 
 /**
- * Sends the commands of waiting clients to the log when their keys have something, and handles the
- * outcomes.
+ * Sends the commands of blocked clients to the log when their keys have data, and handles the
+ * outcomes. Each such try is an <em>attempt</em>.
  *
- * <p>Invariant: each attempt that {@link WaitingLines} has begun is ended, also if it is never
- * sent. Otherwise its element would stay promised to it, and no other client would get that.
+ * <p>Invariant: each attempt that {@link WaitingLines} has begun is ended, even if it is never
+ * sent. Otherwise its element would stay reserved, and no other client could get it.
  */
 final class Attempts {
   private static final Reply WRONG_TYPE = CommandError.wrongType().reply();
@@ -38,13 +38,16 @@ final class Attempts {
   private final Consumer<Waiter> lookAgain;
   private final AttemptWindow window = new AttemptWindow();
 
-  /** Keys that may have something for a client. */
+  /** The keys that may have data for a blocked client. */
   private final Set<Offer> offered = new LinkedHashSet<>();
 
-  /** {@code only}: empty for all sources of the key. */
+  /** A key to check. {@code only} restricts the check to one source, such as a consumer group. */
   private record Offer(DatabaseKey key, Optional<Wait.Source> only) {}
 
-  /** {@code lookAgain} is told of a client that waits on, and whose keys may be empty. */
+  /**
+   * {@code lookAgain} schedules another check for a client that keeps waiting, and whose keys have
+   * not been seen empty yet.
+   */
   Attempts(
       WaitingHost host,
       WaitingLines lines,
@@ -60,12 +63,15 @@ final class Attempts {
 
   // ---------------------------------------------------------------- keys
 
-  /** The key may have something. The step must {@link #serve} before it ends. */
+  /** Notes that the key may have data. The caller must call {@link #serve} before its step ends. */
   void offer(DatabaseKey key) {
     offered.add(new Offer(key, Optional.empty()));
   }
 
-  /** A stream may have thousands of other groups, for which this client changes nothing. */
+  /**
+   * Offers only the sources of this client, because a stream may have thousands of other consumer
+   * groups that it does not affect.
+   */
   void offerKeysOf(Waiter waiter) {
     for (Wait.Source source : waiter.sources()) {
       offered.add(new Offer(waiter.keyOf(source), Optional.of(source)));
@@ -90,7 +96,7 @@ final class Attempts {
   }
 
   /**
-   * The reply of a command on the local state. A write shows only its errors, and changes nothing.
+   * Runs a command on the local state. For a write this is a dry run, which only reveals errors.
    */
   Reply readLocally(Waiter waiter, List<Bytes> command) {
     Permission permission = waiter.client().permission();
@@ -101,7 +107,7 @@ final class Attempts {
 
   // ---------------------------------------------------------------- attempts
 
-  /** Begins an attempt although the keys have nothing. */
+  /** Begins an attempt even though the keys have no data. */
   void tryNow(Waiter waiter) {
     lines.beginAttempt(waiter);
     attempt(waiter);
@@ -125,7 +131,9 @@ final class Attempts {
     }
   }
 
-  /** While an attempt was queued, its wait may have ended, and its client or element have gone. */
+  /**
+   * Sends a queued attempt, unless its wait has ended, or its client or element has gone meanwhile.
+   */
   private void sendIfStillWanted(Waiter waiter) {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
@@ -159,26 +167,26 @@ final class Attempts {
     return WaitingCommands.take(waiter.command(), until, host.self().number());
   }
 
-  /** {@code take}: empty unless the command removes its elements. */
+  /** Handles the outcome of an attempt. {@code take} is present if the command removes elements. */
   private void tried(Waiter waiter, Outcome outcome, Optional<Take> take) {
     Reply reply = host.replyOf(outcome);
     boolean isNothing = WaitingCommands.isNothing(reply);
-    boolean isInVain = isNothing || hasMetOtherType(waiter, reply) || hasMetFullSlot(reply);
-    window.answered(outcome, reply, isInVain);
-    if (isInVain) {
+    boolean isFruitless = isNothing || hasTypeChanged(waiter, reply) || wasSlotFull(reply);
+    window.answered(outcome, reply, isFruitless);
+    if (isFruitless) {
       waitOn(waiter, isNothing);
     } else if (take.isPresent() && !(outcome instanceof Outcome.NotDone)) {
       popped(waiter, take.get(), outcome, reply);
     } else {
       endAttempt(waiter, reply);
     }
-    // An element that was meant for this client, and stayed there, belongs to the next one.
+    // If the attempt left its reserved element in the key, the next client gets that element.
     offerKeysOf(waiter);
     sendWhatFits();
     serve();
   }
 
-  /** The take may have removed something. */
+  /** Handles a pop that may have removed elements: delivers them, or has them put back. */
   private void popped(Waiter waiter, Take take, Outcome outcome, Reply reply) {
     Optional<Popped> elements = waiter.request().popped(reply);
     Optional<Reply> instead = waiter.denial.or(() -> replyIfLeft(waiter));
@@ -198,20 +206,29 @@ final class Attempts {
     }
   }
 
-  /** The take was done, and its answer found no memory or was not kept for a repeat. */
+  /**
+   * Returns whether the pop took effect, but its answer was dropped for lack of memory or was not
+   * saved for a retry.
+   */
   private static boolean isLost(Reply reply) {
     return reply instanceof Reply.Failure failure && failure.hasCode("ANSWERLOST");
   }
 
-  /** A server that stops reads no more from its clients, and still writes their replies. */
+  /**
+   * Returns a nil reply if the client has left. During a shutdown only a closed connection counts,
+   * because the server stops reading from all clients but still writes their replies.
+   */
   private Optional<Reply> replyIfLeft(Waiter waiter) {
     boolean hasLeft =
         open.isStopping() ? waiter.client().presence() == Presence.GONE : waiter.hasLeft();
     return hasLeft ? Optional.of(Reply.NO_ARRAY) : Optional.empty();
   }
 
-  /** A key got another type while the attempt was on its way. That ends no wait, as in Redis. */
-  private boolean hasMetOtherType(Waiter waiter, Reply reply) {
+  /**
+   * Returns whether a key changed its type while the attempt was in flight. As in Redis, the client
+   * then keeps waiting.
+   */
+  private boolean hasTypeChanged(Waiter waiter, Reply reply) {
     return reply.equals(WRONG_TYPE) && findsNothing(waiter);
   }
 
@@ -225,12 +242,17 @@ final class Attempts {
         .allMatch(source -> supply(waiter.request().database(), source) == 0);
   }
 
-  /** Other commands have taken the memory of the slot. The next attempt gets another slot. */
-  private static boolean hasMetFullSlot(Reply reply) {
+  /**
+   * Returns whether other commands used up the slot's memory budget. A later slot has a new budget.
+   */
+  private static boolean wasSlotFull(Reply reply) {
     return reply instanceof Reply.Failure failure && failure.hasCode("TRYAGAIN");
   }
 
-  /** {@code wereEmpty}: the attempt has found nothing in the keys. */
+  /**
+   * Lets the client keep waiting after an attempt without an element, unless its wait is over.
+   * {@code wereEmpty} is true if the attempt found the keys empty.
+   */
   private void waitOn(Waiter waiter, boolean wereEmpty) {
     lines.endAttempt(waiter, false);
     if (wereEmpty) {

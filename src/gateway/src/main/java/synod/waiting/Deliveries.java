@@ -18,24 +18,28 @@ import synod.store.log.Command.OfPops;
 import synod.store.log.Outcome;
 
 /**
- * Tells the log what has become of the pops of this replica. The state holds their elements until
- * then, so nothing here has to survive a crash. {@code Jobs.tla} is the model.
+ * Reports to the log whether this replica has delivered the elements of each blocking pop (a
+ * <em>take</em>). The state holds their elements until then, so nothing here has to survive a
+ * crash. {@code Jobs.tla} is the model.
  *
  * <ol>
  *   <li>A pop is reported as delivered only after the socket has taken its whole reply.
- *   <li>Each other pop that may hold something is reported as undelivered.
+ *   <li>Each other pop that may hold elements is reported as undelivered.
  *   <li>A report is repeated until the log has it.
- *   <li>What is to be reported precedes the next take. So the log knows of a worker's last job
- *       before it gives the next one, and a crash repeats one job of each worker at most.
+ *   <li>Pending reports precede the next take. So the log knows of a worker's last job before it
+ *       gives the next one, and a crash repeats one job of each worker at most.
  * </ol>
  */
 final class Deliveries {
-  /** A report waits so long for a take whose slot it can share. */
+  /** A report is delayed by up to this time, so that it can share a slot with the next pop. */
   static final long GATHER_MS = 5;
 
   static final long RETRY_MS = 250;
 
-  /** An older take may be an orphan by now. A tenth is left for the rates of clocks. */
+  /**
+   * After this time a pop is not delivered, because the log may have put its elements back. The
+   * margin of 10 % allows for clock drift.
+   */
   static final long LATEST_REPLY_MS = Holder.LAPSE_MS * 9 / 10;
 
   private final WaitingHost host;
@@ -49,13 +53,14 @@ final class Deliveries {
   private Optional<Timers.Timer> nextReport = Optional.empty();
   private long numbers;
 
-  /** The takes and reports without an outcome. */
-  private int underWay;
+  /** The number of pops and reports that have no outcome yet. */
+  private int inFlight;
 
   /**
    * A pop that was sent to the log.
    *
-   * @param isHeld false below {@link Level#HELD_POPS}: only the reply has the elements then
+   * @param isHeld whether the state keeps the elements until the report. Below {@link
+   *     Level#HELD_POPS}, only the reply contains them
    */
   record Take(long number, long sentAt, int database, boolean isHeld) {}
 
@@ -66,14 +71,17 @@ final class Deliveries {
     this.timers = timers;
   }
 
-  /** Whether the log knows all that this replica could tell it. */
+  /** Returns whether no pop, reply or delivery report is pending. */
   boolean isSettled() {
-    return underWay == 0 && unsent.isEmpty() && nextReport.isEmpty();
+    return inFlight == 0 && unsent.isEmpty() && nextReport.isEmpty();
   }
 
   // ---------------------------------------------------------------- takes
 
-  /** Sends a pop. Its callback has to pass the take on, unless it has certainly removed nothing. */
+  /**
+   * Sends a pop. The callback must call {@link #deliver} or {@link #withhold}, unless the pop has
+   * certainly removed nothing.
+   */
   void take(Command.Call call, BiConsumer<Take, Outcome> then) {
     if (nextReport.isPresent()) {
       report();
@@ -90,12 +98,12 @@ final class Deliveries {
     return take.isHeld() && timers.now() - take.sentAt() > LATEST_REPLY_MS;
   }
 
-  /** The client is about to get the elements, and {@link #sent} follows. */
+  /** Records that the elements are about to be written to the client. {@link #sent} must follow. */
   void deliver(Take take, Popped elements, WaitingClient client) {
     unsent.put(client, new Unsent(take, elements));
   }
 
-  /** Does nothing if the reply of the client had no elements. */
+  /** Records whether the socket took the client's reply. Ignores a reply without elements. */
   void sent(WaitingClient client, boolean isDelivered) {
     Unsent reply = unsent.remove(client);
     if (reply == null) {
@@ -109,7 +117,9 @@ final class Deliveries {
     }
   }
 
-  /** No client gets what this take has removed. {@code elements}: empty if they are unknown. */
+  /**
+   * Has the elements of an undelivered pop put back. {@code elements} is empty if they are unknown.
+   */
   void withhold(Take take, Optional<Popped> elements) {
     if (take.isHeld()) {
       undelivered.add(take.number());
@@ -120,15 +130,18 @@ final class Deliveries {
     }
   }
 
-  /** Other workers make room in a full store, and a later slot has room of its own. */
+  /**
+   * Pushes elements back to their key, and retries after a refusal. Other workers free memory in a
+   * full store, and each slot has a new memory budget.
+   */
   private void pushBack(Command.Call push) {
     write(
         push,
         outcome -> {
-          boolean foundNoRoom =
+          boolean foundNoMemory =
               host.replyOf(outcome) instanceof Reply.Failure failure
                   && (failure.hasCode("OOM") || failure.hasCode("TRYAGAIN"));
-          if (foundNoRoom || outcome instanceof Outcome.NotDone) {
+          if (foundNoMemory || outcome instanceof Outcome.NotDone) {
             timers.after(RETRY_MS, () -> pushBack(push));
           }
         });
@@ -169,11 +182,11 @@ final class Deliveries {
   }
 
   private void write(Command command, Consumer<Outcome> then) {
-    underWay++;
+    inFlight++;
     host.write(
         command,
         outcome -> {
-          underWay--;
+          inFlight--;
           then.accept(outcome);
         });
   }

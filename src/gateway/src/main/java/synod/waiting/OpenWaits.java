@@ -11,13 +11,16 @@ import synod.waiting.WaitingClient.Denied;
 /**
  * The waits that have no reply yet, and the ways in which they end.
  *
- * <p>Invariant: a wait never ends while its attempt is on its way, since that may bring an element.
+ * <p>Invariant: a wait never ends while its attempt is in flight, since that may bring an element.
  */
 final class OpenWaits {
-  /** An error would end the workers of Celery and RQ. All libraries survive a closed connection. */
+  /**
+   * Closes the connection without a reply when the server stops. An error would end the workers of
+   * Celery and RQ, whereas all libraries survive a closed connection.
+   */
   static final Reply STOPPED = Reply.NOTHING;
 
-  /** The same for a replica that gets no answer from a majority. */
+  /** Closes the connection without a reply when this replica cannot reach a majority. */
   static final Reply CUT_OFF = Reply.NOTHING;
 
   static final Reply UNBLOCKED = new Reply.Failure("UNBLOCKED client unblocked via CLIENT UNBLOCK");
@@ -41,19 +44,22 @@ final class OpenWaits {
     lines.add(waiter);
   }
 
-  /** Whether the client waits, and has no attempt on its way. */
+  /** Whether the client waits, and has no attempt in flight. */
   boolean isIdle(Waiter waiter) {
     return all.containsKey(waiter.client()) && !waiter.isTrying;
   }
 
-  /** A recent state had nothing for the client. {@code logTime}: of the local state. */
+  /**
+   * Starts the client's timeout, once an up-to-date state had no data for it. {@code logTime} is
+   * the time of the local state.
+   */
   void beginTimeout(Waiter waiter, long logTime) {
     if (waiter.hasFoundNothing) {
       return;
     }
     waiter.hasFoundNothing = true;
     if (waiter.until() < Long.MAX_VALUE) {
-      // A part of the present ms has passed, and a timeout must not come early.
+      // Add 1 ms, because part of the current ms has passed and a timeout must not fire early.
       long left = waiter.until() - logTime + 1;
       waiter.timeout = Optional.of(timers.after(left, () -> stop(waiter, Reply.NO_ARRAY)));
     }
@@ -68,7 +74,7 @@ final class OpenWaits {
     }
   }
 
-  /** Answers a client that has no attempt on its way, unless it has its reply. */
+  /** Answers a client, unless it has been answered already. It must have no attempt in flight. */
   void end(Waiter waiter, Reply reply) {
     if (all.remove(waiter.client(), waiter)) {
       lines.remove(waiter);
@@ -78,7 +84,7 @@ final class OpenWaits {
   }
 
   /**
-   * Ends a wait, after the attempt that is on its way. A queued attempt ends at once, and its
+   * Ends a wait, after the attempt that is in flight. A queued attempt ends at once, and its
    * element is offered to the next client when its turn comes.
    */
   void stop(Waiter waiter, Reply reply) {
@@ -92,7 +98,7 @@ final class OpenWaits {
     }
   }
 
-  /** Returns whether there was such a client. */
+  /** Ends the matching waits with this reply, and returns whether there were any. */
   boolean stopAll(Predicate<Waiter> which, Reply reply) {
     List<Waiter> stopped = all.values().stream().filter(which).toList();
     stopped.forEach(waiter -> stop(waiter, reply));
@@ -109,7 +115,7 @@ final class OpenWaits {
     }
   }
 
-  /** The server stops. */
+  /** Ends all waits, because the server is shutting down. */
   void stopForGood() {
     isStopping = true;
     stopAll(waiter -> true, STOPPED);

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 
 /** The tasks that are due at a later tick. Tasks of the same time run in the order they came. */
 final class Timers {
-  /** {@code due}: in ms. */
+  /** A task that runs at the time {@code due}, in ms. {@code number} breaks ties. */
   record Timer(long due, long number, Runnable task) {}
 
   private final TreeSet<Timer> timers =
@@ -13,7 +13,7 @@ final class Timers {
   private long now;
   private long numbers;
 
-  /** The time of the present step, in ms. */
+  /** The time of the current step, in ms. */
   long now() {
     return now;
   }
@@ -28,7 +28,7 @@ final class Timers {
     timers.remove(timer);
   }
 
-  /** {@code MAX_VALUE} if there is no task. */
+  /** Returns when the next task is due, or {@code MAX_VALUE} if there is none. */
   long nextDue() {
     return timers.isEmpty() ? Long.MAX_VALUE : timers.first().due();
   }

@@ -9,9 +9,9 @@ import synod.commands.table.Wait;
 import synod.store.StoreReader;
 import synod.waiting.WaitingClient.Presence;
 
-/** The state of one wait. */
+/** The state of one blocked command. */
 final class Waiter {
-  /** 30,000 years. */
+  /** A timeout above this, about 30,000 years, counts as infinite. */
   private static final long FOR_EVER_MS = 1_000_000_000_000_000L;
 
   private final WaitingClient client;
@@ -19,11 +19,11 @@ final class Waiter {
   private final List<Wait.Source> sources;
   private final List<Bytes> command;
 
-  /** By the time of the log, in ms. */
+  /** The log time at which the wait began, in ms. */
   private final long began;
 
-  /** Its number among the clients of this replica, in the order of their arrival. */
-  long turn;
+  /** The client's position in the order of arrival at this replica. */
+  long arrival;
 
   /** The keys had nothing for the client at some moment since its request arrived. */
   boolean hasFoundNothing;
@@ -31,13 +31,18 @@ final class Waiter {
   /** An attempt has begun for the client, and has no outcome yet. */
   boolean isTrying;
 
-  /** That attempt waits in the {@link AttemptWindow}. Nothing has been sent. */
+  /** Whether the attempt is still queued in the {@link AttemptWindow}, and has not been sent. */
   boolean isQueued;
 
-  /** The wait is over, with this reply unless the last attempt brings something. */
+  /**
+   * Present once the wait is over. The client gets this reply unless its last attempt returns data.
+   */
   Optional<Reply> end = Optional.empty();
 
-  /** The user has lost a right. The last attempt brings the client nothing that can be undone. */
+  /**
+   * The error for a user who has lost the right to run the command. If the attempt in flight pops
+   * elements, they are put back.
+   */
   Optional<Reply> denial = Optional.empty();
 
   Optional<Timers.Timer> timeout = Optional.empty();
@@ -62,8 +67,9 @@ final class Waiter {
   }
 
   /**
-   * As in Redis, a client that has closed its side gets what is there, and waits for nothing. It
-   * may as well have gone, so nothing is taken for it that would be lost then.
+   * Returns whether the client counts as gone. As in Redis, a client with a half-closed connection
+   * gets available data, but does not block. It may really be gone, so it gets no data that would
+   * then be lost.
    */
   boolean hasLeft() {
     Presence presence = client.presence();
@@ -89,8 +95,8 @@ final class Waiter {
   }
 
   /**
-   * After this time of the log nothing is removed for the client; {@code MAX_VALUE} for never. A
-   * timeout ends with nil, so it counts only once the keys were empty.
+   * Returns the log time after which nothing is popped for the client, or {@code MAX_VALUE} for no
+   * deadline. A timeout replies nil, so it applies only after the keys have been seen empty.
    */
   long until() {
     long ms = wait.timeoutMs();

@@ -12,9 +12,9 @@ import synod.store.keys.SlotEvents;
 import synod.store.log.Outcome;
 
 /**
- * Owns the clients of one replica that wait until a key has something. A wait costs no slot. When a
- * slot fills a key, the role sends the command of the next client ({@link WaitingLines}) to the
- * log, and the first replica there gets what the key has.
+ * Owns the clients of one replica that wait until a key has data. A wait costs no slot. When a slot
+ * fills a key, the role sends the command of the next client ({@link WaitingLines}) to the log, and
+ * the replica whose command is applied first gets the data.
  *
  * <pre>
  *   wait --(a key has something)--> try --(removed)--> reply --> {@link Deliveries}
@@ -26,7 +26,7 @@ import synod.store.log.Outcome;
  *
  * <ol>
  *   <li>Each wait gets one reply.
- *   <li>After each step, an attempt is on its way for each element that a present client waits for,
+ *   <li>After each step, an attempt is in flight for each element that a present client waits for,
  *       unless the element is left to another replica for a moment, or the {@link AttemptWindow} is
  *       full.
  *   <li>A timeout ends a wait only if its keys were empty at some moment of it. The local state may
@@ -34,10 +34,14 @@ import synod.store.log.Outcome;
  * </ol>
  */
 public final class Waiters {
-  /** How often the role makes sure that its clients wait for something that can come. */
+  /**
+   * The interval at which the role checks that its clients are connected and a quorum is reachable.
+   */
   public static final long CHECK_MS = 1000;
 
-  /** How often a client looks at keys whose elements are all promised to others. */
+  /**
+   * The interval at which a client rechecks keys whose elements are all reserved for other clients.
+   */
   private static final long LOOK_MS = 25;
 
   private final WaitingHost host;
@@ -59,7 +63,7 @@ public final class Waiters {
 
   // ---------------------------------------------------------------- time
 
-  /** Tells the time, in ms of a monotonic clock, and does what is due. */
+  /** Advances the time, in ms of a monotonic clock, and runs the timers that are due. */
   public void tick(long now) {
     timers.runDue(now);
     attempts.serve();
@@ -72,10 +76,10 @@ public final class Waiters {
 
   // ---------------------------------------------------------------- the beginning
 
-  /** Answers the client once there is something, or when its time is over. */
+  /** Starts a wait. The client is answered when a key has data, or when its timeout expires. */
   public void begin(WaitingClient client, Wait request) {
     if (request.onlyReads()) {
-      // The meaning of $ needs a confirmed state.
+      // The stream id $ means the latest entry, so it must be resolved on an up-to-date state.
       read(request, () -> enter(client, request).ifPresent(this::confirm), client::answer);
     } else {
       enter(client, request).ifPresent(this::tryOrConfirm);
@@ -90,7 +94,10 @@ public final class Waiters {
     }
   }
 
-  /** Goes on when the state is recent enough, and has none of the keys that were due by now. */
+  /**
+   * Runs {@code then} once the local state allows a linearizable read, and the request's expired
+   * keys have been deleted.
+   */
   private void read(Wait request, Runnable then, Consumer<Reply> ifFailed) {
     Consumer<Outcome> end =
         outcome -> {
@@ -111,7 +118,7 @@ public final class Waiters {
         });
   }
 
-  /** Empty if the client has its answer already. */
+  /** Registers a wait. Returns empty if the client was answered at once instead. */
   private Optional<Waiter> enter(WaitingClient client, Wait request) {
     if (open.isStopping()) {
       client.answer(OpenWaits.STOPPED);
@@ -129,7 +136,9 @@ public final class Waiters {
     }
   }
 
-  /** The state is recent enough: what it lacks now comes with a later slot. */
+  /**
+   * Serves the client or starts its timeout, now that the local state is known to be up to date.
+   */
   private void confirm(Waiter waiter) {
     attempts.offerKeysOf(waiter);
     attempts.serve();
@@ -165,7 +174,9 @@ public final class Waiters {
 
   // ---------------------------------------------------------------- elements
 
-  /** Whether the role has no use for the events of slots. Only {@link #begin} changes that. */
+  /**
+   * Returns whether the host may skip the events of slots. If so, that holds until {@link #begin}.
+   */
   public boolean isUnused() {
     return !isCheckPlanned;
   }
@@ -175,7 +186,7 @@ public final class Waiters {
     return lines.keysWithClients();
   }
 
-  /** A slot has been applied. The state may have later ones by now. */
+  /** Serves the clients whose keys a slot has changed. Later slots may already be applied. */
   public void applied(SlotEvents events) {
     for (SlotEvents.Miss miss : events.misses()) {
       if (miss.replica() != host.self().number()) {
@@ -194,7 +205,7 @@ public final class Waiters {
     attempts.serve();
   }
 
-  /** Slots have changed the state, and their events are unknown. */
+  /** Rechecks all keys, because slots have changed the state and their events are unknown. */
   public void skipped() {
     lines.keys().forEach(attempts::offer);
     attempts.serve();
@@ -215,7 +226,10 @@ public final class Waiters {
     deliveries.sent(client, isDelivered);
   }
 
-  /** Whether the log knows what has become of each pop. A stop before that may repeat jobs. */
+  /**
+   * Returns whether each pop has been reported to the log. An earlier shutdown may deliver jobs
+   * twice.
+   */
   public boolean isSettled() {
     return deliveries.isSettled();
   }
@@ -246,13 +260,13 @@ public final class Waiters {
     open.stopDenied();
   }
 
-  /** {@code CLIENT UNBLOCK}. Returns whether the client waited. */
+  /** Implements {@code CLIENT UNBLOCK}, and returns whether the client was blocked. */
   public boolean unblock(long clientId, boolean isError) {
     return open.stopAll(
         waiter -> waiter.client().id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
   }
 
-  /** Ends the wait of a client with this error. An attempt on its way may end it otherwise. */
+  /** Ends the wait of a client with this error. An attempt in flight may end it otherwise. */
   public void refuse(long clientId, Reply error) {
     open.stopAll(waiter -> waiter.client().id() == clientId, error);
   }
@@ -272,8 +286,8 @@ public final class Waiters {
   }
 
   /**
-   * Without a majority nothing can come, and another replica may have one. The read also makes the
-   * leader tell this replica of each slot at once.
+   * Runs the periodic check. A read tests for a quorum: without one no data can arrive, so clients
+   * should try another replica. The read also makes the leader announce each slot here at once.
    */
   private void check() {
     isCheckPlanned = false;

@@ -8,9 +8,12 @@ public interface WaitingClient {
   /** Whether a reply can reach the client. */
   enum Presence {
     PRESENT,
-    /** Its machine does not answer at the moment. A reply would probably be lost. */
+    /** The client's machine does not answer at the moment, so a reply would probably be lost. */
     SILENT,
-    /** It has closed its side, or the server reads no more from it. It may still read. */
+    /**
+     * The client has half-closed the connection, or the server has stopped reading from it. The
+     * client may still read replies.
+     */
     LEAVING,
     /** The connection is closed. */
     GONE
@@ -19,10 +22,10 @@ public interface WaitingClient {
   /** Whether the client's user may run the request now. */
   sealed interface Permission {}
 
-  /** {@code limits} go into the log with the command. */
+  /** The user may run the request. {@code limits} go into the log with the command. */
   record Granted(CallLimits limits) implements Permission {}
 
-  /** {@code error} ends the wait. */
+  /** The user may not run the request, and the wait ends with {@code error}. */
   record Denied(Reply error) implements Permission {}
 
   /** The id of its connection, for {@code CLIENT UNBLOCK}. */
@@ -32,12 +35,13 @@ public interface WaitingClient {
 
   Permission permission();
 
-  /** The client has its place in the lines, and misses no element from now on. */
+  /** Called once the client is queued for its keys. It misses no element from then on. */
   void beginsToWait();
 
   /**
-   * Called once. The host reports what has become of the reply with {@link Waiters#sent}. For
-   * {@link Reply#NOTHING} it closes the connection, and runs no later request.
+   * Sends the only reply of this request. The host reports whether the reply was written with
+   * {@link Waiters#sent}. For {@link Reply#NOTHING} it closes the connection, and runs no later
+   * request.
    */
   void answer(Reply reply);
 }

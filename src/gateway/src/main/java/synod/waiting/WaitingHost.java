@@ -18,7 +18,7 @@ public interface WaitingHost {
   /** The {@link synod.base.Level} of the log. */
   int level();
 
-  /** What becomes of a pop of this replica if it cannot report on it. */
+  /** Returns the policy for popped elements whose delivery this replica never reports. */
   Orphans orphans();
 
   /** The local state. It may be old. */

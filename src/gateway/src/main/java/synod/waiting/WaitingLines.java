@@ -17,16 +17,18 @@ import synod.commands.table.Wait.Source;
 import synod.waiting.WaitingClient.Presence;
 
 /**
- * Decides which of the waiting clients try next. Each source has a line, and the client that has
- * waited longest is its first. A client that tries in vain gets its place back. So does a client
- * that was passed over because its machine was silent.
+ * Decides which blocked clients make the next attempts. Each source, such as a list or a consumer
+ * group, has a queue (a <em>line</em>) in the order of arrival. A client keeps its position after a
+ * failed attempt, and after it was skipped because its machine did not answer.
  *
  * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
- * against another one leaves it the next element for a moment. That moment doubles until it is long
- * enough, so a slow replica gets its turn too.
+ * against another one backs off briefly before it tries for the next element. The back-off doubles
+ * until a slow replica wins too.
  */
 final class WaitingLines {
-  /** A line without clients stays for so many sweeps, since its client soon waits again. */
+  /**
+   * An empty line keeps its back-off for this many sweeps, because its client usually returns soon.
+   */
   private static final int REMEMBERED_SWEEPS = 10;
 
   private static final long FIRST_YIELD_MS = 3;
@@ -36,21 +38,24 @@ final class WaitingLines {
   private final Set<Waiter> silent = new LinkedHashSet<>();
   private final Timers timers;
   private final Consumer<DatabaseKey> offer;
-  private long turns;
+  private long arrivals;
 
   private static final class Line {
-    private final TreeSet<Waiter> idle = new TreeSet<>(Comparator.comparingLong(each -> each.turn));
+    private final TreeSet<Waiter> idle =
+        new TreeSet<>(Comparator.comparingLong(each -> each.arrival));
 
-    /** The idle clients, and those that try. */
+    /** The number of clients in this line, including those with an attempt in progress. */
     private int clients;
 
-    /** How many elements the clients that try are expected to take. */
-    private long promised;
+    /** The number of elements that are reserved for attempts in progress. */
+    private long reserved;
 
     private boolean hasWon;
     private boolean othersMissed;
 
-    /** The end of the time in which the next element is left to other replicas. */
+    /**
+     * The timer that ends the back-off, during which the next element is left to other replicas.
+     */
     private Optional<Timers.Timer> yielding = Optional.empty();
 
     private long yieldMs = FIRST_YIELD_MS;
@@ -58,7 +63,8 @@ final class WaitingLines {
   }
 
   /**
-   * {@code offer} is told of an element that was left to other replicas, and may still be there.
+   * {@code offer} is called with the key when a back-off ends, because its element may still be
+   * there.
    */
   WaitingLines(Timers timers, Consumer<DatabaseKey> offer) {
     this.timers = timers;
@@ -96,7 +102,7 @@ final class WaitingLines {
   // ---------------------------------------------------------------- clients
 
   void add(Waiter waiter) {
-    waiter.turn = turns++;
+    waiter.arrival = arrivals++;
     for (Source source : waiter.sources()) {
       Line line = line(waiter, source);
       line.idle.add(waiter);
@@ -105,7 +111,7 @@ final class WaitingLines {
     }
   }
 
-  /** The client must not be trying. */
+  /** Removes a client from its lines. It must have no attempt in progress. */
   void remove(Waiter waiter) {
     silent.remove(waiter);
     for (Source source : waiter.sources()) {
@@ -132,17 +138,20 @@ final class WaitingLines {
     for (Source source : waiter.sources()) {
       Line line = line(waiter, source);
       line.idle.remove(waiter);
-      line.promised += waiter.request().demand();
+      line.reserved += waiter.request().demand();
     }
   }
 
-  /** {@code hasWon}: the client has taken an element that others could have had. */
+  /**
+   * Returns the client to its lines. {@code hasWon} is true if it took an element for which other
+   * replicas may have competed.
+   */
   void endAttempt(Waiter waiter, boolean hasWon) {
     waiter.isTrying = false;
     for (Source source : waiter.sources()) {
       Line line = line(waiter, source);
       line.idle.add(waiter);
-      line.promised -= waiter.request().demand();
+      line.reserved -= waiter.request().demand();
       line.hasWon = hasWon;
     }
   }
@@ -166,7 +175,7 @@ final class WaitingLines {
       if (elements == 0 && line.yielding.isPresent()) { // another replica has taken it
         endYield(line, Math.max(FIRST_YIELD_MS, line.yieldMs / 2));
       }
-      while (!line.idle.isEmpty() && mayTake(key, line, elements - line.promised)) {
+      while (!line.idle.isEmpty() && mayTake(key, line, elements - line.reserved)) {
         Waiter first = line.idle.pollFirst();
         if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
           silent.add(first);
@@ -179,7 +188,9 @@ final class WaitingLines {
     return next;
   }
 
-  /** Only the last element is left to others. */
+  /**
+   * Returns whether a client may try for an element now. The back-off applies only to the last one.
+   */
   private boolean mayTake(DatabaseKey key, Line line, long elements) {
     if (elements != 1) {
       return elements > 0;
@@ -203,7 +214,7 @@ final class WaitingLines {
     line.hasWon = false;
   }
 
-  /** Gives the clients that were passed over their places back, and returns their keys. */
+  /** Requeues the clients that were skipped as unresponsive, and returns their keys. */
   List<DatabaseKey> recallSilent() {
     List<DatabaseKey> keys = new ArrayList<>();
     for (Waiter waiter : silent) {

@@ -4,14 +4,14 @@ import synod.base.Invariant;
 
 /** An acceptor has accepted this batch, at this ballot, in this slot. */
 public record Acceptance(long slot, Ballot ballot, Batch batch) {
-  /** Bytes that it takes beside its batch, roughly. */
+  /** The approximate size of an acceptance without its batch, in bytes. */
   public static final int OVERHEAD = 32;
 
   public Acceptance {
     Invariant.check(slot >= 1, "the first slot is 1: %s", slot);
   }
 
-  /** Bytes that it takes on a disk or a wire, roughly. */
+  /** Returns the approximate encoded size, in bytes. */
   public int size() {
     return batch.size() + OVERHEAD;
   }

@@ -29,7 +29,7 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     return (int) (round >>> ROUND_BITS);
   }
 
-  /** The number of a round within its epoch, for people. */
+  /** Returns the round without its epoch bits, for display. */
   public static long numberOf(long round) {
     return round - roundBefore(epochOf(round));
   }
@@ -50,7 +50,7 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     return byRound != 0 ? byRound : replica.compareTo(that.replica);
   }
 
-  // Written out for the same reason as those of ReplicaId.
+  // Written by hand, because a record's generated methods are slow until the JIT compiles them.
   @Override
   public boolean equals(Object that) {
     return that instanceof Ballot ballot && round == ballot.round && replica.equals(ballot.replica);

@@ -11,7 +11,8 @@ import synod.base.Level;
  *
  * @param level the rules by which the batch is applied, unless the log has reached a higher level:
  *     see {@link Level}
- * @param time the time of the log in ms, if it counts: see {@link synod.paxos.time.LogTime}
+ * @param time the time of the log in ms. It is ignored outside an unbroken run: see {@link
+ *     synod.paxos.time.LogTime}
  * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link
  *     synod.paxos.time.TimeOfDay#UNKNOWN}
  */
@@ -24,7 +25,10 @@ public record Batch(int level, long time, long timeOfDay, Run run, Bytes command
     Invariant.check(level >= Level.RUNS || run.equals(Run.NONE), "a run at level %s", level);
   }
 
-  /** A batch whose time counts wherever it stands, for a program that writes a log alone. */
+  /**
+   * Creates a batch whose timestamp is valid in any slot, for a tool that writes a log without
+   * Paxos.
+   */
   public Batch(int level, long time, long timeOfDay, Bytes commands) {
     this(level, time, timeOfDay, level < Level.RUNS ? Run.NONE : Run.ALONE, commands);
   }
@@ -34,7 +38,7 @@ public record Batch(int level, long time, long timeOfDay, Run run, Bytes command
     this(Level.NEWEST, time, timeOfDay, commands);
   }
 
-  /** For a log that began in 1970: both times are the same. */
+  /** Creates a batch whose log time is also its time of day, as if the log had begun in 1970. */
   public Batch(long time, Bytes commands) {
     this(time, time, commands);
   }
@@ -47,24 +51,24 @@ public record Batch(int level, long time, long timeOfDay, Run run, Bytes command
     return commands.size() == 0;
   }
 
-  /** Whether it ends its {@link Epoch}: what it holds is the next one. */
+  /** Returns whether the batch is a membership change, which contains the next {@link Epoch}. */
   public boolean endsEpoch() {
     return Epoch.isIn(commands);
   }
 
-  /** Bytes that it takes on a disk or a wire, roughly. */
+  /** Returns the approximate encoded size, in bytes. */
   public int size() {
     return commands.size() + 16;
   }
 
-  /** Whether so many bytes of commands take a noticeable time to reach the replicas. */
+  /** Whether this many bytes of commands take a noticeable time to reach the replicas. */
   public static boolean isLarge(long bytes) {
     return bytes > LARGE;
   }
 
   /**
-   * The ms that timeouts add for so many bytes of commands: the time to send them to four replicas
-   * at 1 Gbit/s. It is 0 unless they are {@linkplain #isLarge large}.
+   * The ms that timeouts add for this many bytes of commands: the time to send them to four
+   * replicas at 1 Gbit/s. It is 0 unless they are {@linkplain #isLarge large}.
    */
   public static long transferMs(long bytes) {
     return isLarge(bytes) ? bytes / BYTES_PER_MS : 0;

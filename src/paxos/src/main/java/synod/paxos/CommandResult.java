@@ -7,12 +7,15 @@ import synod.base.Clearing;
 /**
  * The answer to one command, which (session, number) identifies.
  *
- * @param work in steps of a script; 0 if it was at most {@link #MIN_WORK}
- * @param clearings what the command has done to whole databases, for the log of operators' acts
+ * @param work the cost of the command, in script steps; 0 if it was at most {@link #MIN_WORK}
+ * @param clearings what the command has done to whole databases, for the audit log
  */
 public record CommandResult(
     long session, long number, Bytes answer, long work, List<Clearing> clearings) {
-  /** Less work holds up no other command. */
+  /**
+   * Work up to this many steps is not reported, because it does not delay other commands
+   * noticeably.
+   */
   public static final long MIN_WORK = 10_000;
 
   public CommandResult(long session, long number, Bytes answer, long work) {
@@ -23,7 +26,10 @@ public record CommandResult(
     this(session, number, answer, 0);
   }
 
-  /** The slot had no time for this command and the later ones of its session. */
+  /**
+   * Marks a command as deferred: the slot had no budget left for it, or for later commands of its
+   * session.
+   */
   public static CommandResult deferred(long session, long number) {
     return new CommandResult(session, number, Bytes.EMPTY);
   }
@@ -36,7 +42,9 @@ public record CommandResult(
     return done.isEmpty() ? this : new CommandResult(session, number, answer, work, done);
   }
 
-  /** The work, and a step for each 8 bytes of the answer; 0 if that is little. */
+  /**
+   * Returns the work plus one step for each 8 bytes of the answer, or 0 up to {@link #MIN_WORK}.
+   */
   public long cost() {
     long steps = work + answer.size() / 8;
     return steps > MIN_WORK ? steps : 0;

@@ -3,7 +3,8 @@ package synod.paxos;
 import java.util.Locale;
 
 /**
- * Whether this replica's disk can be trusted to know all that its acceptor has ever said.
+ * Whether this replica's disk can be trusted to hold every promise and acceptance that its acceptor
+ * has ever sent.
  *
  * <pre>
  *   FRESH --(no replica has ever met this one)------------------> RETURNING
@@ -19,8 +20,8 @@ import java.util.Locale;
  * <p>A repairing replica learns all slots up to {@code slot}, and promises at least {@code
  * promised}. It then votes again if its peers trust it.
  *
- * @param promised if it is bounded: no earlier incarnation has promised a higher ballot
- * @param slot if it is bounded: no earlier incarnation has accepted anything above this slot
+ * @param promised only while repairing: no earlier incarnation has promised a higher ballot
+ * @param slot only while repairing: no earlier incarnation has accepted anything above this slot
  */
 public record DiskStatus(Kind kind, Ballot promised, long slot) {
 
@@ -30,11 +31,11 @@ public record DiskStatus(Kind kind, Ballot promised, long slot) {
     FRESH,
     /** A disk that has voted was opened again. It may be an old copy, so others are asked. */
     RETURNING,
-    /** It answers as an acceptor. */
+    /** The disk is trusted, so the acceptor votes. */
     VOTING,
-    /** The disk has forgotten answers of this replica: it learns, and does not answer. */
+    /** The disk has lost votes of this replica. The replica still learns, but does not vote. */
     QUARANTINED,
-    /** The disk has lost some of its log, within bounds that it knows itself. */
+    /** The disk has lost part of its log, but knows upper bounds for the lost ballots and slots. */
     REPAIRING
   }
 
@@ -42,12 +43,15 @@ public record DiskStatus(Kind kind, Ballot promised, long slot) {
     return new DiskStatus(kind, Ballot.NONE, 0);
   }
 
-  /** The log has lost slots, none above this one. */
+  /** Returns the status of a disk that has lost records, none above this ballot and this slot. */
   public static DiskStatus repairing(Ballot promised, long slot) {
     return new DiskStatus(Kind.REPAIRING, promised, slot);
   }
 
-  /** Whether it votes again as soon as it has applied {@link #slot}. */
+  /**
+   * Returns whether the disk's loss has known bounds, so that it can vote again after {@link #slot}
+   * is applied.
+   */
   public boolean isBounded() {
     return kind == Kind.REPAIRING;
   }

@@ -18,7 +18,7 @@ public record Envelope<M extends Message>(
     return new Envelope<>(from, to, cluster, members, other);
   }
 
-  /** The same envelope, as it leaves a replica of that cluster in the epoch with that mark. */
+  /** Returns a copy that carries the sender's cluster id and {@linkplain Epoch#mark epoch mark}. */
   public Envelope<M> of(long number, long epoch) {
     return new Envelope<>(from, to, number, epoch, message);
   }

@@ -10,7 +10,7 @@ import synod.base.Level;
 /**
  * A part of the log with the same members and quorums from its first slot to its last. The last
  * batch of an epoch is a <em>change</em>: it holds the next epoch. So old and new quorums need not
- * meet, and no role ever works with two lists of members.
+ * intersect, and no role ever works with two lists of members.
  *
  * <p>The epoch is a part of the replicated state. Epoch 0 is not: its members are those of the
  * configuration with which the cluster was bootstrapped, and their disks are not known.
@@ -32,7 +32,7 @@ public record Epoch(
     List<Member> members,
     Quorums quorums,
     boolean leases) {
-  /** More members would not fit into a greeting, and no cluster needs them. */
+  /** More members would not fit into the handshake of a link, and no cluster needs them. */
   public static final int MAX_MEMBERS = 100;
 
   /** The number of the epoch at a replica that was started to join a cluster. */
@@ -56,8 +56,8 @@ public record Epoch(
    *
    * @param priority among equally good candidates for the leadership the greater priority wins
    * @param votes whether it is an acceptor and may lead; non-voting members learn and serve clients
-   * @param disk the process that was asked for its disk before the change; empty if the member has
-   *     never answered. Only its directory votes: a wiped disk is another one
+   * @param disk the incarnation that the member reported before the change; empty if the member has
+   *     never answered. Only its directory votes: a wiped disk counts as a different directory
    * @param announced where clients find it, if an operator has said so. It needs {@link
    *     Level#ANNOUNCED}
    */
@@ -84,17 +84,17 @@ public record Epoch(
    * @param sentinelPort 0 if it lies at the usual distance from the client port
    */
   public record Announced(String host, int clientPort, int sentinelPort) {
-    /** The address that the other replicas use. */
+    /** Returns the default, which sends clients to the host that the other replicas use. */
     public static Announced at(Address address) {
       return new Announced(address.host(), address.clientPort(), 0);
     }
 
-    /** The port that is only a sentinel, if the usual distance is {@code offset}. */
+    /** Returns the Sentinel port, which defaults to the client port plus {@code offset}. */
     public int sentinelPort(int offset) {
       return sentinelPort == 0 ? clientPort + offset : sentinelPort;
     }
 
-    /** In the order of a command: {@code db.example.com 7001}. */
+    /** Formats the address as a console command takes it: {@code db.example.com 7001}. */
     @Override
     public String toString() {
       return host + " " + clientPort + (sentinelPort == 0 ? "" : " sentinel " + sentinelPort);
@@ -108,7 +108,7 @@ public record Epoch(
       return host.equals(other.host) && linkPort == other.linkPort;
     }
 
-    /** The host and its ports, in the order of a command: {@code 10.0.0.4 2551 2561 7001}. */
+    /** Formats the address as a console command takes it: {@code 10.0.0.4 2551 2561 7001}. */
     @Override
     public String toString() {
       return host + " " + arteryPort + " " + linkPort + " " + clientPort;
@@ -134,7 +134,10 @@ public record Epoch(
         voters.quorums());
   }
 
-  /** A replica that was started to join a cluster knows only whom to ask for the log. */
+  /**
+   * Returns the placeholder epoch of a joining replica, which knows only the peers to fetch the log
+   * from.
+   */
   public static Epoch unknown(List<Member> known, Quorums quorums) {
     return new Epoch(UNKNOWN, 0, Level.FIRST, 0, known, quorums);
   }
@@ -145,8 +148,9 @@ public record Epoch(
   }
 
   /**
-   * A number that each envelope between replicas carries. It tells the epoch, and two lists of
-   * members apart that a cluster could have begun with. 0 if the epoch is unknown.
+   * Returns the fingerprint that each envelope between replicas carries: the epoch number and a
+   * hash of the voters and quorums. The hash distinguishes clusters that began with different
+   * members. The mark of an unknown epoch is 0.
    */
   public long mark() {
     long hash = voters().mark() & ((1L << HASH_BITS) - 1);
@@ -154,19 +158,19 @@ public record Epoch(
   }
 
   /**
-   * Whether a replica that is in the first epoch with these members belongs to another cluster, or
-   * was started with a later list: this one had other initial members.
+   * Returns whether this cluster has left its first epoch, and began with other members than {@code
+   * first}. A replica with that list belongs to another cluster, or was started with a later list.
    */
   public boolean beganWithout(Members first) {
-    return isStrange(Epoch.of(first).mark());
+    return isOfOtherCluster(Epoch.of(first).mark());
   }
 
   /** Whether an envelope with this mark comes from a cluster with other initial members. */
-  boolean isStrange(long theirs) {
+  boolean isOfOtherCluster(long theirs) {
     return number > 0 && theirs != 0 && numberIn(theirs) == 0 && theirs != initialMark;
   }
 
-  /** The number of the epoch of which an envelope with this mark comes. */
+  /** Extracts the epoch number from a {@link #mark}. */
   public static int numberIn(long mark) {
     return mark == 0 ? UNKNOWN : (int) (mark >>> HASH_BITS);
   }
@@ -200,7 +204,7 @@ public record Epoch(
             .isPresent();
   }
 
-  /** Whether exactly this process was asked for its disk before the epoch. */
+  /** Returns whether the replica reported exactly this incarnation before the epoch began. */
   public boolean lists(ReplicaId id, Incarnation incarnation) {
     return member(id).flatMap(Member::disk).equals(Optional.of(incarnation));
   }
@@ -216,7 +220,7 @@ public record Epoch(
 
   /**
    * The replica that should lead the epoch at once: the leader of the one before, or the first
-   * voter if that leader is no voter any more.
+   * voter if that leader is not a voter any more.
    */
   public ReplicaId firstLeader(ReplicaId lastLeader) {
     List<ReplicaId> voters = members.stream().filter(Member::votes).map(Member::id).toList();
@@ -241,7 +245,10 @@ public record Epoch(
 
   // ---------------------------------------------------------------- the change in the log
 
-  /** Whether commands of a batch are a change. Those of clients begin with their length. */
+  /**
+   * Returns whether the bytes of a batch encode an epoch. An epoch begins with a zero byte, whereas
+   * client commands begin with their length.
+   */
   public static boolean isIn(Bytes commands) {
     return commands.size() > 0 && commands.array()[0] == 0;
   }
@@ -260,7 +267,7 @@ public record Epoch(
     return EpochCodec.decode(change);
   }
 
-  /** The same; empty if it is damaged. Anyone who can connect can send anything. */
+  /** Decodes untrusted bytes from the network. Returns empty if they are damaged. */
   public static Optional<Epoch> read(Bytes change) {
     try {
       return Optional.of(decode(change));

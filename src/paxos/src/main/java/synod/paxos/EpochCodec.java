@@ -54,7 +54,7 @@ final class EpochCodec {
     return Bytes.of(array);
   }
 
-  /** No bytes if no member has such an address. */
+  /** Encodes the addresses announced to clients. The result is empty if no member has one. */
   private static byte[] announced(List<Epoch.Member> members) {
     if (members.stream().allMatch(member -> member.announced().isEmpty())) {
       return new byte[0];

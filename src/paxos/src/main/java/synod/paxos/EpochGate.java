@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Decides which messages of other replicas the roles of this one may hear. Within an epoch these
- * are all messages of its members. Between two epochs only those pass that help the one behind, and
- * those of gateways: nobody can vote or lead in an epoch of which another replica knows nothing.
+ * Filters the messages of other replicas by their epoch. Within an epoch, all messages of its
+ * members pass. Across epochs, only catch-up and gateway messages pass, so a replica cannot vote or
+ * lead in another replica's epoch.
  *
  * <p>Thread-safe.
  */
@@ -37,9 +37,9 @@ public final class EpochGate {
 
   /** What to do with a message. */
   public enum Verdict {
-    /** A role takes it. */
+    /** The message is delivered to its role. */
     PASSES,
-    /** Its sender has other members, or is none: nobody answers. */
+    /** The sender has a different member list, or is not a member. The message is dropped. */
     IS_FOREIGN,
     /** Its sender is in an earlier epoch: tell it how far the log has come. */
     IS_OLD,
@@ -63,7 +63,7 @@ public final class EpochGate {
     return inside.hasMember(replica);
   }
 
-  /** See {@link Epoch#voters}, which sorts them with each call. */
+  /** Returns a cached {@link Epoch#voters}, because that method sorts on each call. */
   public Members voters() {
     return inside.voters;
   }
@@ -74,10 +74,10 @@ public final class EpochGate {
   }
 
   /**
-   * The replica is in this epoch now.
+   * Switches to the next epoch.
    *
-   * @return a message of the new epoch that came too early. Its sender would only repeat it after a
-   *     while
+   * @return a prepare of that epoch that arrived early. Delivering it now avoids waiting for its
+   *     retransmission
    */
   public synchronized Optional<Envelope<?>> enter(Epoch next) {
     inside = new Inside(next);
@@ -86,7 +86,7 @@ public final class EpochGate {
     return waiting.filter(envelope -> judge(envelope) == Verdict.PASSES);
   }
 
-  /** For a message of another replica. */
+  /** Decides what to do with a message from another replica. */
   public Verdict judge(Envelope<?> envelope) {
     Inside here = inside;
     long theirs = envelope.members();
@@ -96,7 +96,7 @@ public final class EpochGate {
           : Verdict.IS_FOREIGN;
     }
     int number = Epoch.numberIn(theirs);
-    if (number == here.number || here.epoch.isStrange(theirs)) {
+    if (number == here.number || here.epoch.isOfOtherCluster(theirs)) {
       return Verdict.IS_FOREIGN;
     }
     if (isForAll(envelope.message())) {

@@ -34,16 +34,19 @@ public sealed interface Event {
   record Retransmitted(Ballot ballot, long slot) implements Event {}
 
   /**
-   * By the wall clocks, so many ms have passed that no monotonic clock has counted.
+   * The wall clocks show {@code ms} of downtime that no monotonic clock has measured.
    *
-   * @param counted whether the time of the log steps over them
+   * @param counted whether the log time advances by that amount
    */
   record Downtime(long ms, boolean counted) implements Event {}
 
   /** The leader's own no-op is chosen: this replica leads and serves. */
   record Led(Ballot ballot, long slot) implements Event {}
 
-  /** It no longer tries to lead. {@code rejectedBy}: a higher ballot, or {@link Ballot#NONE}. */
+  /**
+   * The proposer has stopped trying to lead. {@code rejectedBy} is a higher ballot, or {@link
+   * Ballot#NONE}.
+   */
   record StoodDown(Ballot ballot, Ballot rejectedBy, StoodDown.Reason reason) implements Event {
     public enum Reason {
       OUTBID,
@@ -55,13 +58,13 @@ public sealed interface Event {
     }
   }
 
-  /** Some acceptors have promised a higher ballot, and a quorum is still reached. */
+  /** Some acceptors have promised a higher ballot, but the proposer still reaches a quorum. */
   record Outbid(Ballot ballot, Ballot promised) implements Event {}
 
-  /** It proposes nothing more, so that the successor can lead. */
+  /** The leader has stopped proposing, so that the successor can take over. */
   record HandsOver(Ballot ballot, ReplicaId successor) implements Event {}
 
-  /** The successor did not take over in time: it proposes again. */
+  /** The successor did not take over in time, so the leader resumes proposing. */
   record GoesOn(Ballot ballot, ReplicaId successor) implements Event {}
 
   /** A confirmation of reads begins. Programs read the names of this event and of its fields. */
@@ -80,16 +83,19 @@ public sealed interface Event {
   /** The status of the disk has changed, or an acceptor has started with it. */
   record Stands(DiskStatus status) implements Event {}
 
-  /** The replica is no voter, so its acceptor only passes on what it hears. */
+  /** The replica is not a voter, so its acceptor only forwards proposals to its learner. */
   record Listens() implements Event {}
 
-  /** The incarnation of another replica does not follow the one that was met: it is not trusted. */
+  /**
+   * Another replica is distrusted, because its incarnation does not descend from {@code met}, the
+   * one recorded here.
+   */
   record Distrusted(ReplicaId replica, Incarnation incarnation, Incarnation met) implements Event {}
 
   record Truncated(long slot) implements Event {}
 
   // learner
-  /** These acceptors are the quorum. */
+  /** A slot is chosen. {@code acceptors} is the quorum that accepted it. */
   record SlotChosen(Ballot ballot, long slot, List<ReplicaId> acceptors) implements Event {}
 
   record Applied(long slot, int commands) implements Event {}
@@ -139,7 +145,8 @@ public sealed interface Event {
      * Why this replica has won.
      *
      * @param prefix the last slot that it knew to be chosen
-     * @param compared the candidates among which the reason has decided, with the winner
+     * @param compared the candidates that were still tied before the deciding rule, including the
+     *     winner
      * @param passedOver the voters that have lost in spite of a higher id, priority or prefix, or
      *     because they led before
      */
@@ -181,7 +188,10 @@ public sealed interface Event {
     }
   }
 
-  /** An operator wanted this replica to lead. {@code reach}: the replicas that answer it. */
+  /**
+   * An operator's request that this replica lead has ended. {@code reach} lists the reachable
+   * replicas.
+   */
   record TakeoverEnded(TakeoverEnded.Reason reason, List<ReplicaId> reach) implements Event {
     public enum Reason {
       LEADS,
@@ -196,7 +206,9 @@ public sealed interface Event {
 
   record ReachChanged(List<ReplicaId> reach) implements Event {}
 
-  /** How this machine's wall clock compares with those of the other replicas has changed. */
+  /**
+   * The result of comparing this machine's wall clock with those of the other replicas has changed.
+   */
   record ClockCompared(ClockState state, long aheadMs) implements Event {}
 
   /** See {@link ClockCompared}. */

@@ -3,14 +3,15 @@ package synod.paxos;
 import java.util.function.IntSupplier;
 
 /**
- * A role in one epoch. It never hears a message at a ballot of another epoch: mailboxes survive a
- * change of the members, and the roles of a replica enter the next epoch one after the other.
+ * Confines a role to one epoch, by dropping messages with a ballot of another epoch. Such messages
+ * occur because mailboxes survive a membership change, and the roles enter the next epoch one by
+ * one.
  *
- * <p>Nor does it judge disks once the replica is in a later epoch: it still knows those of the
- * earlier one, and would object to a new one that the change has listed.
+ * <p>Once the replica is in a later epoch, admission messages are dropped too. The role knows only
+ * the disks of its own epoch, and would object to a disk that the change has added.
  *
- * <p>A role of the first epoch hears nothing once its replica has become a newcomer: it could still
- * choose the first slot of a second history.
+ * <p>A role of the first epoch receives nothing once its replica has begun to join an existing
+ * cluster. Otherwise it could still choose the first slot of a second history.
  */
 public final class InEpoch<M extends Message> implements Role<M> {
   private final Role<M> role;

@@ -16,7 +16,7 @@ import synod.base.Invariant;
  *     directory. After {@link #MAX} incarnations the oldest are dropped
  */
 public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
-  /** At most so many earlier incarnations are kept. */
+  /** At most this many earlier incarnations are kept. */
   static final int MAX = 1_000;
 
   public IncarnationHistory {
@@ -45,8 +45,8 @@ public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
   }
 
   /**
-   * Whether this incarnation began with everything that the other one has left: the other one is
-   * among the earlier ones. A number below all that are kept was dropped. It can only belong to
+   * Returns whether this incarnation is {@code met} or descends from it, and so has all its writes.
+   * A number below all that are kept is assumed to be a dropped ancestor. It can only belong to
    * another copy if that copy is more than {@link #MAX} incarnations old.
    */
   public boolean follows(Incarnation met) {

@@ -7,7 +7,7 @@ import java.util.Map;
  * slots that its state machine has applied. After a crash a prefix of all writes is left, which
  * holds at least those before the last {@link #sync}.
  *
- * <p>Every exception is final. A failed sync leaves the disk in an unknown state, so there is no
+ * <p>Every exception is fatal. A failed sync leaves the disk in an unknown state, so there is no
  * retry, and the process ends.
  */
 public interface Journal extends JournalView {
@@ -19,13 +19,13 @@ public interface Journal extends JournalView {
   void makeBallot(Ballot ballot);
 
   /**
-   * Remembers the batch that was chosen in a slot, where the acceptor here may hold another one.
+   * Remembers the batch that was chosen in a slot, where the local acceptor may hold another one.
    */
   void learn(long slot, Batch batch);
 
   /**
-   * The slot after the last applied one is applied. Its batch is the one that was learned for it,
-   * or else the one that was accepted in it.
+   * Records that the next slot has been applied. Its batch is the one that was learned for it, or
+   * else the one that was accepted in it.
    */
   void apply(long slot);
 
@@ -39,14 +39,14 @@ public interface Journal extends JournalView {
   void meet(ReplicaId replica, Incarnation incarnation);
 
   /**
-   * Forgets all incarnations that it has met. The disk has lost something, perhaps the latest of
-   * them.
+   * Forgets the recorded incarnations of all peers, because a damaged disk may have lost the latest
+   * ones.
    */
   void forgetMet();
 
   /**
-   * The acceptor enters an {@link Epoch}. From now on it has met these incarnations, and none of
-   * those that it met before.
+   * Records that the acceptor enters an {@link Epoch}. {@code listed} replaces all recorded
+   * incarnations of peers.
    */
   void enter(int epoch, Map<ReplicaId, Incarnation> listed);
 
@@ -54,8 +54,9 @@ public interface Journal extends JournalView {
    * Changes the status of the disk, durably. A {@code VOTING} disk is {@code RETURNING} in the next
    * process; every other status stays.
    *
-   * <p>When a bounded disk becomes {@code VOTING}, the promise and the truncated prefix become
-   * those of the bounds, and the own ballot is at least the promise. All this is one write.
+   * <p>When a {@code REPAIRING} disk becomes {@code VOTING}, the promise and the truncated prefix
+   * become those of the bounds, and {@link #ownBallot} is at least the promise. All this is one
+   * write.
    */
   void setDiskStatus(DiskStatus status);
 

@@ -36,8 +36,8 @@ public interface JournalView {
   long truncated();
 
   /**
-   * The backup directory lacks the slots after this one, so a burst of writes should not push them
-   * out of the log. {@link Long#MAX_VALUE} if no backup waits for slots.
+   * Returns the last slot in the backup directory. The log should keep later slots through a burst
+   * of writes. Returns {@link Long#MAX_VALUE} if no backup waits for slots.
    */
   default long backedUp() {
     return Long.MAX_VALUE;
@@ -58,9 +58,12 @@ public interface JournalView {
 
   DiskStatus diskStatus();
 
-  /** The last {@link Epoch} that the acceptor here has entered; 0 at first. */
+  /** The last {@link Epoch} that the local acceptor has entered; 0 at first. */
   int epoch();
 
-  /** The last incarnation of that replica that was told here that it may answer as an acceptor. */
+  /**
+   * Returns the latest incarnation of that replica that this replica has recorded as allowed to
+   * vote.
+   */
   Optional<Incarnation> met(ReplicaId replica);
 }

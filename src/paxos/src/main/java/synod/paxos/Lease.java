@@ -9,11 +9,13 @@ import java.util.OptionalLong;
 public final class Lease {
   private Lease() {}
 
-  /** The side of an acceptor. */
+  /** The acceptor's side, which grants leases and delays promises while one is valid. */
   public interface Grantor {
     Grantor NONE = new Grantor() {};
 
-    /** The acceptor accepts or confirms at this ballot. */
+    /**
+     * Grants or extends the lease of this ballot. Called whenever the acceptor accepts or confirms.
+     */
     default void grant(Ballot ballot) {}
 
     /** The leader at this ballot uses no lease any more. */
@@ -25,20 +27,26 @@ public final class Lease {
     }
   }
 
-  /** The side of a leader. */
+  /** The leader's side, which tracks how long its lease is valid. */
   public interface Holder {
     Holder NONE = new Holder() {};
 
-    /** Phase 1 of this ballot is complete. It serves once slot {@code ownNoOp} is chosen. */
+    /**
+     * Called when phase 1 of this ballot is complete. The lease is usable once slot {@code ownNoOp}
+     * is chosen.
+     */
     default void begin(Ballot ballot, long ownNoOp) {}
 
-    /** The first accept of this slot has not left yet. */
+    /** Records the send time of a slot. Call it before the slot's first accept is sent. */
     default void proposing(long slot) {}
 
-    /** The first question of this confirmation has not left yet. */
+    /** Records the send time of a confirmation. Call it before its first request is sent. */
     default void asking(long confirmation) {}
 
-    /** A quorum has accepted this slot. No message has announced {@code prefix} yet. */
+    /**
+     * Extends the lease, because a quorum has accepted this slot. Call it before any message
+     * announces the chosen {@code prefix}.
+     */
     default void chosen(long slot, long prefix) {}
 
     default void confirmed(ReplicaId acceptor, long confirmation) {}
@@ -53,7 +61,7 @@ public final class Lease {
       return false;
     }
 
-    /** Ends the lease of the present ballot for good, and tells the acceptors. */
+    /** Ends the lease of the current ballot for good, and tells the acceptors. */
     default void giveUp(Outbox out) {}
 
     /** Whether only a new ballot can have a lease again. */

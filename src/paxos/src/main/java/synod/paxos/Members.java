@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 
 /**
  * The replicas of a cluster and the sizes of their quorums. All replicas have to agree on them. If
- * two disagree, a quorum of the one need not meet a quorum of the other, and both could acknowledge
- * writes that the other never sees. So a replica keeps its members with its data, does not start on
- * that data with others, and ignores replicas that have others.
+ * two disagree, a quorum of the one need not intersect a quorum of the other, and both could
+ * acknowledge writes that the other never sees. So a replica keeps its members with its data, does
+ * not start on that data with others, and ignores replicas that have others.
  *
  * <p>Those of the first {@link Epoch} come from the configuration.
  */
@@ -25,12 +25,12 @@ public final class Members {
     this.mark = mark(this.replicas, quorums);
   }
 
-  /** With majorities as quorums. */
+  /** Returns these replicas with majority quorums. */
   public static Members of(List<ReplicaId> replicas) {
     return new Members(replicas, Quorums.majority(replicas.size()));
   }
 
-  /** In ascending order. */
+  /** Returns the replicas in ascending order. */
   public List<ReplicaId> replicas() {
     return replicas;
   }
@@ -39,7 +39,7 @@ public final class Members {
     return quorums;
   }
 
-  /** A hash of them, never 0. */
+  /** Returns a hash of the replicas and quorums, which is never 0. */
   public long mark() {
     return mark;
   }
@@ -61,8 +61,8 @@ public final class Members {
   }
 
   /**
-   * The reason why a process with other members may not start on a data directory with these;
-   * nothing if it may.
+   * Returns why a process configured with {@code now} may not start on a data directory that stores
+   * these members; empty if it may.
    *
    * @param used whether the replica has met its cluster there, or has answered as an acceptor. A
    *     replica that was started with a wrong list has not, since the others ignore it. With the

@@ -55,7 +55,7 @@ import synod.base.Level;
  *     |--- FetchSnapshot ->|
  *     |<-- SnapshotPiece --|                   and so on, piece by piece
  *
- * Before an acceptor votes: has its disk forgotten anything? (package paxos.admission)
+ * Before an acceptor votes: has its disk forgotten anything? (package paxos.acceptor.admission)
  *
  *  acceptor       the others' acceptors
  *     |--- Hello ----->|
@@ -68,7 +68,10 @@ public sealed interface Message {
   /** A message between the roles of one replica. It is ignored if another replica sends it. */
   interface Local {}
 
-  /** Within a replica, where a tick would be too late. The {@link Network} delays it. */
+  /**
+   * A local message that the {@link Network} delivers after a delay. It serves as a timer where the
+   * next tick would be too late.
+   */
   interface Timed extends Local {
     long afterMs();
   }
@@ -85,7 +88,10 @@ public sealed interface Message {
 
   sealed interface ToAcceptor extends Message {}
 
-  /** Phase 1a, for every slot from {@code from} on. Sent again with a later slot: the next page. */
+  /**
+   * Phase 1a, for every slot from {@code from} on. The proposer repeats it with a later slot to
+   * request the next page of the promise.
+   */
   record Prepare(Ballot ballot, long from) implements ToAcceptor, AtBallot {}
 
   /**
@@ -102,51 +108,47 @@ public sealed interface Message {
     }
   }
 
-  /** From the own learner, at each change and from time to time: this prefix is applied here. */
+  /** From the local learner, at each change and from time to time: this prefix is applied here. */
   record Known(long chosen) implements ToAcceptor, Local {}
 
-  /** The lease for which a prepare waits is over. */
+  /** A timer: the lease that delayed the answer to a prepare has expired. */
   record GrantEnded(long afterMs) implements ToAcceptor, Timed {}
 
   /**
-   * From another replica's acceptor: does this incarnation follow the one that was met there?
-   * {@code as} is the status of its disk.
+   * From another replica's acceptor: asks whether its incarnation descends from the one that the
+   * receiver has recorded. {@code as} is the status of the sender's disk.
    */
   record Hello(IncarnationHistory history, DiskStatus.Kind as) implements ToAcceptor {}
 
   /** The answer to a hello. */
   record Met(Incarnation incarnation, DiskStatus.Kind as, Opinion opinion) implements ToAcceptor {}
 
-  /**
-   * Another replica's opinion: does the disk of an incarnation hold everything that its replica has
-   * said?
-   */
+  /** A peer's verdict on whether a disk still holds all votes that its replica has sent. */
   enum Opinion {
-    /** A replica that votes had met an incarnation that this one follows. */
+    /** The peer votes, and has recorded an earlier incarnation from which this one descends. */
     VOUCHES,
-    /** No incarnation was met that this one does not follow. */
+    /** The peer has recorded no incarnation that conflicts with this one. */
     TRUSTS,
     /** The replica that was asked cannot tell, since its own disk is new or has lost something. */
     ABSTAINS,
     /**
-     * An incarnation was met that this one does not follow, but the disk of the replica may be old
-     * itself.
+     * The peer has recorded a conflicting incarnation, but its own disk may be the outdated one.
      */
     DOUBTS,
-    /** An incarnation was met that this one does not follow. */
+    /** The peer has recorded an incarnation from which this one does not descend. */
     OBJECTS
   }
 
   /**
    * Asks whether the ballot is still the highest promised one. {@code number} identifies the
-   * question.
+   * request.
    */
   record Confirm(Ballot ballot, long number) implements ToAcceptor, AtBallot {}
 
   /** The leader at this ballot has given up its lease for good (package paxos.lease). */
   record Release(Ballot ballot) implements ToAcceptor, AtBallot {}
 
-  /** From a gateway, before a change of the members: on which disk do you run? */
+  /** From a gateway, before a membership change: on which disk do you run? */
   record AskDisk(long question) implements ToAcceptor {}
 
   // ---------------------------------------------------------------- to a proposer
@@ -165,15 +167,19 @@ public sealed interface Message {
       implements ToProposer, AtBallot {}
 
   /**
-   * The answer to anything at a ballot below the promised one, never silence. With a ballot that is
-   * {@code promised} itself, the acceptor withdraws: its disk has turned out to be an old copy.
+   * The answer to any request at a ballot below the promised one. If {@code ballot} equals {@code
+   * promised}, the acceptor withdraws its promise, because its disk has turned out to be an old
+   * copy.
    */
   record Rejected(Ballot ballot, Ballot promised) implements ToProposer, AtBallot {}
 
   /** The acceptor has promised no higher ballot. */
   record Confirmed(Ballot ballot, long number) implements ToProposer, AtBallot {}
 
-  /** From the own learner: a quorum has accepted this slot at this ballot, in this order. */
+  /**
+   * From the local learner: a quorum has accepted this slot at this ballot. {@code acceptors} is in
+   * the order of their answers.
+   */
   record SlotChosen(Ballot ballot, long slot, List<ReplicaId> acceptors)
       implements ToProposer, Local, AtBallot {}
 
@@ -185,23 +191,26 @@ public sealed interface Message {
 
   /**
    * From a replica whose operator wants other members: the next epoch, encoded. The leader proposes
-   * it, unless it ends another epoch than the present one.
+   * it, unless it ends another epoch than the current one.
    */
   record Change(Bytes epoch) implements ToProposer {}
 
-  /** From a gateway: from which slot on may it answer a read that has arrived by now? */
+  /**
+   * From a gateway: requests a read index, the slot that it must apply before it answers the reads
+   * that have arrived so far.
+   */
   record Read(long id) implements ToProposer {}
 
   /**
    * The leader may propose what it has held back: commands have gathered for long enough, or the
-   * own learner has applied the slots before its no-op.
+   * local learner has applied the slots before its no-op.
    */
   record Alarm(long afterMs) implements ToProposer, Timed {}
 
   /**
-   * From the own elector: make a ballot with a round above {@code above}, and lead.
+   * From the local elector: make a ballot with a round above {@code above}, and lead.
    *
-   * @param chosen the prefix that the own learner knows
+   * @param chosen the prefix that the local learner knows
    * @param silent the replicas that do not answer the elector, such as a leader that has died
    */
   record Lead(long above, long chosen, List<ReplicaId> silent) implements ToProposer, Local {
@@ -216,7 +225,7 @@ public sealed interface Message {
    */
   record HandOver(Ballot ballot) implements ToProposer, AtBallot {}
 
-  /** From the own elector: this ballot leads, and the proposer stops if its own is lower. */
+  /** From the local elector: this ballot leads, and the proposer stops if its own is lower. */
   record StepDown(Ballot leader) implements ToProposer, Local {}
 
   // ---------------------------------------------------------------- to a learner
@@ -226,15 +235,17 @@ public sealed interface Message {
   /** Phase 2b, from an acceptor to the learner of the ballot's replica. */
   record Accepted(Ballot ballot, long slot) implements ToLearner, AtBallot {}
 
-  /** From the own acceptor: this acceptance is on disk. {@code chosen} comes from the accept. */
+  /** From the local acceptor: this acceptance is on disk. {@code chosen} comes from the accept. */
   record Journaled(Ballot ballot, long slot, Batch batch, long chosen)
       implements ToLearner, Local, AtBallot {}
 
-  /** From the own acceptor, which has not accepted this batch: the leader proposes it to others. */
+  /**
+   * From the local acceptor, which has not accepted this batch: the leader proposes it to others.
+   */
   record Proposed(Ballot ballot, long slot, Batch batch, long chosen)
       implements ToLearner, Local, AtBallot {}
 
-  /** From the own disk, to a learner that has restarted: this was accepted here. */
+  /** From the local disk, to a learner that has restarted: this was accepted here. */
   record Recalled(Acceptance accepted) implements ToLearner, Local {}
 
   /**
@@ -266,35 +277,39 @@ public sealed interface Message {
   sealed interface ToElector extends Message {}
 
   /**
-   * From the own acceptor, at most once a tick: {@code leader} is the highest ballot at or above
-   * the promised one at which a prepare, an accept or a confirm came since the last time, or {@link
+   * From the local acceptor, at most once a tick. {@code leader} is the highest ballot of a
+   * prepare, accept or confirm that it has not rejected since its last report, or {@link
    * Ballot#NONE}.
    */
   record Heard(Ballot leader, Ballot promised) implements ToElector, Local {}
 
   /**
-   * From the own acceptor: whether it may vote. Sent at each change, and repeated while it may not.
+   * From the local acceptor: whether it may vote. Sent at each change, and repeated while it may
+   * not.
    */
   record Voting(boolean voting) implements ToElector, Local {}
 
-  /** From the own learner, at each change and from time to time. {@code behind}: it catches up. */
+  /**
+   * From the local learner, at each change and periodically: its applied prefix, and whether it is
+   * catching up.
+   */
   record Progress(long chosen, boolean behind) implements ToElector, Local {}
 
-  /** From the own proposer: it has restarted or needs a new ballot. Should it lead? */
+  /** From the local proposer: it has restarted or needs a new ballot. Should it lead? */
   record ProposerStarted() implements ToElector, Local {}
 
-  /** From the own proposer: its no-op at this ballot is chosen, it serves. */
+  /** From the local proposer: its no-op at this ballot is chosen, it serves. */
   record Leading(Ballot ballot) implements ToElector, Local, AtBallot {}
 
   /**
-   * From the own proposer: it no longer tries to lead at {@code ballot}. {@code rejectedBy} is the
-   * higher ballot that it met, or {@link Ballot#NONE} if no quorum answered in time.
+   * From the local proposer: it no longer tries to lead at {@code ballot}. {@code rejectedBy} is
+   * the higher ballot that it met, or {@link Ballot#NONE} if no quorum answered in time.
    */
   record StoodDown(Ballot ballot, Ballot rejectedBy) implements ToElector, Local, AtBallot {}
 
   /**
-   * From the own proposer: some acceptors have promised a higher ballot than its own, and it still
-   * reaches a quorum. The elector decides whether it makes a ballot above that one.
+   * From the local proposer: some acceptors have promised a higher ballot than its own, and it
+   * still reaches a quorum. The elector decides whether it makes a ballot above that one.
    */
   record Outbid(Ballot ballot, Ballot promised) implements ToElector, Local, AtBallot {}
 
@@ -304,15 +319,15 @@ public sealed interface Message {
    */
   record Successor(Ballot ballot) implements ToElector, AtBallot {}
 
-  /** From the own links: the process of a replica seems to have ended. This is only a hint. */
+  /** From the local links: the process of a replica seems to have ended. This is only a hint. */
   record Gone(ReplicaId replica) implements ToElector, Local {}
 
   record Ping(long at) implements ToElector {}
 
   /**
-   * A ping on its way between two replicas, with the checksum of the sender's state at its last
-   * applied slot. The receiver compares it (package paxos.admission), and its elector gets the
-   * ping.
+   * A ping as it travels between two replicas, with the checksum of the sender's state at its last
+   * applied slot. The receiver compares it (package paxos.acceptor.admission), and its elector gets
+   * the ping.
    */
   record CheckedPing(long at, long slot, long checksum) implements ToElector {}
 
@@ -337,7 +352,7 @@ public sealed interface Message {
       List<ReplicaId> reach) {}
 
   /**
-   * The token on its way round the ring.
+   * The token that travels round the ring.
    *
    * @param forced an operator asked for it: every replica counts as a suspecter
    */
@@ -350,12 +365,12 @@ public sealed interface Message {
   record Coordinator(long round, ReplicaId initiator, ReplicaId winner, List<TokenEntry> path)
       implements ToElector {}
 
-  /** No token comes round: does the receiver suspect the leader too? */
+  /** Asks a peer directly whether it suspects the leader, after tokens have failed to elect one. */
   record AskSuspicion(long round) implements ToElector {}
 
   /**
-   * The answer to {@link AskSuspicion}. It is also sent when an old token arrives. A greater round
-   * than that of the question or the token tells its sender how far rounds have got.
+   * The answer to {@link AskSuspicion}. It is also sent when an old token arrives. If the request
+   * or token had an outdated round, {@code round} tells its sender the current one.
    */
   record Suspicion(long round, TokenEntry entry) implements ToElector {}
 
@@ -369,7 +384,7 @@ public sealed interface Message {
 
   sealed interface ToGateway extends Message {}
 
-  /** From the own elector, at each change: the ballot of the presumed leader. */
+  /** From the local elector, at each change: the ballot of the presumed leader. */
   record Leader(Ballot ballot) implements ToGateway, Local {}
 
   /** From a proposer that cannot take a submit or a read: it does not lead. */
@@ -399,7 +414,7 @@ public sealed interface Message {
   record DiskIs(long question, Incarnation incarnation, long applied, int level)
       implements ToGateway {}
 
-  /** From the own learner: the slot is applied, with these answers. */
+  /** From the local learner: the slot is applied, with these answers. */
   record Applied(long slot, List<CommandResult> results) implements ToGateway, Local {}
 
   /** Whether a message travels around the ring. In a server, only these use Akka remoting. */

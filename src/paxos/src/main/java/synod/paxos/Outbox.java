@@ -27,14 +27,17 @@ public final class Outbox {
   private final List<Envelope<?>> messages = new ArrayList<>();
   private final List<Event> emitted = new ArrayList<>();
 
-  /** At most so many reads wait for the disk. Further ones are lost, as on a network. */
+  /** At most this many reads wait for the disk. Further ones are lost, as on a network. */
   private static final int MAX_READS = 64;
 
   private long readsBegun;
 
   private volatile long readsEnded;
 
-  /** Writes for which messages have to wait, and how many of them are on disk. */
+  /**
+   * Counts the writes that must be durable before messages leave. {@link #synced} counts the
+   * durable ones.
+   */
   private long written;
 
   private long synced;
@@ -49,7 +52,7 @@ public final class Outbox {
   }
 
   /**
-   * The replica of the role, and its surroundings.
+   * The replica that runs the role, with its journal, network and event listener.
    *
    * @param disk runs tasks that wait for the disk, in order
    */
@@ -59,18 +62,18 @@ public final class Outbox {
       Network network,
       Consumer<Event> events,
       Consumer<Runnable> disk) {
-    /** For a journal that never makes a thread wait. */
+    /** Creates an owner that runs disk tasks inline, for a journal that never blocks. */
     public Owner(ReplicaId self, Journal journal, Network network, Consumer<Event> events) {
       this(self, journal, network, events, Runnable::run);
     }
   }
 
-  /** For a role that writes to the journal. */
+  /** Creates the outbox of a role that writes to the journal. */
   public static Outbox writing(Owner owner) {
     return new Outbox(owner, 1);
   }
 
-  /** For a role whose messages never depend on a write: they leave at once. */
+  /** Creates the outbox of a role whose messages never wait for a sync. */
   public static Outbox speaking(Owner owner) {
     return new Outbox(owner, 0);
   }
@@ -150,7 +153,7 @@ public final class Outbox {
     messages.add(new Envelope<>(self, to, message));
   }
 
-  /** To a role of the own replica. */
+  /** To a role of the local replica. */
   public void sendSelf(Message message) {
     send(self, message);
   }
@@ -178,7 +181,10 @@ public final class Outbox {
     }
   }
 
-  /** Drops the answers that have not left yet and would bind this replica as an acceptor. */
+  /**
+   * Drops the unsent promises, acceptances and confirmations, because the acceptor may no longer
+   * vote.
+   */
   public void retractAnswers() {
     messages.removeIf(
         envelope ->
@@ -208,7 +214,7 @@ public final class Outbox {
    * Syncs the journal on another thread. {@code then} runs there with the number of writes that are
    * on disk, and has to arrange that a step of the role calls {@link #synced} with it.
    */
-  public void syncBehind(LongConsumer then) {
+  public void syncInBackground(LongConsumer then) {
     long now = written;
     disk.accept(
         () -> {
@@ -217,7 +223,7 @@ public final class Outbox {
         });
   }
 
-  /** So many writes are on disk. See {@link #syncBehind}. */
+  /** Records that this many writes are durable. See {@link #syncInBackground}. */
   public void synced(long writes) {
     synced = Math.max(synced, writes);
   }

@@ -4,8 +4,8 @@ import java.util.Set;
 import synod.base.Invariant;
 
 /**
- * How many of the configured replicas make a quorum in each phase. Every phase-1 quorum meets every
- * phase-2 quorum (Flexible Paxos, 3).
+ * How many of the configured replicas make a quorum in each phase. Every phase-1 quorum intersects
+ * every phase-2 quorum (Flexible Paxos, 3).
  *
  * @param phase1 replicas whose promises let a proposer propose
  * @param phase2 replicas whose acceptance makes a batch chosen
@@ -19,7 +19,7 @@ public record Quorums(int phase1, int phase2) {
     return new Quorums(replicas / 2 + 1, replicas / 2 + 1);
   }
 
-  /** Whether every phase-1 quorum of that many replicas meets every phase-2 quorum. */
+  /** Whether every phase-1 quorum of that many replicas intersects every phase-2 quorum. */
   public boolean meet(int replicas) {
     return phase1 <= replicas && phase2 <= replicas && phase1 + phase2 > replicas;
   }
@@ -32,7 +32,7 @@ public record Quorums(int phase1, int phase2) {
     return isPhase2(replicas.size());
   }
 
-  /** The same for a number of distinct replicas. */
+  /** Returns whether this many distinct replicas form a phase-2 quorum. */
   public boolean isPhase2(int replicas) {
     return replicas >= phase2;
   }

@@ -21,7 +21,7 @@ public record ReplicaId(int number) implements Comparable<ReplicaId> {
     return Integer.compare(number, that.number);
   }
 
-  // Written out, since those of a record are slow until the JVM has compiled their callers.
+  // Written by hand, because a record's generated methods are slow until the JIT compiles them.
   @Override
   public boolean equals(Object that) {
     return that instanceof ReplicaId id && number == id.number;

@@ -5,18 +5,21 @@ import synod.base.Bytes;
 import synod.base.Level;
 
 /**
- * The place of a batch in a run: the consecutive slots that one ballot has stamped, from its own
- * no-op on. {@link synod.paxos.time.LogTime} counts the time of a batch only within an unbroken
- * run.
+ * The position of a batch in a <em>run</em>. A run consists of the consecutive slots that one
+ * ballot has timestamped, from its own no-op on. {@link synod.paxos.time.LogTime} counts the time
+ * of a batch only within an unbroken run.
  *
- * @param stamper the ballot that has stamped the batch. A leader that adopts it leaves that alone
+ * @param stamper the ballot that has stamped the batch. A leader that adopts it does not change
+ *     this field
  * @param opens whether the batch is the first of the run
  */
 public record Run(Ballot stamper, boolean opens) {
-  /** Of a gap, and of every batch below {@link Level#RUNS}. */
+  /**
+   * Marks a batch outside any run: a no-op that fills a gap, or a batch below {@link Level#RUNS}.
+   */
   public static final Run NONE = new Run(Ballot.NONE, false);
 
-  /** A run of one batch, for a program that writes a log alone. */
+  /** A run of one batch, for a tool that writes a log without Paxos. */
   public static final Run ALONE = new Run(Ballot.NONE, true);
 
   private static final int SIZE = Long.BYTES + Integer.BYTES + 1;

@@ -24,10 +24,10 @@ public final class ClockRates {
   private static final long WINDOW_MS = 5_000;
   private static final int IN_A_ROW = 3;
 
-  /** Each of the two clocks is read twice, in whole ms. */
+  /** The rounding error of a comparison, which reads each of the two clocks twice in whole ms. */
   private static final long ROUNDING_MS = 2;
 
-  /** More than twice the longest interval of pings. */
+  /** A silent peer is forgotten after this time, which exceeds twice the longest ping interval. */
   private static final long FORGET_MS = 125_000;
 
   private final Map<ReplicaId, Peer> peers = new TreeMap<>();
@@ -68,7 +68,7 @@ public final class ClockRates {
     private Optional<Reading> best = Optional.empty();
     private long roundTrip = Long.MAX_VALUE;
 
-    /** The sample at which the last verdict ended. */
+    /** The sample that ended the last comparison, and begins the next one. */
     private Optional<Sample> last = Optional.empty();
 
     /** The verdicts in a row: positive if the peer's clock was too fast, negative if too slow. */

@@ -14,19 +14,23 @@ import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.time.LogClock;
 
 /**
- * Knows the leader, and holds an {@link RingElection} when there is none.
+ * Tracks the leader, and holds a {@link RingElection} when there is none.
  *
  * <p>Its {@link ElectorState} is not durable: the leader's ballot ({@link Leadership}), how long
  * the leader has been silent ({@link SuspectTimer}), the replicas within reach ({@link
  * Reachability}) and the rounds of tokens and ballots ({@link Rounds}).
  *
  * <ol>
- *   <li>The leader is known by its prepares and accepts, and by messages of the own proposer.
+ *   <li>The leader is known by its prepares and accepts, and by messages of the local proposer.
  *   <li>A proposer that has restarted leads again without an election if its replica led.
  *   <li>After a start it waits one whole suspect timeout before it starts a token.
  *   <li>A leader whose process seems to have ended is a hint, like silence. It shortens the wait
  *       for a token, and no single replica can hold an election alone.
  * </ol>
+ *
+ * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role as the Akka actor {@code
+ * /user/elector}. {@code Guardian} supervises it, and {@code RemoteLinks} sends its tokens by Akka
+ * remoting.
  */
 public final class Elector implements Role<Message.ToElector> {
   private final ElectorState state;
@@ -44,7 +48,7 @@ public final class Elector implements Role<Message.ToElector> {
    * @param promised the promise on the disk of this replica at the start
    * @param clock is told the time of day on which the replicas agree
    * @param leads whether this replica should lead at once: it did in the epoch before, or the
-   *     leader of that epoch is no voter any more, and this is the first one of the ring
+   *     leader of that epoch is not a voter any more, and this is the first one of the ring
    */
   public record Origin(ReplicaId self, int epoch, Ballot promised, LogClock clock, boolean leads) {
     public Origin(ReplicaId self, Ballot promised, LogClock clock) {
@@ -66,7 +70,7 @@ public final class Elector implements Role<Message.ToElector> {
     this.busy = busy;
   }
 
-  /** The presumed leader. At first it is the own replica, until another one is heard. */
+  /** The presumed leader. At first it is the local replica, until another one is heard. */
   public Optional<ReplicaId> leader() {
     return state.leadership.isAlone() && state.ring.has(state.self)
         ? Optional.of(state.self)
@@ -83,7 +87,7 @@ public final class Elector implements Role<Message.ToElector> {
     if (state.leadership.leader().isPresent()) {
       return state.leadership.leads() ? "leading" : "following";
     }
-    if (state.leadership.isCandidate() || election.isUnderWay(now)) {
+    if (state.leadership.isCandidate() || election.isInProgress(now)) {
       return "electing";
     }
     return state.leadership.isAlone() ? "starting" : "suspecting";
@@ -113,7 +117,7 @@ public final class Elector implements Role<Message.ToElector> {
     }
     state.reach.tick(now, outbox);
     if (state.peers.isEmpty()) {
-      // No pong comes that would make a sole voter look at its wall clock.
+      // A sole voter receives no pongs, which normally trigger the comparison of wall clocks.
       state.clocks.compare(state.reach.at(now), outbox);
     }
     noticeLink(outbox);
@@ -122,7 +126,11 @@ public final class Elector implements Role<Message.ToElector> {
     suspectIfDue(outbox);
   }
 
-  /** A leader hears itself only through a quorum, and its followers apply a long slot after it. */
+  /**
+   * Returns whether a long slot explains the leader's silence. At the leader itself any busy
+   * replica counts, because it needs a quorum to make progress and its followers apply the slot
+   * later.
+   */
   private boolean isExcused(ReplicaId leader) {
     return leader.equals(state.self) ? busy.isAnyInGracePeriod() : busy.isInGracePeriod(leader);
   }
@@ -179,7 +187,7 @@ public final class Elector implements Role<Message.ToElector> {
     }
   }
 
-  /** A non-voting member only says that it is there. */
+  /** Handles a message from a peer. Non-voting members take part only in pings and pongs. */
   private void heard(ReplicaId from, Message.ToElector message, Outbox outbox) {
     if (message instanceof Message.Ping ping) {
       outbox.send(from, new Message.Pong(ping.at(), state.clocks.timeOfDay()));
@@ -244,7 +252,10 @@ public final class Elector implements Role<Message.ToElector> {
     }
   }
 
-  /** The replica stays leader without an election: a higher ballot and phase 1 are enough. */
+  /**
+   * Asks a restarted proposer to lead again if this replica was leader or candidate. That needs no
+   * election: a higher ballot and phase 1 are enough.
+   */
   private void proposerStarted(Outbox outbox) {
     if (state.leadership.leads() || state.leadership.isCandidate()) {
       state.leadership.withdraw();

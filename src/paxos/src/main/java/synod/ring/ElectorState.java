@@ -15,7 +15,7 @@ import synod.paxos.ReplicaId;
  */
 final class ElectorState {
   /**
-   * After so many failed rounds, peers are asked directly, and replicas that are behind may win.
+   * After this many failed rounds, peers are asked directly, and replicas that are behind may win.
    */
   private static final int MANY_FAILURES = 2;
 
@@ -51,14 +51,15 @@ final class ElectorState {
 
   // ---------------------------------------------------------------- this replica
 
-  /** The highest ballot that the acceptor here has promised. */
+  /** The highest ballot that the local acceptor has promised. */
   Ballot promised() {
     return promised;
   }
 
   /**
-   * A damaged disk may have lost a change of the members, and kept the promise that it made after
-   * it. No candidate of this epoch can go above that ballot, so no token may tell of it.
+   * Records a promise, unless it belongs to a later epoch. A damaged disk may have lost a
+   * membership change but kept a promise made after it. No candidate of this epoch can exceed that
+   * ballot, so tokens must not carry it.
    */
   void promised(Ballot ballot) {
     if (ballot.epoch() <= epoch && ballot.isAbove(promised)) {
@@ -80,17 +81,17 @@ final class ElectorState {
     return voting;
   }
 
-  /** A leader needs the acceptor of its own replica. */
+  /** Records whether the local acceptor may vote. If it may not, this replica cannot be elected. */
   void voting(boolean may) {
     voting = may;
   }
 
-  /** This replica reached no quorum: another one should try in this round. */
+  /** Makes this replica ineligible up to this round, because its proposer reached no quorum. */
   void bar(long round) {
     barredRound = round;
   }
 
-  /** Has the own proposer try to lead with a round above this one. */
+  /** Asks the local proposer to lead with a round greater than {@code above}. */
   void stand(long above, long now, Outbox outbox) {
     List<ReplicaId> silent = peers.stream().filter(peer -> !reach.reaches(peer, now)).toList();
     leadership.stand(new Message.Lead(above, chosen, silent), now, outbox);
@@ -102,7 +103,10 @@ final class ElectorState {
     return timer.failures() >= MANY_FAILURES;
   }
 
-  /** A replica that reaches no quorum could not lead, and does not ask. */
+  /**
+   * Returns whether to poll the peers instead of sending a token. A replica that reaches no quorum
+   * could not lead, so it does not poll.
+   */
   boolean shouldAskDirectly(long now) {
     return hasFailedOften() && ring.canLead(reach.at(now));
   }
@@ -123,8 +127,8 @@ final class ElectorState {
 
   /**
    * The replicas that a token should try, in this order. Those that have answered within the
-   * failure-detection time come first, and among them those that the token has not visited. Only so
-   * does it get round a ring with gaps. Otherwise the order of the ring counts.
+   * failure-detection time come first, and among them those that the token has not visited. That
+   * lets it get round a ring with broken links. Otherwise the order of the ring counts.
    */
   List<ReplicaId> order(List<TokenEntry> path, long now) {
     List<ReplicaId> visited = Tokens.replicas(path);

@@ -9,13 +9,13 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 
 /**
- * The ballot of the presumed leader, and whether the own proposer should try to lead.
+ * The ballot of the presumed leader, and whether the local proposer should try to lead.
  *
  * <ol>
  *   <li>The leader's ballot never falls.
  *   <li>The gateway is told each change once: the ballot of a leader that was heard, or {@link
  *       Ballot#NONE} when no leader is known.
- *   <li>The own ballot leads when the own proposer says so, not when its prepare is heard.
+ *   <li>The local ballot leads when the local proposer says so, not when its prepare is heard.
  * </ol>
  */
 final class Leadership {
@@ -29,7 +29,7 @@ final class Leadership {
   private boolean alone = true;
   private OptionalLong candidacy = OptionalLong.empty();
 
-  /** When the own proposer was asked to lead, if it has not reacted since. */
+  /** When the local proposer was asked to lead, if it has not reacted since. */
   private OptionalLong unanswered = OptionalLong.empty();
 
   private Optional<Ballot> told = Optional.empty();
@@ -37,7 +37,7 @@ final class Leadership {
   private final long outbidPauseMs;
   private long outbidFrom = Long.MIN_VALUE;
 
-  /** {@code outbidPauseMs}: the own proposer outbids another leader at most this often. */
+  /** {@code outbidPauseMs}: the local proposer outbids another leader at most this often. */
   Leadership(ReplicaId self, long outbidPauseMs) {
     this.self = self;
     this.outbidPauseMs = outbidPauseMs;
@@ -51,12 +51,15 @@ final class Leadership {
     return known ? Optional.of(leader.replica()) : Optional.empty();
   }
 
-  /** No other replica was heard yet: the own one is presumed to lead. */
+  /**
+   * Returns whether the elector has heard nothing since its start, and so presumes that its replica
+   * leads.
+   */
   boolean isAlone() {
     return alone;
   }
 
-  void hasCompany() {
+  void heardPeer() {
     alone = false;
   }
 
@@ -69,8 +72,8 @@ final class Leadership {
   }
 
   /**
-   * A prepare or an accept at this ballot was heard. Returns false if that is old. The old leader
-   * may still be heard while the own proposer is a candidate.
+   * Records a prepare or an accept at this ballot. Returns false if the ballot is stale. The old
+   * leader may still be heard while the local proposer is a candidate.
    */
   boolean heard(Ballot ballot, Outbox outbox) {
     if (isStale(ballot)) {
@@ -85,7 +88,7 @@ final class Leadership {
     return true;
   }
 
-  /** The own proposer serves. Returns false if that is old. */
+  /** Records that the local proposer leads. Returns false if the ballot is stale. */
   boolean leading(Ballot ballot, Outbox outbox) {
     if (isStale(ballot)) {
       return false;
@@ -96,7 +99,7 @@ final class Leadership {
     return true;
   }
 
-  /** The own proposer gave up. Returns false if that is old. */
+  /** Records that the local proposer has given up. Returns false if the ballot is stale. */
   boolean stoodDown(Ballot ballot, Outbox outbox) {
     if (isStale(ballot) || (isCandidate() && !isCandidacy(ballot))) {
       return false;
@@ -108,21 +111,21 @@ final class Leadership {
     return true;
   }
 
-  /** No leader is known any more. */
+  /** Marks the leader as unknown, and tells the gateway. */
   void doubt(Outbox outbox) {
     alone = false;
     known = false;
     tell(Ballot.NONE, outbox);
   }
 
-  /** Whether the own proposer has ignored a request to lead for so long. Its disk may hang. */
+  /** Whether the local proposer has ignored a request to lead for so long. Its disk may hang. */
   boolean isIgnored(long ms, long now) {
     return unanswered.isPresent()
         && now - unanswered.getAsLong() >= ms
         && now - unanswered.getAsLong() < FORGOTTEN_MS;
   }
 
-  /** Asks the own proposer to lead. */
+  /** Asks the local proposer to lead. */
   void stand(Message.Lead lead, long now, Outbox outbox) {
     unanswered = isIgnored(0, now) ? unanswered : OptionalLong.of(now);
     candidacy = OptionalLong.of(lead.above());
@@ -134,8 +137,9 @@ final class Leadership {
   }
 
   /**
-   * Whether the own proposer may make a ballot above another replica's. If it may, it may not again
-   * for a while: two that cannot hear each other would go on for ever.
+   * Returns whether the local proposer may outbid another replica's ballot now. This is
+   * rate-limited, because two candidates that cannot reach each other would outbid each other
+   * forever.
    */
   boolean mayOutbid(long now) {
     boolean may = now >= outbidFrom;
@@ -145,12 +149,15 @@ final class Leadership {
     return may;
   }
 
-  /** Another replica was elected, and gets this long to take over. */
+  /** Forbids outbidding until this time, so that the elected replica can take over. */
   void yieldUntil(long time) {
     outbidFrom = Math.max(outbidFrom, time);
   }
 
-  /** The gateway may have restarted together with the proposer, and is told the leader again. */
+  /**
+   * Tells the gateway the leader again, so that it promptly retries requests that may have been
+   * lost.
+   */
   void repeat(Outbox outbox) {
     told.ifPresent(ballot -> outbox.sendSelf(new Message.Leader(ballot)));
   }
@@ -184,7 +191,7 @@ final class Leadership {
     return ballot.equals(Ballot.NONE) || ballot.isBelow(leader) || over;
   }
 
-  /** Whether the own proposer made the ballot because it was asked to stand. */
+  /** Whether the local proposer made the ballot because it was asked to lead. */
   private boolean isCandidacy(Ballot ballot) {
     return ballot.replica().equals(self)
         && candidacy.isPresent()

@@ -7,11 +7,11 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 
 /**
- * An operator wants this replica to lead. It asks the leader to hand over as soon as it could lead
- * itself, and reports the result.
+ * Carries out an operator's request that this replica lead. It asks the leader to hand over as soon
+ * as this replica is able to lead, and reports the result.
  */
 final class LeadershipRequest {
-  /** It gives up after this time. */
+  /** The request fails after this time. */
   static final long TIMEOUT_MS = 5_000;
 
   /** The request is repeated after this time, since it or its answer may be lost. */
@@ -57,7 +57,7 @@ final class LeadershipRequest {
     }
   }
 
-  /** A reason why it cannot lead yet, which may be over soon. */
+  /** Returns the temporary reason why this replica cannot lead yet, if there is one. */
   private Optional<Reason> obstacle(long now) {
     if (!state.ring.canLead(state.reach.at(now))) {
       return Optional.of(Reason.NO_QUORUM);

@@ -33,7 +33,7 @@ final class Reachability {
     told = List.of(self);
   }
 
-  /** {@code at}: when the question left that was answered, in ms. */
+  /** Records an answer from a peer. {@code at} is the time at which the request was sent, in ms. */
   void answered(ReplicaId by, long at) {
     answered.merge(by, at, Math::max);
   }
@@ -43,7 +43,7 @@ final class Reachability {
     answered.remove(replica);
   }
 
-  /** In the order of the ring, this replica included. */
+  /** Returns the reachable replicas in ring order, including this one. */
   List<ReplicaId> at(long now) {
     List<ReplicaId> reach = new ArrayList<>(ring.size());
     for (ReplicaId replica : ring.everybody()) {

@@ -30,12 +30,12 @@ public record Ring(
     Invariant.check(quorums.meet(replicas.size()), "%s of %s do not meet", quorums, replicas);
   }
 
-  /** Without non-voting members. */
+  /** Creates a ring without non-voting members. */
   public Ring(List<ReplicaId> replicas, Map<ReplicaId, Integer> priorities, Quorums quorums) {
     this(replicas, List.of(), priorities, quorums);
   }
 
-  /** Without priorities, with majorities. */
+  /** Creates a ring with majority quorums and no priorities. */
   public static Ring of(List<ReplicaId> replicas) {
     return new Ring(replicas, new TreeMap<>(), Quorums.majority(replicas.size()));
   }
@@ -84,7 +84,9 @@ public record Ring(
     return priorities.getOrDefault(replica, 0);
   }
 
-  /** Whether so many suspecters are enough: a majority still hears a leader that works. */
+  /**
+   * Returns whether this many voters are a majority. A minority must not depose a working leader.
+   */
   boolean isMajority(int suspecters) {
     return suspecters >= size() / 2 + 1;
   }

@@ -23,10 +23,11 @@ import synod.ring.Tokens.TokenId;
  *
  * <ol>
  *   <li>It forwards no token below the greatest it has seen, none twice, and closes none twice.
- *   <li>It starts no token while one that it has forwarded may still be on its way, unless an
+ *   <li>It starts no token while one that it has forwarded may still be in flight, unless an
  *       operator asks for it.
- *   <li>It asks the own proposer to lead only when a ring closed with this replica as the winner.
- *   <li>An announcement gives no right and makes no leader: it extends the suspect timer once.
+ *   <li>It asks the local proposer to lead only when a ring closed with this replica as the winner.
+ *   <li>The announcement of a winner does not make it the leader: it only extends the suspect timer
+ *       once.
  * </ol>
  */
 final class RingElection {
@@ -52,9 +53,7 @@ final class RingElection {
     private final List<ReplicaId> expected;
     private final Map<ReplicaId, TokenEntry> entries = new TreeMap<>();
 
-    /**
-     * It is over at {@code endAt}, in ms, or as soon as all the expected replicas have answered.
-     */
+    /** The poll ends at {@code endAt}, in ms, or once all expected replicas have answered. */
     DirectPoll(long round, long endAt, List<ReplicaId> expected) {
       this.round = round;
       this.endAt = endAt;
@@ -70,7 +69,7 @@ final class RingElection {
     }
   }
 
-  boolean isUnderWay(long now) {
+  boolean isInProgress(long now) {
     return state.rounds.isOut(now) || poll.isPresent();
   }
 
@@ -79,16 +78,19 @@ final class RingElection {
     endPoll(now, outbox);
   }
 
-  /** A replica leads. A token in hand goes on, since others may wait for it. */
+  /**
+   * Ends a direct poll, because a leader is known. A token is still forwarded, since others may
+   * wait for it.
+   */
   void settle() {
     poll = Optional.empty();
   }
 
   // ---------------------------------------------------------------- start
 
-  /** The leader has been silent for the whole timeout. */
+  /** Starts an election after the suspect timeout, unless one is in progress. */
   void begin(long now, Outbox outbox) {
-    if (isUnderWay(now)) {
+    if (isInProgress(now)) {
       return;
     }
     state.rounds.lost(self).ifPresent(id -> lose(id, now));
@@ -111,7 +113,9 @@ final class RingElection {
     }
   }
 
-  /** {@code forced}: an operator asked for the election. */
+  /**
+   * Starts a token in a new round. {@code forced} is true if an operator asked for the election.
+   */
   void start(boolean forced, long now, Outbox outbox) {
     long round = state.rounds.next();
     poll = Optional.empty();
@@ -144,7 +148,7 @@ final class RingElection {
     if (state.rounds.isOld(id, back) || !Tokens.isSound(state.ring, token.path())) {
       return;
     }
-    state.leadership.hasCompany();
+    state.leadership.heardPeer();
     if (back) {
       state.rounds.here(id);
       close(token, now, outbox);
@@ -164,7 +168,7 @@ final class RingElection {
     deliver(now, outbox);
   }
 
-  /** A token that no other replica takes has come round. */
+  /** Sends the token on. If no other replica acknowledges it, this replica closes the ring. */
   private void deliver(long now, Outbox outbox) {
     sender.send(now, outbox).ifPresent(token -> close(token, now, outbox));
   }
@@ -183,8 +187,8 @@ final class RingElection {
   }
 
   /**
-   * A peer asks directly. The answer tells it how far rounds have got: a replica that has been away
-   * starts with low rounds, and would need many to be heard.
+   * Answers a direct poll. The answer carries the highest known round, so that a replica that was
+   * away need not count up to it one election at a time.
    */
   void asked(ReplicaId from, AskSuspicion ask, long now, Outbox outbox) {
     outbox.send(from, suspicion(Math.max(ask.round(), state.rounds.seen()), now));
@@ -223,7 +227,10 @@ final class RingElection {
     }
   }
 
-  /** A replica that is cut off from a working leader follows it all the same. */
+  /**
+   * Ends an election without a winner. If other replicas still hear a leader, this one follows that
+   * leader too, even if it cannot reach it.
+   */
   private void abort(Token token, Reason reason, long now, Outbox outbox) {
     int suspecting = Tokens.suspecters(token.path());
     outbox.emit(new Event.ElectionAborted(token.round(), reason, suspecting, state.ring.size()));
@@ -251,7 +258,10 @@ final class RingElection {
 
   // ---------------------------------------------------------------- win
 
-  /** An announcement is also old if a ballot was heard since that its path does not know. */
+  /**
+   * Handles the announcement of a winner. Ignores it if its round is old, or if this replica knows
+   * a higher ballot than any in the token.
+   */
   void coordinator(Coordinator coordinator, long now, Outbox outbox) {
     TokenId id = new TokenId(coordinator.round(), coordinator.initiator());
     Ballot highest = Tokens.promised(coordinator.path());
@@ -261,7 +271,7 @@ final class RingElection {
       return;
     }
     sender.forget();
-    state.leadership.hasCompany();
+    state.leadership.heardPeer();
     state.rounds.announce(id);
     state.rounds.heard(highest);
     state.timer.announced(now);

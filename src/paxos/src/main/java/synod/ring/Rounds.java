@@ -9,7 +9,7 @@ import synod.ring.Tokens.TokenId;
  * The highest rounds of tokens and of ballots that this replica knows.
  *
  * <p>A token's round is above every ballot, and the winner's ballot is not below the token's round,
- * so that the two counts stay side by side in a log.
+ * so that the two numbers are easy to match in diagnostic logs.
  */
 final class Rounds {
   private TokenId seen = TokenId.NONE;
@@ -30,13 +30,13 @@ final class Rounds {
     ballot = Math.max(ballot, other.round());
   }
 
-  /** A token that is not below the greatest seen was forwarded. It may be out until then, in ms. */
+  /** Records that the newest token was forwarded. It counts as in flight until this time, in ms. */
   void out(TokenId id, long until) {
     seen = id;
     outUntil = until;
   }
 
-  /** A token that is not below the greatest seen has arrived, and goes no further. */
+  /** Records that the newest token has ended its trip at this replica. */
   void here(TokenId id) {
     seen = id;
     outUntil = 0;
@@ -60,7 +60,9 @@ final class Rounds {
     return seen.round();
   }
 
-  /** Other replicas know a higher round. The own token, if one is out, was ignored. */
+  /**
+   * Adopts a higher round that a peer has reported. That peer ignores this replica's older token.
+   */
   void overtaken(long round) {
     here(new TokenId(round, TokenId.NONE.initiator()));
   }
@@ -75,7 +77,9 @@ final class Rounds {
     return id.isBelow(seen) || id.equals(announced);
   }
 
-  /** The initiator's own token, if it was neither closed here nor announced, nor overtaken. */
+  /**
+   * Returns the newest token if this initiator started it, and it was neither closed nor announced.
+   */
   Optional<TokenId> lost(ReplicaId initiator) {
     return Optional.of(seen).filter(id -> id.initiator().equals(initiator) && isOpen(id));
   }

@@ -20,7 +20,7 @@ final class SuspectTimer {
   private final ElectorSettings settings;
   private final RandomGenerator random;
   private long heardAt;
-  private long calmUntil;
+  private long trustedUntil;
   private long startAt;
   private ReplicaId gone = NONE;
   private long goneUntil;
@@ -34,7 +34,7 @@ final class SuspectTimer {
   /** A restarted elector waits one whole timeout, but agrees at once that no leader is heard. */
   void start(long now) {
     heardAt = now;
-    calmUntil = now;
+    trustedUntil = now;
     startAt = now + drawn(settings.detection().suspectMs());
   }
 
@@ -43,21 +43,24 @@ final class SuspectTimer {
       return;
     }
     start(now);
-    calmUntil = now + settings.detection().suspectMs() / 2;
+    trustedUntil = now + settings.detection().suspectMs() / 2;
   }
 
-  /** A replica leads. Failures are not forgotten before, when only the own candidacy is heard. */
+  /**
+   * Resets the back-off once a leader is established. The local candidate's prepares do not reset
+   * it.
+   */
   void settled() {
     failures = 0;
   }
 
   /**
-   * The leader's process seems to have ended. The replicas start tokens one after another, {@code
-   * before} others before this one, and the first when all have had time to notice. Messages of
-   * that leader may still arrive, and do not count.
+   * Shortens the timeout, because the leader's process seems to have ended. The replicas start
+   * tokens at staggered times, and {@code before} of them precede this one. Even the first waits
+   * until all can have noticed. Late messages from that leader are ignored for a while.
    */
   void gone(ReplicaId leader, int before, long now) {
-    calmUntil = now;
+    trustedUntil = now;
     startAt = Math.min(startAt, now + (before + 1) * settings.lap().hopMs() / 2);
     gone = leader;
     goneUntil = now + settings.detection().suspectMs() / 2;
@@ -66,7 +69,7 @@ final class SuspectTimer {
   /** A winner was announced, and gets time to take over. */
   void announced(long now) {
     long takeover = settings.lap().takeoverMs();
-    calmUntil = Math.max(calmUntil, now + takeover / 2);
+    trustedUntil = Math.max(trustedUntil, now + takeover / 2);
     startAt = Math.max(startAt, now + takeover + random.nextLong(settings.detection().suspectMs()));
   }
 
@@ -81,17 +84,19 @@ final class SuspectTimer {
     failures = Math.min(failures + 1, MANY);
   }
 
-  /** The own ballot has failed: this replica knows that it does not lead. */
+  /**
+   * Backs off after the local ballot has failed, but agrees at once with other replicas' suspicion.
+   */
   void abandoned(long now) {
     failed(now);
-    calmUntil = now;
+    trustedUntil = now;
   }
 
   /** A replica with a higher ballot was faster, and gets time to take over. */
   void outbid(long now) {
     long wait = drawn(backoff());
     failed(now);
-    calmUntil = now + settings.detection().suspectMs() / 2;
+    trustedUntil = now + settings.detection().suspectMs() / 2;
     startAt = now + drawn(settings.detection().suspectMs()) + wait;
   }
 
@@ -100,7 +105,7 @@ final class SuspectTimer {
   }
 
   boolean agrees(long now) {
-    return now >= calmUntil;
+    return now >= trustedUntil;
   }
 
   long silence(long now) {
@@ -120,7 +125,10 @@ final class SuspectTimer {
     return base + random.nextLong(base);
   }
 
-  /** The leader has a reason for its silence, unless its process has ended. */
+  /**
+   * Restarts the timer for a leader that is silent because it is busy, unless its process has
+   * ended.
+   */
   void excuse(ReplicaId leader, long now) {
     if (!leader.equals(gone) || heardAt >= goneUntil) {
       heard(leader, now);

@@ -82,7 +82,7 @@ final class TokenSender {
     }
   }
 
-  /** A token that is out for longer is lost: each replica may take one timeout. */
+  /** Returns the time after which a token counts as lost: one hop timeout for each replica. */
   long lapMs(int replicas) {
     return replicas * timeout;
   }

@@ -11,13 +11,13 @@ import synod.paxos.Message.Token;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
 
-/** Reads tokens. Every replica reads the same from the same token. */
+/** Evaluates tokens. The functions are deterministic, so all replicas draw the same conclusions. */
 final class Tokens {
   private Tokens() {}
 
   /** Identifies a token, and orders tokens: of several, the greatest survives. */
   record TokenId(long round, ReplicaId initiator) implements Comparable<TokenId> {
-    /** Below every token. */
+    /** An id below that of every token. */
     static final TokenId NONE = new TokenId(0, new ReplicaId(0));
 
     @Override
@@ -45,7 +45,10 @@ final class Tokens {
     return path.stream().map(TokenEntry::replica).toList();
   }
 
-  /** Each entry is of another configured replica, so a path is never longer than the ring. */
+  /**
+   * Returns whether all entries belong to distinct voters. Such a path is never longer than the
+   * ring.
+   */
   static boolean isSound(Ring ring, List<TokenEntry> path) {
     List<ReplicaId> replicas = replicas(path);
     return ring.replicas().containsAll(replicas)
@@ -73,9 +76,10 @@ final class Tokens {
   }
 
   /**
-   * The greatest (prefix, priority, id) among the replicas that are eligible and reach a quorum. In
-   * a forced election the present leader comes last among equal prefixes: an operator who asks for
-   * an election wants the leadership to move, unless a replica would have to catch up for it.
+   * Returns the replica with the greatest (chosen prefix, priority, id) among the replicas that are
+   * eligible and reach a quorum. In a forced election the current leader comes last among equal
+   * prefixes: an operator who asks for an election wants the leadership to move, unless a replica
+   * would have to catch up for it.
    */
   static Optional<ReplicaId> winner(Ring ring, List<TokenEntry> path, boolean forced) {
     ReplicaId leads = promised(path).replica();

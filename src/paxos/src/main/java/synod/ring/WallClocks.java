@@ -31,13 +31,13 @@ final class WallClocks {
   private final Ring ring;
   private final LogClock log;
 
-  /** The time of day at each replica, less {@link LogClock.Source#elapsed} here. */
+  /** The time of day at each replica, minus {@link LogClock.Source#elapsed} here. */
   private final Map<ReplicaId, Long> offsets = new TreeMap<>();
 
   private ClockState told = ClockState.RIGHT;
   private long toldAhead;
 
-  /** When the present dispute began, or {@link #NO_DISPUTE}. */
+  /** When the current dispute began, or {@link #NO_DISPUTE}. */
   private long disputedSince = NO_DISPUTE;
 
   WallClocks(ReplicaId self, Ring ring, LogClock log) {
@@ -90,7 +90,10 @@ final class WallClocks {
     tell(wrong ? ClockState.WRONG : ClockState.RIGHT, wrong ? ahead : 0, out);
   }
 
-  /** Reports only a dispute that lasts. At each start there is one until all have answered. */
+  /**
+   * Reports that the clocks disagree, but only if that lasts. After a start they may seem to
+   * disagree until all replicas have answered.
+   */
   private void dispute(Outbox out) {
     long now = log.source().elapsed();
     if (disputedSince == NO_DISPUTE) {

@@ -1,6 +1,6 @@
 /**
  * The election of a leader. A token goes round the configured ring, each replica adds an entry, and
- * the full token nominates a replica (Tanenbaum's ring with a list of the living; Le Lann, Chang
+ * the full token nominates a replica (Tanenbaum's ring with a list of live members; Le Lann, Chang
  * and Roberts for the order of tokens). {@link synod.ring.Elector} is the role, {@link
  * synod.ring.Ring} and {@link synod.ring.ElectorSettings} are its configuration.
  *

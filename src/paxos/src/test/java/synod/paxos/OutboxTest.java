@@ -116,13 +116,13 @@ class OutboxTest {
     List<Long> synced = new ArrayList<>();
     outbox.makeBallot(ballot(1, 1));
     outbox.sendSelf(WORD);
-    outbox.syncBehind(synced::add);
+    outbox.syncInBackground(synced::add);
 
     outbox.makeBallot(ballot(2, 1));
     outbox.synced(synced.get(0));
     assertTrue(outbox.needsSync());
 
-    outbox.syncBehind(synced::add);
+    outbox.syncInBackground(synced::add);
     outbox.synced(synced.get(1));
     assertFalse(outbox.needsSync());
   }

@@ -12,12 +12,12 @@ import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.replica.peers.Isolation;
 
-/** Tells the log and the server when this replica is {@linkplain Isolation cut off}. */
+/** Logs a warning and notifies the server when this replica is {@linkplain Isolation cut off}. */
 final class CutOffWatch {
   private static final Logger LOG = LoggerFactory.getLogger(CutOffWatch.class);
 
   private final Isolation isolation;
-  private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private Contact last = Contact.IN_TOUCH;
 
   private record Peers(ReplicaParts parts, StatusBoard board, MessageRouter router)
@@ -39,7 +39,10 @@ final class CutOffWatch {
           || router.hasAnsweredWithin(replica, parts.settings().liveness().suspect());
     }
 
-    /** A replica that is no member, or is diverged, hears nobody, and tells its clients why. */
+    /**
+     * A non-member or a diverged replica treats all peers as ended, so it never counts as cut off.
+     * It keeps its clients, and tells them why it does not serve.
+     */
     @Override
     public boolean hasEnded(ReplicaId replica) {
       return router.hasEnded(replica)
@@ -65,12 +68,12 @@ final class CutOffWatch {
     isolation.restart();
   }
 
-  Subscription follow(Runnable follower) {
-    followers.add(follower);
-    return () -> followers.remove(follower);
+  Subscription follow(Runnable listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
   }
 
-  /** Runs with each tick. {@code now}: in ms. */
+  /** Updates the connectivity on each tick, and reports a change. {@code now} is in ms. */
   void check(long now) {
     isolation.check(now);
     Contact before = last;
@@ -78,7 +81,7 @@ final class CutOffWatch {
     if (last == before) {
       return;
     }
-    followers.forEach(Runnable::run);
+    listeners.forEach(Runnable::run);
     if (last == Contact.CUT_OFF) {
       LOG.warn("is cut off, and closes the connections of clients so that they use other replicas");
     } else if (before == Contact.CUT_OFF) {

@@ -54,7 +54,10 @@ final class IdleTicker {
    * @param idleInterval between two ticks of an idle replica
    */
   record Pace(Duration interval, int quietTicks, Duration idleInterval) {
-    /** Idle after one suspect timeout; then two ticks for each keep-alive. */
+    /**
+     * Returns a pace that becomes idle after one suspect timeout, and then ticks twice per
+     * keep-alive.
+     */
     static Pace of(Settings.Liveness liveness) {
       Duration tick = liveness.tick();
       Duration half = liveness.keepAlive().dividedBy(2);
@@ -66,7 +69,9 @@ final class IdleTicker {
   }
 
   /**
-   * @param busy whether there is work of which no call of {@link #wake} tells
+   * Creates a ticker that has not started yet.
+   *
+   * @param busy whether there is work that no call of {@link #wake} announces
    * @param tick ticks the roles
    */
   IdleTicker(Timer timer, Pace pace, BooleanSupplier busy, Runnable tick) {

@@ -6,20 +6,26 @@ import synod.store.StoreReader;
 import synod.store.held.StoredPops.Holding;
 
 /**
- * Keeps a replica that stops in its quorum while blocking pops go on. If all replicas stop at once,
- * the one with the workers needs the others for its last report. Without that report its last jobs
- * would come again.
+ * Delays the shutdown of a replica while blocking pops are in progress. If all replicas stop at
+ * once, the one with the workers still needs a quorum for its last delivery report. Without that
+ * report, its last jobs would be delivered again.
  */
 final class LastReports {
-  /** Longer than a slot takes to reach a replica outside the quorum. */
+  /**
+   * The interval between checks. It exceeds the time that a slot takes to reach a replica outside
+   * the quorum.
+   */
   private static final long QUIET_MS = 100;
 
-  /** The pops never end if the other replicas keep running. */
+  /** Limits the wait, because the pops never cease if the other replicas keep running. */
   private static final int MAX_CHECKS = 20;
 
   private LastReports() {}
 
-  /** Blocks until nothing is held and no pop has come for a moment, or for two seconds. */
+  /**
+   * Blocks until no pop awaits its report and none has occurred for a moment, but at most two
+   * seconds.
+   */
   static void await(StoreReader state) {
     try {
       for (int looks = 0; looks < MAX_CHECKS; looks++) {

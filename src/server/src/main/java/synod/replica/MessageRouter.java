@@ -70,7 +70,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   }
 
   /**
-   * All messages are lost until this call.
+   * Connects the router to the links and the roles. Until then it drops all messages.
    *
    * @param wake runs before any message that an idle cluster does not exchange
    */
@@ -91,7 +91,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
 
   /**
    * Whether a pong of this peer has arrived lately. The elector ignores a pong that has waited long
-   * behind large messages, but such a pong shows that there is no cut.
+   * behind large messages, but such a pong shows that there is no partition.
    */
   boolean hasAnsweredWithin(ReplicaId peer, Duration time) {
     Long at = pongAt.get(peer);
@@ -229,7 +229,10 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return tokenPaths.isBlocked(peer);
   }
 
-  /** Whether a role may hear the message. If not, the replica that is behind is helped. */
+  /**
+   * Returns whether the message passes the {@link EpochGate}. If the epochs differ, it triggers
+   * catch-up at the replica that is behind.
+   */
   private boolean isInEpoch(Envelope<?> envelope) {
     EpochGate.Verdict verdict = gate.judge(envelope);
     if (verdict != EpochGate.Verdict.PASSES) {
@@ -265,7 +268,10 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
 
   // ---------------------------------------------------------------- admission
 
-  /** Repeats checks of {@link #received}, which election messages do not pass. */
+  /**
+   * Repeats the checks of {@link #received}, which election messages bypass because Akka delivers
+   * them.
+   */
   @Override
   public boolean ignores(Envelope<?> envelope) {
     ReplicaId from = envelope.from();
@@ -292,7 +298,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return links.hasEnded(peer);
   }
 
-  /** Replicas that are no members and ask this one for the log. */
+  /** Replicas that are not members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers() {
     return links.guests();
   }
@@ -313,12 +319,15 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     cutPeers = List.of();
   }
 
-  /** In the order of their ids. */
+  /** Returns the peers whose links an operator has cut, sorted by id. */
   List<ReplicaId> cutPeers() {
     return cutPeers;
   }
 
-  /** Called for each message: usually a look at an empty list. */
+  /**
+   * Returns whether an operator has cut this link. It runs for each message, so the empty case is
+   * fast.
+   */
   private boolean isCut(ReplicaId peer) {
     List<ReplicaId> cut = cutPeers;
     return !cut.isEmpty() && cut.contains(peer);

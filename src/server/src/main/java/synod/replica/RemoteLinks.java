@@ -87,7 +87,10 @@ final class RemoteLinks implements Links, AutoCloseable {
     network.connect();
   }
 
-  /** By path alone, so that the references survive a restart of the other replica. */
+  /**
+   * Resolves the peers' electors by actor path alone, so that the references survive a restart of a
+   * peer.
+   */
   private void resolveElectors() {
     Settings settings = membership.settings();
     Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> others = new TreeMap<>();

@@ -124,12 +124,12 @@ public final class ReplicaAssembly {
 
   // ---------------------------------------------------------------- for the platform
 
-  /** What needs a host. */
+  /** Returns the roles and the gateway, for which the platform must provide mailboxes. */
   public HostedRoles roles() {
     return roles;
   }
 
-  /** Takes what arrives over the links. Messages are lost until the start. */
+  /** Returns the receiver of messages from the links. It drops them until {@link #start}. */
   public TcpNetwork.Listener listener() {
     return router;
   }
@@ -161,7 +161,7 @@ public final class ReplicaAssembly {
     return new StartedReplica(parts, service, timers, health);
   }
 
-  /** The action runs on the event loop, inside the slot. */
+  /** Registers an action that runs on the event loop while a long slot is being applied. */
   private void onLongSlot(Runnable action) {
     parts.storage().machine().follow(new BusyNotices(parts.loop()::nowMs, action));
   }

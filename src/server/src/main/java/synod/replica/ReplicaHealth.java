@@ -41,7 +41,7 @@ final class ReplicaHealth {
   private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
 
-  /** {@code certificateEnds}: see {@link Upkeep}. */
+  /** {@code certificateEnds} supplies the expiry time of the certificate: see {@link Upkeep}. */
   ReplicaHealth(
       ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
     this.loop = parts.loop();
@@ -83,7 +83,7 @@ final class ReplicaHealth {
     return backupThread.map(BackupThread::state);
   }
 
-  /** Must run before the storage is closed. */
+  /** Stops the backup thread. It must be called before the storage is closed. */
   void endBackups() {
     backupThread.ifPresent(BackupThread::close);
   }
@@ -97,12 +97,12 @@ final class ReplicaHealth {
     pauses.appliesLongSlot();
   }
 
-  /** Runs with each tick. */
+  /** Detects and logs pauses of the event loop. It runs on each tick. */
   void checkPauses() {
     pauses.check(loop.nowMs(), loop.cpuTime());
   }
 
-  /** Runs with each tick. */
+  /** Warns if no leader has been known for too long. It runs on each tick. */
   void checkLeader(boolean lacksLeader) {
     leaderless.check(loop.nowMs(), lacksLeader);
   }
@@ -128,7 +128,7 @@ final class ReplicaHealth {
             .orElse(""));
   }
 
-  /** {@code right}, or a description of the problem. */
+  /** Returns the word {@code right} for a healthy disk, or else a description of the problem. */
   private String diskHealth() {
     long waits = TimeUnit.MICROSECONDS.toSeconds(recorder.waitsForDisk());
     return waits > 0

@@ -52,12 +52,12 @@ record ReplicaParts(
     return wakeup.isInProgress(loop().now());
   }
 
-  /** The configuration with the present members. */
+  /** The configuration with the current members. */
   Settings settings() {
     return membership.settings();
   }
 
-  /** What this process can hold, and what the members have announced. */
+  /** Returns the size limits of this process, and those that the members have announced. */
   Capacities capacities() {
     return new Capacities(capacity::get, storage().machine()::capacities, capacity.oldMaxCommand());
   }

@@ -121,7 +121,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
-    // A former member still reports on its last pops. Otherwise their jobs would come again.
+    // A former member still reports its last deliveries. Otherwise those jobs would be repeated.
     boolean isReport = command instanceof Command.OfPops.Report && !parts.checks().isDiverged();
     if (!isReport && refusesAll(then)) {
       return;
@@ -152,7 +152,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     return isExempt ? Optional.empty() : found;
   }
 
-  /** If this replica serves no client, it says why. */
+  /** Refuses the request and returns true if this replica is diverged or is not a member. */
   private boolean refusesAll(Consumer<Outcome> then) {
     boolean isDiverged = parts.checks().isDiverged();
     boolean refuses = isDiverged || !parts.membership().isMember();
@@ -163,7 +163,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   /**
-   * A repeat that did not reach the log gets the first answer all the same, if this state has it.
+   * Replaces the failure of a retried command by its original answer, if the local state has saved
+   * one.
    */
   private Outcome firstOutcome(Command command, Outcome outcome) {
     return outcome instanceof Outcome.Done
@@ -213,9 +214,9 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Subscription followStore(KvStateMachine.ApplyListener follower) {
-    machine.follow(follower);
-    return () -> machine.unfollow(follower);
+  public Subscription followStore(KvStateMachine.ApplyListener listener) {
+    machine.follow(listener);
+    return () -> machine.unfollow(listener);
   }
 
   @Override
@@ -246,8 +247,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Subscription followLeader(Runnable follower) {
-    return events.followLeader(follower);
+  public Subscription followLeader(Runnable listener) {
+    return events.followLeader(listener);
   }
 
   @Override
@@ -261,8 +262,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Subscription followCuts(Runnable follower) {
-    return cuts.follow(follower);
+  public Subscription followCuts(Runnable listener) {
+    return cuts.follow(listener);
   }
 
   @Override
@@ -313,7 +314,10 @@ final class ReplicaService implements Replica, AutoCloseable {
     return machine.capacities().minMemory();
   }
 
-  /** The acceptor of a diverged replica does not know that it hears nobody. */
+  /**
+   * Returns the status of the roles. It marks the acceptor of a diverged replica, because that role
+   * does not know that its messages are filtered out.
+   */
   private List<Status.Role> roles() {
     return board.roles().stream()
         .map(

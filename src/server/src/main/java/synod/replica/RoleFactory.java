@@ -32,13 +32,15 @@ import synod.store.log.SessionId;
 
 /**
  * Builds the four roles and the gateway of a replica. Each incarnation of a role has the members of
- * the present epoch, and hears only the messages of that epoch ({@link InEpoch}).
+ * the current epoch, and hears only the messages of that epoch ({@link InEpoch}).
  */
 final class RoleFactory {
-  /** {@link ProposerSettings.Timing#tellMs}. */
+  /**
+   * The interval at which chosen slots are announced: see {@link ProposerSettings.Timing#tellMs}.
+   */
   private static final long TELL_MS = 10;
 
-  /** {@link ProposerSettings.Timing#distantMs}. A busy machine alone can cause 1 ms. */
+  /** The round trip from which a quorum counts as distant. A busy machine alone can cause 1 ms. */
   private static final long DISTANT_MS = 2;
 
   private final ReplicaParts parts;
@@ -91,7 +93,10 @@ final class RoleFactory {
     return in(epoch, new AdmittedAcceptor(journal, options, grants(epoch)));
   }
 
-  /** Only the process that the change has listed knows that no earlier one has answered. */
+  /**
+   * Creates the acceptor's side of leases. It assumes that an earlier incarnation has granted one,
+   * unless the membership change listed this very process and it now enters the epoch.
+   */
   private Lease.Grantor grants(Epoch epoch) {
     if (!epoch.leases()) {
       return Lease.Grantor.NONE;
@@ -129,7 +134,7 @@ final class RoleFactory {
     return in(epoch, elector);
   }
 
-  /** The gateway lives as long as its process. */
+  /** Creates the gateway. Unlike a role, it is never rebuilt while the process runs. */
   Gateway gateway() {
     GatewayHost host = new GatewayHost(parts, busy);
     Gateway gateway = new Gateway(gatewaySettings(), host, parts.capacities(), host);
@@ -137,7 +142,7 @@ final class RoleFactory {
     return gateway;
   }
 
-  /** Connects a new one to the state machine. */
+  /** Creates the backlog of answers, and registers it with the state machine. */
   AnswerBacklog backlog() {
     AnswerBacklog backlog = new AnswerBacklog(session(), parts.accounts());
     parts.storage().machine().handOverWith(backlog::admit);
@@ -166,7 +171,7 @@ final class RoleFactory {
     return new Ring(voters(epoch), nonVoters, priorities, epoch.quorums());
   }
 
-  /** In the order of the ring. */
+  /** Returns the voters in ring order. */
   private static List<ReplicaId> voters(Epoch epoch) {
     return epoch.members().stream().filter(Epoch.Member::votes).map(Epoch.Member::id).toList();
   }

@@ -42,7 +42,8 @@ public final class RunningReplica implements AutoCloseable {
   private static final int REMOTING_SECONDS = 5;
 
   /**
-   * Joining Akka's cluster takes a tenth of a start. The election and the first clients go first.
+   * Joining Akka Cluster costs a tenth of the start-up, so it is postponed in favour of the
+   * election and the first clients.
    */
   private static final long JOIN_AFTER_START_MS = 10_000;
 
@@ -116,7 +117,7 @@ public final class RunningReplica implements AutoCloseable {
     return replica;
   }
 
-  /** {@code loop}: that of the platform. */
+  /** Starts an assembled replica. {@code loop} must be the event loop of its platform. */
   static RunningReplica start(ReplicaAssembly assembly, EventLoopThread loop) {
     return new RunningReplica(assembly, loop);
   }
@@ -141,8 +142,8 @@ public final class RunningReplica implements AutoCloseable {
   }
 
   /**
-   * Without its roles, the process would still answer {@code PING}, and no supervisor would restart
-   * it.
+   * Ends the process if the actors have stopped unexpectedly. Otherwise it would still answer
+   * {@code PING}, and no service manager would restart it.
    */
   private void actorsEnded() {
     if (!isClosed && !hasFailed) {
@@ -155,7 +156,9 @@ public final class RunningReplica implements AutoCloseable {
     }
   }
 
-  /** {@code latest}: in ms of the loop. */
+  /**
+   * Joins Akka Cluster shortly after a leader is known, or at the loop time {@code latest}, in ms.
+   */
   private void joinClusterBy(long latest) {
     if (isClosed) {
       return;
@@ -171,7 +174,7 @@ public final class RunningReplica implements AutoCloseable {
     }
   }
 
-  /** Blocks for a moment before a stop in order: see {@link LastReports}. */
+  /** Waits briefly for delivery reports before a graceful shutdown: see {@link LastReports}. */
   public void awaitLastReports() {
     if (!parts.membership().others().isEmpty()) {
       LastReports.await(service().state());
@@ -195,8 +198,8 @@ public final class RunningReplica implements AutoCloseable {
   }
 
   /**
-   * A TLS connection that fails at the wrong moment keeps Akka 2.8.5 from ending. Nothing of the
-   * replica depends on it any more.
+   * Waits a limited time for Akka to terminate. A TLS connection that fails at the wrong moment
+   * makes Akka 2.8.5 hang, and the replica no longer depends on it.
    */
   private void awaitRemoting() {
     try {

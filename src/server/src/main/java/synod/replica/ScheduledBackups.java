@@ -14,7 +14,10 @@ import synod.store.KvStateMachine;
 
 /** Connects the writer of the backup directory to a replica. */
 final class ScheduledBackups implements SourceReplica {
-  /** The alarm for a full disk fires at one and a half times the reserve. */
+  /**
+   * Backups leave this many times the disk reserve free, because the alarm for a full disk fires at
+   * 1.5 times.
+   */
   private static final int RESERVES_LEFT = 2;
 
   private final ReplicaParts parts;
@@ -27,7 +30,7 @@ final class ScheduledBackups implements SourceReplica {
     this.backups = backups;
   }
 
-  /** Empty without a backup directory, and for a replica without a disk. */
+  /** Starts the backup thread. Returns empty if the replica has no backup directory or no disk. */
   static Optional<BackupThread> start(ReplicaParts parts, DiskGuard space) {
     Settings.Backup settings = parts.settings().backup();
     Schedule schedule =

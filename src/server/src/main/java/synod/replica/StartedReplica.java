@@ -7,7 +7,7 @@ import synod.replica.api.Replica;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 
-/** A replica that runs, as the owner of its process sees it. */
+/** The handle with which the owner of a running replica reconfigures and stops it. */
 public final class StartedReplica implements AutoCloseable {
   private final ReplicaParts parts;
   private final ReplicaService service;
@@ -38,8 +38,8 @@ public final class StartedReplica implements AutoCloseable {
   }
 
   /**
-   * Takes other settings. The result completes when the log has the new limits, or cannot take them
-   * now. The gateway then announces them as soon as it can.
+   * Applies reloaded settings. The result completes when the log has the new limits, or cannot take
+   * them now. The gateway then announces them as soon as it can.
    */
   public CompletableFuture<?> apply(LiveSettings settings) {
     service.flightRecorder().setSlow(settings.latencyThreshold());

@@ -9,8 +9,8 @@ import synod.store.Audit;
 import synod.store.KvStateMachine;
 
 /**
- * Audits the whole store on a thread of its own. One audit runs at a time, and answers all requests
- * that arrive while it runs.
+ * Verifies the whole store against its summary (an <em>audit</em>), on a thread of its own. One
+ * audit runs at a time, and answers all requests that arrive while it runs.
  */
 final class StateVerifier implements KvStateMachine.ApplyListener, AutoCloseable {
   private final KvStateMachine machine;
@@ -32,7 +32,7 @@ final class StateVerifier implements KvStateMachine.ApplyListener, AutoCloseable
     start();
   }
 
-  /** A state without keys cannot be audited, so requests wait for the installation. */
+  /** Starts the audits that had to wait while a snapshot was being loaded. */
   @Override
   public synchronized void skipped() {
     start();

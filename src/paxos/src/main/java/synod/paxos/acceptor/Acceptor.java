@@ -18,7 +18,7 @@ import synod.paxos.Role;
  * Promises ballots and accepts batches.
  *
  * <ol>
- *   <li>A promised ballot never falls, whatever restarts (I3).
+ *   <li>A promised ballot never falls, even across restarts (I3).
  *   <li>It accepts nothing below its promise. It answers such an accept with the promise, never
  *       with silence.
  *   <li>Its answers leave after its writes are on disk (I4, kept by {@link Outbox}).
@@ -27,8 +27,11 @@ import synod.paxos.Role;
  *       not renewed. The answer waits until the lease is over.
  * </ol>
  *
- * <p>An acceptor whose disk may have lost its past must not answer. It then gets its messages
+ * <p>An acceptor whose disk may have lost earlier votes must not answer. It then gets its messages
  * through {@link #listen}.
+ *
+ * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role, wrapped in {@code
+ * AdmittedAcceptor}, as the Akka actor {@code /user/acceptor}. {@code Guardian} supervises it.
  *
  * <p>Source: Paxos Made Simple, 2.2 and 3.
  */
@@ -51,7 +54,7 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   /** The last prepare whose answer waits for the end of a lease. */
   private Optional<Message.Prepare> delayed = Optional.empty();
 
-  /** For an epoch without leases. */
+  /** Creates an acceptor for an epoch without leases. */
   public Acceptor(JournalView journal) {
     this(journal, Lease.Grantor.NONE);
   }
@@ -100,7 +103,9 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
 
   // ---------------------------------------------------------------- while it may not answer
 
-  /** Takes note of a message without an answer. The learner gets the batches. */
+  /**
+   * Handles a message without voting or replying. Proposed batches still go to the local learner.
+   */
   public void listen(Message.ToAcceptor message, Outbox out) {
     if (message instanceof Message.Accept accept) {
       passOn(accept, out);
@@ -111,12 +116,12 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     }
   }
 
-  /** It may not answer from now on. */
+  /** Drops a delayed promise, because the acceptor may no longer vote. */
   public void suspend() {
     delayed = Optional.empty();
   }
 
-  /** It may answer from now on. The promise on the disk may have been replaced meanwhile. */
+  /** Reloads the promised ballot when voting resumes, because a repair may have replaced it. */
   public void resume() {
     promised = journal.promised();
   }
@@ -188,8 +193,8 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   // ---------------------------------------------------------------- phase 2
 
   /**
-   * A truncated slot is chosen, so every ballot proposes the same batch in it. It can be accepted
-   * without a write.
+   * Handles phase 2a. A truncated slot is chosen, so every ballot proposes the same batch in it. It
+   * can be accepted without a write.
    */
   private void accept(ReplicaId from, Message.Accept accept, Outbox out) {
     Ballot ballot = accept.ballot();
@@ -211,7 +216,10 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     out.sendSelf(new Message.Journaled(ballot, slot, accept.batch(), accept.chosen()));
   }
 
-  /** Other replicas make the quorum ({@code QuorumSelector}), but the learner needs the batch. */
+  /**
+   * Forwards a batch to the local learner without accepting it. Other replicas form the quorum
+   * ({@code QuorumSelector}).
+   */
   private void passOn(Message.Accept accept, Outbox out) {
     hear(accept.ballot());
     out.sendSelf(
@@ -219,8 +227,9 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   }
 
   /**
-   * A later leader needs the promises of a phase-1 quorum, which meets the phase-2 quorum that
-   * confirms here. So no later leader had its quorum when the read began.
+   * Confirms a leader's ballot for reads. A later leader needs the promises of a phase-1 quorum,
+   * which intersects the phase-2 quorum that confirms here. So no later leader had its quorum when
+   * the read began.
    */
   private void confirm(ReplicaId from, Message.Confirm confirm, Outbox out) {
     if (refused(confirm.ballot(), from, out)) {

@@ -33,11 +33,14 @@ import synod.paxos.time.LogClock;
  *   <li>A batch of another ballot than the announced one proves nothing, and is not applied.
  *   <li>Slots are applied in order, each once. The applied slot changes together with the state
  *       (I6).
- *   <li>After a change of the members it applies only what a peer has applied: another leader may
- *       have had something accepted there, which is void. The learner of the next epoch goes on.
+ *   <li>After a membership change it applies only what a peer has applied: another leader may have
+ *       had something accepted there, which is void. The learner of the next epoch goes on.
  *   <li>It holds at most {@code 4 * window} slots beyond the applied one in memory. The journal and
  *       the peers hold the rest, and package {@code catchup} fetches it.
  * </ol>
+ *
+ * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role, wrapped in {@code
+ * CatchUpLearner}, as the Akka actor {@code /user/learner}. {@code Guardian} supervises it.
  */
 public final class Learner implements Role<Message.ToLearner> {
   private final StateMachine machine;
@@ -50,7 +53,7 @@ public final class Learner implements Role<Message.ToLearner> {
   /** The number of slots beyond the applied one that are held in memory. */
   private final int reach;
 
-  /** Batches that the acceptor here has accepted. */
+  /** Batches that the local acceptor has accepted. */
   private final SlotRing<Acceptance> journaled;
 
   /** Batches that other acceptors accept. They are written to the log before they are applied. */
@@ -88,16 +91,16 @@ public final class Learner implements Role<Message.ToLearner> {
       replicas = List.copyOf(replicas);
     }
 
-    /** For the first epoch. */
+    /** Creates the settings for the first epoch. */
     public Settings(
         List<ReplicaId> replicas, Quorums quorums, int window, long fetchMs, Retain retain) {
       this(replicas, quorums, 0, window, fetchMs, retain);
     }
 
     /**
-     * The log is truncated when it is longer than one of the two; up to a quarter more may stay.
+     * The log is truncated when it exceeds either limit; up to a quarter more may stay.
      *
-     * @param bytes of batches
+     * @param bytes the total size of the batches
      */
     public record Retain(long slots, long bytes) {
       public static final Retain ALL = new Retain(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
@@ -139,12 +142,12 @@ public final class Learner implements Role<Message.ToLearner> {
     tellClock(out);
     out.emit(new Event.Applied(machine.applied(), 0));
     if (isOver()) {
-      // The learner before this one has applied the change, and crashed.
+      // The previous incarnation of the learner applied the membership change, and then crashed.
       enterEpoch(out);
     }
   }
 
-  /** Whether the log here has led to a later epoch. */
+  /** Returns whether the applied log has reached a later epoch than this learner's. */
   private boolean isOver() {
     Optional<Epoch> ofLog = machine.epoch();
     return (ofLog.isPresent() ? ofLog.get().number() : 0) > epoch;
@@ -192,7 +195,8 @@ public final class Learner implements Role<Message.ToLearner> {
     out.sendSelf(new Message.SlotChosen(ballot, slot, quorum));
     if (isWithinReach(slot)) {
       counted.put(slot, ballot);
-      // The leader tells the others first. They then apply a large slot at the same time.
+      // Delay a large slot until the next tick, so that the leader announces it first and all
+      // replicas apply it in parallel.
       Acceptance own = journaled.get(slot);
       waitsForTick = own != null && Batch.isLarge(own.batch().commands().size());
       if (!waitsForTick) {
@@ -224,7 +228,7 @@ public final class Learner implements Role<Message.ToLearner> {
     return slot > applied && slot <= applied + reach;
   }
 
-  /** Of several leaders' announcements the one of the highest ballot counts. */
+  /** Records a chosen prefix that a leader has announced. The highest ballot takes precedence. */
   private void announced(Ballot ballot, long chosen) {
     if (ballot.equals(announcedBy)) {
       announced = Math.max(announced, chosen);
@@ -270,7 +274,7 @@ public final class Learner implements Role<Message.ToLearner> {
     return heard != null && isChosen(heard) && learnAndApply(slot, heard.batch(), out);
   }
 
-  /** The log here does not hold the batch yet. Returns false if the journal is full. */
+  /** Writes a chosen batch to the journal and applies it. Returns false if the journal is full. */
   private boolean learnAndApply(long slot, Batch batch, Outbox out) {
     if (out.isFull()) {
       return false;
@@ -281,8 +285,9 @@ public final class Learner implements Role<Message.ToLearner> {
   }
 
   /**
-   * The leader at ballot b announces slots that it proposed at b. Another ballot may have proposed
-   * another batch in the same slot, and applying that one would end agreement.
+   * Returns whether this batch is known to be chosen. The leader at ballot b announces slots that
+   * it proposed at b. Another ballot may have proposed another batch in the same slot, and applying
+   * that one would violate agreement.
    */
   private boolean isChosen(Acceptance heard) {
     return heard.ballot().equals(counted.get(heard.slot()))
@@ -301,7 +306,7 @@ public final class Learner implements Role<Message.ToLearner> {
     }
   }
 
-  /** The roles of this replica are built again, with the new members. */
+  /** Emits the event that makes the replica rebuild its roles with the new members. */
   private void enterEpoch(Outbox out) {
     machine
         .epoch()

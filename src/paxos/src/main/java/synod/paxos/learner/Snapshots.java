@@ -8,7 +8,7 @@ import synod.paxos.Snapshot;
  * Makes, serves and receives snapshots. Every method but {@link #read} returns at once. Making and
  * checking a snapshot happen in the background, do not copy the whole state, and do not stop the
  * replica. Snapshots survive a restart of the process, also those that are only received in part.
- * Every exception is final, as in a {@link synod.paxos.Journal}.
+ * Every exception is fatal, as in a {@link synod.paxos.Journal}.
  */
 public interface Snapshots {
 
@@ -16,7 +16,7 @@ public interface Snapshots {
   enum Stage {
     /** Pieces are missing. */
     RECEIVING,
-    /** All are here, and are being checked. */
+    /** All pieces have arrived, and their checksums are being verified. */
     CHECKING,
     /** It is complete and durable: {@link StateMachine#install} may replace the state by it. */
     SOUND,
@@ -27,14 +27,14 @@ public interface Snapshots {
   /** The newest snapshot that was finished here. */
   Optional<Snapshot> newest();
 
-  /** Begins to make a snapshot of the present state, unless one is being made. */
+  /** Begins to make a snapshot of the current state, unless one is being made. */
   void make();
 
   /** Whether this snapshot can be read here. */
   boolean has(Snapshot snapshot);
 
   /**
-   * At most {@code most} bytes of a snapshot that was made here, from {@code offset} on; nothing if
+   * At most {@code most} bytes of a snapshot that was made here, from {@code offset} on; empty if
    * it is gone. Waits for the disk.
    */
   Optional<Bytes> read(Snapshot snapshot, long offset, int most);

@@ -39,8 +39,8 @@ public interface StateMachine {
   }
 
   /**
-   * Gives up the keys of the state, and loads the received snapshot in the background. It must be
-   * {@code SOUND}. So the memory never holds two states.
+   * Discards the keys of the current state, and loads the received snapshot in the background. The
+   * snapshot must be {@code SOUND}. So the memory never holds two states.
    *
    * @return whether it is loaded; until then the caller asks again
    */

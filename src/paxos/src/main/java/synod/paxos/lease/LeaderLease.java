@@ -15,8 +15,8 @@ import synod.paxos.time.LogClock;
  * The lease of one incarnation of a proposer.
  *
  * <ol>
- *   <li>It counts from the moment before a question first left. The acceptors have granted it
- *       later, whereas their answers may have been on their way for any time.
+ *   <li>It is measured from just before an accept or confirm was first sent. The acceptors have
+ *       granted it later, whereas their answers may have been in flight for any time.
  *   <li>It needs the answers of a phase-2 quorum, and the leader's own no-op must be chosen.
  *   <li>A ballot that has given its lease up never has one again.
  *   <li>Only reads renew it ahead of its end, so an idle cluster sends nothing for it.
@@ -29,7 +29,7 @@ public final class LeaderLease implements Lease.Holder {
   private final SendTimes slots = new SendTimes();
   private final SendTimes questions = new SendTimes();
 
-  /** When the latest question that each acceptor has confirmed was sent. */
+  /** For each acceptor, the send time of the latest confirm that it has answered. */
   private final TreeMap<ReplicaId, Moment> confirmations = new TreeMap<>();
 
   private Ballot ballot = Ballot.NONE;
@@ -39,7 +39,10 @@ public final class LeaderLease implements Lease.Holder {
   private Moment end = Moment.LONG_AGO;
   private Moment lastQuestion = Moment.LONG_AGO;
 
-  /** Ends the lease of the incarnation before, whose replica may now prepare without a delay. */
+  /**
+   * Revokes the lease of the previous incarnation, because acceptors let the same replica prepare
+   * again without a delay.
+   */
   public LeaderLease(ReadLease published, Members voters) {
     this.published = published;
     this.clock = published.clock();
@@ -91,7 +94,10 @@ public final class LeaderLease implements Lease.Holder {
     publish();
   }
 
-  /** A quorum has answered questions that left at that moment or later. */
+  /**
+   * Extends the lease, because a quorum has answered requests that were sent at {@code sent} or
+   * later.
+   */
   private void extend(Moment sent) {
     end = end.orLater(sent.plus(LeaseTimes.USE_MS));
   }

@@ -1,11 +1,11 @@
 package synod.paxos.lease;
 
 /**
- * The durations of a lease, in ms. They are no settings, since safety needs all replicas to agree
- * on them.
+ * The durations of a lease, in ms. They are not configurable, since safety needs all replicas to
+ * agree on them.
  *
  * <p><b>The assumption:</b> while an acceptor's clock counts {@link #GRANT_MS}, the leader's counts
- * at least {@link #USE_MS}. That follows from {@link synod.base.ClockRate}, with room to spare.
+ * at least {@link #USE_MS}. That follows from {@link synod.base.ClockRate}, with a margin.
  */
 public final class LeaseTimes {
   /** An acceptor answers no prepare of another replica for this long after a grant. */

@@ -18,12 +18,12 @@ record Moment(long elapsed, long timeOfDay) {
     return new Moment(elapsed + ms, timeOfDay + ms);
   }
 
-  /** By the monotonic clock. */
+  /** Returns the later of the two moments, by the monotonic clock. */
   Moment orLater(Moment other) {
     return other.elapsed > elapsed ? other : this;
   }
 
-  /** By each of the clocks. */
+  /** Returns the earlier reading of each of the two clocks. */
   Moment orEarlier(Moment other) {
     return new Moment(Math.min(elapsed, other.elapsed), Math.min(timeOfDay, other.timeOfDay));
   }

@@ -9,8 +9,8 @@ import synod.paxos.time.LogClock;
  * The lease of this replica, for the readers of its state. It belongs to the process: each
  * incarnation of the proposer publishes its {@link LeaderLease} here. Thread-safe.
  *
- * <p>Another replica applies a slot only after the proposer here has announced it, or the learner
- * here has applied it. Clients here can see a slot as soon as the learner has begun to apply it,
+ * <p>Another replica applies a slot only after the local proposer has announced it, or the local
+ * learner has applied it. Clients here can see a slot as soon as the learner has begun to apply it,
  * which may be before the proposer knows of it. So the greater of the announced and the begun slot
  * covers every acknowledged write, and every state that any client has read. Slots that are still
  * open need not be waited for.
@@ -23,7 +23,10 @@ public final class ReadLease {
   private long reads;
 
   /**
-   * @param renewal from then on a read must reach the proposer; not after {@code end}
+   * A published lease, which is valid until {@code end}.
+   *
+   * @param renewal from this moment, reads go through the proposer so that it renews the lease;
+   *     never after {@code end}
    * @param chosen the prefix that the proposer may have announced
    */
   record Validity(Moment renewal, Moment end, long chosen) {}
@@ -67,7 +70,8 @@ public final class ReadLease {
   }
 
   /**
-   * How often the lease has spared a confirmation. One question of a follower may serve many reads.
+   * Returns how often the lease has replaced a confirmation. A follower's request counts once,
+   * although it may serve many reads.
    */
   public synchronized long reads() {
     return reads;

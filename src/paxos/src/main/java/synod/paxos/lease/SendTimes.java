@@ -5,14 +5,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When a leader has first sent its slots, or its confirmations. It has one entry for each ms at
- * most, and forgets those that can give no lease any more.
+ * Records when a leader first sent its slots, or its confirmations. It has one entry for each ms at
+ * most, and forgets those that are too old to extend a lease.
  */
 final class SendTimes {
   /** The first number that was sent in each ms. */
   private final TreeMap<Long, Moment> times = new TreeMap<>();
 
-  /** Numbers must rise. */
+  /**
+   * Records the send time of a slot or confirmation. The numbers must increase from call to call.
+   */
   void add(long number, Moment now) {
     if (times.isEmpty() || times.lastEntry().getValue().elapsed() != now.elapsed()) {
       times.put(number, now);
@@ -22,7 +24,7 @@ final class SendTimes {
     }
   }
 
-  /** Empty if it was sent long ago. */
+  /** Returns the send time, or empty if it is too old to extend a lease. */
   Optional<Moment> of(long number) {
     return Optional.ofNullable(times.floorEntry(number)).map(Map.Entry::getValue);
   }

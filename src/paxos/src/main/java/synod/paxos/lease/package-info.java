@@ -18,14 +18,15 @@
  *
  * <ol>
  *   <li>While a leader may use its lease, no higher ballot has completed phase 1. The phase-1
- *       quorum of that ballot meets the phase-2 quorum that granted the lease.
+ *       quorum of that ballot intersects the phase-2 quorum that granted the lease.
  *   <li>Therefore accepts and confirms of a higher ballot need not wait: they exist only after its
  *       phase 1, when all lower leases are over.
  *   <li>Each time is a fresh reading of the monotonic clock. The time of a tick may lie before a
  *       pause of the process.
  * </ol>
  *
- * <p>All of this assumes clocks that run alike: see {@link synod.paxos.lease.LeaseTimes}.
+ * <p>All of this assumes clocks that run at nearly the same rate: see {@link
+ * synod.paxos.lease.LeaseTimes}.
  *
  * <p>Source: Chandra, Griesemer and Redstone, Paxos Made Live, 2007, 5.2.
  */

@@ -3,8 +3,9 @@ package synod.paxos.proposer;
 import synod.paxos.ReplicaId;
 
 /**
- * The replicas that apply a long slot at the moment. A replica answers nothing meanwhile, and every
- * other one has the same work ahead, so an election would not help. Only liveness depends on it.
+ * Tells which replicas are busy with a slot that takes long to apply. A replica answers nothing
+ * meanwhile, and every other one has the same work ahead, so an election would not help. Only
+ * liveness depends on it.
  */
 public interface BusyReplicas {
   BusyReplicas NONE =
@@ -20,13 +21,16 @@ public interface BusyReplicas {
         }
       };
 
-  /** Whether the silence of a peer means nothing: it is busy, or this replica has just been. */
+  /**
+   * Returns whether a peer's silence should be tolerated, because it is busy or this replica just
+   * was.
+   */
   boolean isInGracePeriod(ReplicaId peer);
 
-  /** Whether that holds for any replica. */
+  /** Returns whether any replica is in its grace period. */
   boolean isAnyInGracePeriod();
 
-  /** Whether a peer has said that it is busy, or this replica has just been. */
+  /** Returns whether slots are delayed, because a peer is busy or this replica just was. */
   default boolean holdUpSlots() {
     return false;
   }

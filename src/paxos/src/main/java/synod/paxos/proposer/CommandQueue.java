@@ -42,7 +42,9 @@ final class CommandQueue {
     bytes = 0;
   }
 
-  /** Takes the longest run from the head that fits in {@code limit} bytes, but at least one. */
+  /**
+   * Removes and concatenates the oldest entries that fit in {@code limit} bytes, but at least one.
+   */
   Bytes take(int limit) {
     Bytes head = waiting.remove();
     if (waiting.isEmpty()) {

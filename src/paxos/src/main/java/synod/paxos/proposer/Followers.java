@@ -14,9 +14,9 @@ import synod.paxos.ReplicaId;
  * prefix.
  *
  * <p>A replica outside the quorum ({@link QuorumSelector}) that waits for no slot gets its accepts
- * in batches. A message that comes with others costs a replica a fraction of one that wakes it.
+ * in batches. That is much cheaper than waking it for each message.
  *
- * <p>The chosen prefix travels with every accept. When no accept is on its way, the replicas that
+ * <p>The chosen prefix travels with every accept. When no accept is in flight, the replicas that
  * wait for a slot, because they have sent commands or reads, are told at once. All others are told
  * soon ({@link Phase2#tellSoon}), or with the next tick.
  */
@@ -27,7 +27,7 @@ final class Followers {
   private final Ballot ballot;
   private final int maxBytes;
 
-  /** In the order of their ids. A replica that sends requests is here even if it is no member. */
+  /** The followers, sorted by id. They include non-members that send requests. */
   private Follower[] all = {};
 
   /** {@code maxBytes}: the maximum bytes of commands that are deferred for a replica. */
@@ -36,7 +36,7 @@ final class Followers {
     this.maxBytes = maxBytes;
   }
 
-  /** Adds the replica if it is new. */
+  /** Returns the record of this replica, and creates it if necessary. */
   Follower of(ReplicaId replica) {
     for (Follower follower : all) {
       if (follower.id.equals(replica)) {
@@ -50,7 +50,7 @@ final class Followers {
     return added;
   }
 
-  /** Only the replicas that still listen go on waiting. */
+  /** Clears the waiting flag of each replica, unless a recent read keeps it waiting. */
   void noneWaits(long now) {
     for (Follower follower : all) {
       follower.isWaiting &= now < follower.listensUntil;

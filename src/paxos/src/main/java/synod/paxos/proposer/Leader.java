@@ -25,13 +25,13 @@ import synod.paxos.time.LogClock;
  *       Stamper}. Nothing else takes that slot meanwhile.
  *   <li>At one ballot a slot is proposed with one batch.
  *   <li>It serves reads only once its own no-op is chosen.
- *   <li>It gives its {@link Lease} up before it prepares again, proposes a change of the members or
+ *   <li>It gives its {@link Lease} up before it prepares again, proposes a membership change or
  *       names a successor.
  * </ol>
  *
- * <p>A change of the members ends the {@link Epoch}. Once it is proposed, new or adopted, this
- * leader proposes nothing after it and begins no confirmation of reads: another leader may already
- * serve the next epoch.
+ * <p>A membership change ends the {@link Epoch}. Once it is proposed, new or adopted, this leader
+ * proposes nothing after it and begins no confirmation of reads: another leader may already serve
+ * the next epoch.
  *
  * <p>An operator can move the leadership to another replica (Ongaro, Consensus: Bridging Theory and
  * Practice, 3.10). No command fails: waiting commands are proposed by the successor, or here if it
@@ -46,8 +46,8 @@ import synod.paxos.time.LogClock;
  */
 final class Leader {
   /**
-   * At a level at which a read index has no time, a read first gets a new slot if the last one is
-   * older than this, in ms. Otherwise it could find a key that ended long ago.
+   * At old levels of the log, a read index carries no time. A read then first gets a new slot if
+   * the last one is older than this, in ms. Otherwise it could find a key that expired long ago.
    */
   private static final long OLD_MS = 100;
 
@@ -168,7 +168,7 @@ final class Leader {
     reads.askAgain(state(), out);
     resumeIfOverdue(out);
     if (window().next() == ownNoOp) {
-      // The learner may have crashed before it could ring.
+      // The learner may have crashed before it sent the alarm that triggers the no-op.
       proposeWhatFits(out);
     } else {
       heartbeat(out);
@@ -177,9 +177,9 @@ final class Leader {
   }
 
   /**
-   * A no-op proves that the disks of a quorum work, the leader's among them. Between two no-ops, a
-   * confirmation as for reads proves that a quorum is alive, and shows the others that the leader
-   * is.
+   * Sends the heartbeats of an idle leader. A no-op proves that the disks of a quorum work, the
+   * leader's among them. Between two no-ops, a confirmation as for reads proves that a quorum is
+   * alive, and shows the others that the leader is alive.
    */
   private void heartbeat(Outbox out) {
     if (window().openSlots() > 0 || isHandingOver() || ending) {
@@ -213,17 +213,19 @@ final class Leader {
     proposeWhatFits(out);
   }
 
-  /** A replica needs a new slot, whatever it holds. An open one will do. */
+  /** Proposes a no-op for a replica that needs any new slot, unless a slot is open already. */
   private void proposeNoOp(Outbox out) {
     if (serving && window().openSlots() == 0 && !isHandingOver() && !ending) {
       propose(stamper.noOp(), out);
     }
   }
 
-  /** Returns whether anything was proposed. */
+  /**
+   * Proposes batches until the window is full or none is ready. Returns whether it proposed any.
+   */
   private boolean proposeWhatFits(Outbox out) {
     boolean any = false;
-    while (window().hasRoom()) {
+    while (window().hasCapacity()) {
       Optional<Batch> batch = nextBatch(out);
       if (batch.isEmpty()) {
         break;
@@ -234,7 +236,7 @@ final class Leader {
     return any;
   }
 
-  /** The batch that the next slot must or may hold; nothing if it can wait. */
+  /** The batch that the next slot must or may hold; empty if it can wait. */
   private Optional<Batch> nextBatch(Outbox out) {
     if (ending) {
       return Optional.empty();
@@ -272,7 +274,7 @@ final class Leader {
     }
   }
 
-  /** An operator wants the next epoch. Any other than the next one is ignored. */
+  /** Proposes a membership change. Ignores it unless it leads to the very next epoch. */
   void change(Epoch next, Outbox out) {
     boolean fits =
         next.number() == settings.group().epoch() + 1

@@ -39,10 +39,10 @@ import synod.paxos.ReplicaId;
  *       phase 1 saw it.
  *   <li>An answer to a confirmation counts for all earlier ones: their reads had arrived by then
  *       too.
- *   <li>The index is named only when that slot or a later one is chosen. The next leader might
- *       leave it empty otherwise, and the read would wait for it.
+ *   <li>The index is sent only when that slot or a later one is chosen. The next leader might leave
+ *       it empty otherwise, and the read would wait for it.
  *   <li>At most {@link #MAX_WAITING} reads wait. A gateway asks once for all the reads that it has,
- *       and repeats the question now and then, so that any more are copies.
+ *       and retries periodically, so requests beyond that bound are duplicates.
  * </ol>
  *
  * <p>Source: Ongaro, Consensus: Bridging Theory and Practice, 6.4.
@@ -51,19 +51,19 @@ final class LinearizableReads {
   static final int MAX_WAITING = 4096;
 
   /**
-   * Open confirmations for each ms of the round trip: about the rate of confirmations with a near
-   * quorum.
+   * With a distant quorum, this many confirmations may be open for each ms of the round trip. That
+   * gives about the same rate as with a near quorum.
    */
   static final int CONFIRMATIONS_PER_MS = 8;
 
-  /** At most so many confirmations are open, however distant the quorum is. */
+  /** At most this many confirmations are open, however distant the quorum is. */
   static final int MAX_OPEN = 256;
 
   private final ProposerSettings settings;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
 
-  /** Is told the number of each confirmation before its first question leaves. */
+  /** Receives the number of each confirmation before its first request is sent. */
   private final LongConsumer onConfirmation;
 
   private final List<Read> waiting = new ArrayList<>();
@@ -72,7 +72,7 @@ final class LinearizableReads {
   private final PriorityQueue<Group> awaitingIndex =
       new PriorityQueue<>(Comparator.comparingLong(Group::index));
 
-  /** The oldest comes first. */
+  /** The confirmations that have no quorum yet, the oldest first. */
   private final ArrayDeque<Confirmation> open = new ArrayDeque<>();
 
   /** The number of the last confirmation. */
@@ -93,14 +93,14 @@ final class LinearizableReads {
   /**
    * A confirmation that has no quorum yet.
    *
-   * @param group may have no reads
-   * @param began by {@link NetworkDelay#now}, before its first question left
+   * @param group the reads that it serves, possibly none
+   * @param began the time before its first request was sent, by {@link NetworkDelay#now}
    * @param tick the time of the last tick before that
    */
   private record Confirmation(long number, Group group, long began, long tick) {}
 
   /**
-   * The leader at this moment.
+   * The part of the leader's current state on which reads depend.
    *
    * @param lastProposed the last slot that was proposed at the ballot
    * @param isBusy whether reads have to wait for a slot instead of a confirmation
@@ -119,7 +119,9 @@ final class LinearizableReads {
     this.delay = delay;
   }
 
-  /** From now on each answer carries this time: see {@link Message.ReadIndex#time}. */
+  /**
+   * Sets the source of the log time that each answer carries: see {@link Message.ReadIndex#time}.
+   */
   LinearizableReads telling(LongSupplier timeOfLog) {
     time = timeOfLog;
     return this;
@@ -136,7 +138,7 @@ final class LinearizableReads {
 
   // ---------------------------------------------------------------- on a slot
 
-  /** The last slot is being proposed: the waiting reads are piggybacked on it. */
+  /** Piggybacks the waiting reads on the slot that is being proposed. */
   void piggyback(LeaderState leader, Outbox out) {
     if (!waiting.isEmpty()) {
       Group group = takeWaiting(leader);
@@ -145,7 +147,10 @@ final class LinearizableReads {
     }
   }
 
-  /** A slot is chosen at the ballot, which is proof for the reads on earlier slots too. */
+  /**
+   * Answers the reads whose index is at most this chosen slot, which has confirmed the ballot for
+   * them.
+   */
   void chosen(long slot, Outbox out) {
     lastChosen = Math.max(lastChosen, slot);
     while (!awaitingIndex.isEmpty() && awaitingIndex.element().index() <= slot) {
@@ -171,8 +176,8 @@ final class LinearizableReads {
   }
 
   /**
-   * Has all acceptors confirm the ballot, whether reads wait or not. Non-voting members do not
-   * answer, but without the question they would suspect the leader.
+   * Asks all acceptors to confirm the ballot, whether reads wait or not. Non-voting members do not
+   * answer, but without the request they would suspect the leader.
    */
   void confirm(LeaderState leader, Outbox out) {
     if (open.isEmpty()) {
@@ -181,7 +186,7 @@ final class LinearizableReads {
     repeat(settings.everybody(), leader, out);
   }
 
-  /** Returns how many reads the confirmation serves. */
+  /** Opens a confirmation for the waiting reads, and returns their number. */
   private int begin(LeaderState leader) {
     Group group = takeWaiting(leader);
     open.addLast(new Confirmation(++lastNumber, group, delay.now(), leader.now()));
@@ -189,7 +194,7 @@ final class LinearizableReads {
     return group.reads().size();
   }
 
-  /** Asks about the last confirmation. Its answers count for the earlier ones too. */
+  /** Sends the request of the latest confirmation. Its answers count for the earlier ones too. */
   private void ask(List<ReplicaId> acceptors, LeaderState leader, Outbox out) {
     out.sendAll(acceptors, new Message.Confirm(leader.ballot(), lastNumber));
   }
@@ -216,7 +221,7 @@ final class LinearizableReads {
     }
   }
 
-  /** A question or its answer may have been lost. */
+  /** Retransmits the request after the timeout, because it or its answer may have been lost. */
   void askAgain(LeaderState leader, Outbox out) {
     if (!open.isEmpty() && leader.now() - askedAt() >= settings.timing().retransmitMs()) {
       askAll(leader, out);
@@ -272,7 +277,7 @@ final class LinearizableReads {
     }
   }
 
-  /** The ballot is over. Gateways ask the next leader. */
+  /** Drops all reads when the ballot ends. The gateways retry them at the next leader. */
   void clear() {
     waiting.clear();
     awaitingIndex.clear();

@@ -11,19 +11,27 @@ import synod.paxos.time.LogClock;
  * estimate is the shortest recent round trip (as in Cardwell et al., BBR: Congestion-Based
  * Congestion Control, 2016).
  *
- * <p>Only speed depends on it.
+ * <p>The estimate affects only performance, never safety.
  */
 final class NetworkDelay {
   /** A period lasts at least this long, in ms. The estimate covers the last two periods. */
   static final long PERIOD_MS = 10_000;
 
-  /** A period has at least so many confirmations. Slots do not count: they also wait for disks. */
+  /**
+   * A period has at least this many confirmations. Slots do not count: they also wait for disks.
+   */
   static final int PERIOD_CONFIRMATIONS = 8;
 
-  /** A quorum is reviewed when it has been distant for so many ms, and so many slots. */
+  /**
+   * The leader looks for a nearer quorum after this many ms, and {@link #REVIEW_SLOTS} slots, with
+   * a distant one.
+   */
   static final long REVIEW_MS = 30_000;
 
-  /** Heartbeats alone reach this number only after minutes. */
+  /**
+   * The number of consecutive slow slots that a review needs. Heartbeats alone take minutes to
+   * reach it.
+   */
   static final int REVIEW_SLOTS = 32;
 
   private static final long NONE = Long.MAX_VALUE;
@@ -74,8 +82,8 @@ final class NetworkDelay {
   }
 
   /**
-   * Whether it is time to look for a nearer quorum. One that answers within the patience of the
-   * {@link QuorumSelector} would stay for ever otherwise, even if it spans two continents.
+   * Whether it is time to look for a nearer quorum. One that answers within the timeout of the
+   * {@link QuorumSelector} would stay forever otherwise, even if it spans two continents.
    */
   boolean takeReview() {
     boolean isDue = slowSlots >= REVIEW_SLOTS && now() - slowSince >= REVIEW_MS;
@@ -83,7 +91,7 @@ final class NetworkDelay {
     return isDue;
   }
 
-  /** In ms; 0 before the first answer. */
+  /** Returns the estimated round trip in ms, or 0 before the first answer. */
   long roundTripMs() {
     long least = Math.min(shortest, shortestBefore);
     return least == NONE ? 0 : least;

@@ -24,8 +24,9 @@ import synod.paxos.ReplicaId;
  *       A slot that no promise reports, below the highest reported one, is a gap.
  *   <li>What was accepted in an earlier {@link synod.paxos.Epoch} counts for nothing: it is applied
  *       here, or void.
- *   <li>All slots that the own replica has not applied are proposed again, even if another replica
- *       knows that they are chosen. That replica may die, and no other might know the chosen batch.
+ *   <li>All slots that the local replica has not applied are proposed again, even if another
+ *       replica knows that they are chosen. That replica may die, and no other might know the
+ *       chosen batch.
  * </ol>
  *
  * <p>Source: Paxos Made Simple, 3 (phase 1 for all instances at once).
@@ -48,7 +49,7 @@ final class Phase1 {
     this.quorums = quorums;
   }
 
-  /** The page that this acceptor has to send next; nothing if it has sent its last. */
+  /** The page that this acceptor has to send next; empty if it has sent its last. */
   OptionalLong missingPage(ReplicaId acceptor) {
     return finished.contains(acceptor)
         ? OptionalLong.empty()
@@ -97,7 +98,9 @@ final class Phase1 {
     return List.copyOf(finished);
   }
 
-  /** The same question to the acceptors, without their answers so far. */
+  /**
+   * Returns a fresh phase 1 for the same ballot and slots, without the promises received so far.
+   */
   Phase1 repeated() {
     Phase1 again = new Phase1(ballot, from, quorums);
     again.isRepeated = true;
@@ -123,17 +126,17 @@ final class Phase1 {
     return highest.isEmpty() ? first - 1 : highest.lastKey();
   }
 
-  /** The batch in the last slot, if that is one to be proposed again. */
+  /** Returns the adopted batch of the highest slot. At least one batch must have been adopted. */
   Batch lastAdopted() {
     return highest.lastEntry().getValue().batch();
   }
 
-  /** The batch that the slot must get; nothing if it is a gap. */
+  /** The batch that the slot must get; empty if it is a gap. */
   Optional<Batch> adopted(long slot) {
     return Optional.ofNullable(highest.get(slot)).map(Acceptance::batch);
   }
 
-  /** The ballot at which that batch was accepted; nothing if the slot is a gap. */
+  /** The ballot at which that batch was accepted; empty if the slot is a gap. */
   Optional<Ballot> adoptedFrom(long slot) {
     return Optional.ofNullable(highest.get(slot)).map(Acceptance::ballot);
   }

@@ -10,21 +10,23 @@ import synod.paxos.ReplicaId;
 import synod.paxos.proposer.Followers.Follower;
 
 /**
- * Has the acceptors accept what one ballot proposes: which slots are open, which acceptors are
- * asked and asked again, and which replicas are told the chosen prefix. It does not choose the
- * batches.
+ * Runs phase 2 for one ballot. It tracks the open slots, sends and retransmits accepts, and
+ * announces the chosen prefix. It does not choose the batches.
  */
 final class Phase2 {
   /** After an idle period, this many slots in a row are announced to all replicas at once. */
   private static final int MAX_BURST = 5;
 
-  /** A replica with clients that wait reads once a second. */
+  /**
+   * How long a replica is told of each slot at once after a read. This covers a replica with
+   * blocked clients, which reads once a second.
+   */
   private static final long LISTENS_MS = 1_500;
 
   private final ProposerSettings settings;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
-  private final Gathering gathering;
+  private final BatchingPolicy batching;
   private Followers followers;
   private Ballot ballot = Ballot.NONE;
   private Window window;
@@ -49,7 +51,7 @@ final class Phase2 {
     this.selector = selector;
     this.delay = delay;
     this.proposedAt = new long[settings.sizes().window()];
-    this.gathering = new Gathering(settings.sizes(), delay);
+    this.batching = new BatchingPolicy(settings.sizes(), delay);
     this.followers = new Followers(ballot, settings.sizes().batchBytes());
     this.window = new Window(1, settings.sizes().window());
   }
@@ -78,7 +80,7 @@ final class Phase2 {
     lastProposal = now;
     long time = delay.now();
     proposedAt[place(open.slot())] = time;
-    gathering.proposed(time);
+    batching.proposed(time);
     if (delay.takeReview()) {
       selector.selectAll(out.self(), now);
     }
@@ -98,13 +100,13 @@ final class Phase2 {
     return (int) (slot % proposedAt.length);
   }
 
-  /** Whether so many bytes of commands should get a slot now: see {@link Gathering}. */
+  /** Whether this many bytes of commands should get a slot now: see {@link BatchingPolicy}. */
   boolean isWorthASlot(int bytes, Outbox out) {
-    return gathering.isOver(bytes, window, out);
+    return batching.isOver(bytes, window, out);
   }
 
   void alarmRang() {
-    gathering.alarmRang();
+    batching.alarmRang();
   }
 
   private void send(Window.Open open, long now, Outbox out) {
@@ -142,7 +144,8 @@ final class Phase2 {
   }
 
   /**
-   * Has the acceptors outside the quorum accept the open slots too, and all that follow for now.
+   * Sends the open slots to the acceptors outside the quorum, and asks all acceptors for a trial
+   * period.
    */
   void askAll(long now, Outbox out) {
     List<ReplicaId> others = selector.others(out.self(), now);
@@ -194,8 +197,8 @@ final class Phase2 {
   }
 
   /**
-   * A slot is chosen. Tells all replicas, but not too often: at any of them a client may wait for
-   * the change, such as for a lock that was released.
+   * Announces a chosen slot to all replicas, with a rate limit. At any of them a client may wait
+   * for the change, such as for a lock that was released.
    *
    * @param elapsed see {@link synod.paxos.time.LogClock.Source}; the time of the last tick would be
    *     too coarse

@@ -26,10 +26,13 @@ import synod.paxos.time.LogClock;
  *       of the proposer uses it: each incarnation knows the last ballot, and makes a higher one
  *       (I2).
  *   <li>It proposes only after a phase-1 quorum has promised (I5).
- *   <li>It begins to propose only while the log here is in the epoch of its ballot. Then the change
- *       that ends the epoch is not applied here, so phase 1 finds it if it is chosen.
+ *   <li>It begins to propose only while the local log is in the epoch of its ballot. Then the
+ *       change that ends the epoch is not applied here, so phase 1 finds it if it is chosen.
  *   <li>A rejection alone does not end a leadership: see {@link RejectedBallot}.
  * </ol>
+ *
+ * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role as the Akka actor {@code
+ * /user/proposer}. {@code Guardian} supervises it.
  *
  * <p>Source: Paxos Made Simple, 2.2 and 3.
  */
@@ -38,7 +41,7 @@ public final class Proposer implements Role<Message.ToProposer> {
   private enum State {
     /** It does not try to lead. */
     IDLE,
-    /** It was asked to lead, and the acceptor here may not vote yet. */
+    /** It was asked to lead, and the local acceptor may not vote yet. */
     WAITING,
     /** It has sent prepares and waits for a phase-1 quorum. */
     PREPARING,
@@ -62,7 +65,7 @@ public final class Proposer implements Role<Message.ToProposer> {
   private long lastSent;
   private long excusedAt = Long.MIN_VALUE;
 
-  /** For a log whose members never change. */
+  /** Creates a proposer with fixed members, no leases and no busy replicas. */
   public Proposer(JournalView journal, ProposerSettings settings, LogClock clock) {
     this(journal, settings, clock, settings.group()::epoch, Lease.Holder.NONE, BusyReplicas.NONE);
   }
@@ -159,7 +162,8 @@ public final class Proposer implements Role<Message.ToProposer> {
       return;
     }
     if (epochOfLog.getAsInt() > settings.group().epoch()) {
-      // A disk that votes since that epoch does not know the ballots of its replica in this one.
+      // The log is in a later epoch. A disk that was added there does not know which ballots its
+      // replica used in this epoch, and could reuse one.
       return;
     }
     long known = Math.max(highestSeen.round(), journal.ownBallot().round());
@@ -182,7 +186,10 @@ public final class Proposer implements Role<Message.ToProposer> {
     out.emit(new Event.Prepared(ballot, from));
   }
 
-  /** A disk that has lost its past may have lost ballots, which would then be used again. */
+  /**
+   * Postpones phase 1 until the disk may vote. An untrusted disk may have lost ballots, which would
+   * then be reused.
+   */
   private void await(Message.Lead lead) {
     lastProgress = state == State.WAITING ? lastProgress : now;
     state = State.WAITING;
@@ -223,11 +230,11 @@ public final class Proposer implements Role<Message.ToProposer> {
   }
 
   /**
-   * Slots that are truncated at an acceptor are chosen, and only a snapshot still holds their
-   * effect. Nothing may be proposed there. So the learner here catches up first, and phase 1 is
-   * repeated. If the replicas with that snapshot die meanwhile, the repeated phase 1 does without
-   * them. Repeated promises are no progress: a candidate that cannot catch up must give up, or its
-   * prepares would keep the others from electing.
+   * Completes phase 1. Slots that are truncated at an acceptor are chosen, and only a snapshot
+   * still holds their effect. Nothing may be proposed there. So the local learner catches up first,
+   * and phase 1 is repeated. If the replicas with that snapshot die meanwhile, the repeated phase 1
+   * does without them. Repeated promises are no progress: a candidate that cannot catch up must
+   * give up, or its prepares would keep the others from electing.
    */
   private void recover(Outbox out) {
     if (phase1.truncated() >= phase1.first()) {

@@ -32,7 +32,7 @@ public record ProposerSettings(
     Invariant.check(quorums.meet(replicas.size()), "%s of %s do not meet", quorums, replicas);
   }
 
-  /** For the first epoch, in which all replicas vote. */
+  /** Creates the settings for the first epoch, in which all replicas vote. */
   public ProposerSettings(List<ReplicaId> replicas, Quorums quorums, Timing timing, Sizes sizes) {
     this(
         replicas,
@@ -43,7 +43,7 @@ public record ProposerSettings(
         new Stamps(Levels.SPOKEN, Downtime.AUTO));
   }
 
-  /** All who get the batches: the voters, and then the others. */
+  /** Returns all replicas that receive the batches: the voters, and then the non-voting members. */
   List<ReplicaId> everybody() {
     if (group.nonVoters().isEmpty()) {
       return replicas;
@@ -54,7 +54,7 @@ public record ProposerSettings(
   }
 
   /**
-   * The {@link Epoch}, as far as a proposer needs it beside the voters.
+   * The parts of an {@link Epoch} that a proposer needs in addition to the voters.
    *
    * @param first its first slot
    * @param nonVoters members that do not vote
@@ -72,12 +72,18 @@ public record ProposerSettings(
     }
   }
 
-  /** What decides the level and the time of a batch, beside the log and the clocks. */
+  /** The settings that determine the level and the timestamp of a batch. */
   public record Stamps(Levels levels, Downtime downtime) {}
 
-  /** Whether the time in which all replicas were down counts, by their wall clocks. */
+  /**
+   * Whether the log time includes periods in which all replicas were down, as measured by wall
+   * clocks.
+   */
   public enum Downtime {
-    /** Only with several voters. No other clock checks that of a sole voter. */
+    /**
+     * Downtime counts only with several voters, because nothing checks the wall clock of a sole
+     * voter.
+     */
     AUTO,
     ALWAYS,
     NEVER;
@@ -108,14 +114,14 @@ public record ProposerSettings(
       long timeoutMs,
       long tellMs,
       long distantMs) {
-    /** With heartbeats alone; all acceptors are always asked. */
+    /** Creates a timing without separate keep-alives, in which all acceptors are always asked. */
     public Timing(long heartbeatMs, long retransmitMs, long leaderTimeoutMs) {
       this(heartbeatMs, heartbeatMs, retransmitMs, leaderTimeoutMs, 0, 0, 0);
     }
   }
 
   /**
-   * Bounds.
+   * The size limits of a proposer.
    *
    * @param window slots that may be open at once
    * @param batchBytes commands are gathered into batches of at most this size; a single submit that

@@ -20,37 +20,39 @@ import synod.paxos.ReplicaId;
  * 6.
  */
 final class QuorumSelector {
-  /** A trial lasts this many times the patience. */
+  /** A trial lasts this many times {@link #timeoutMs}. */
   private static final int TRIAL = 10;
 
   private final List<ReplicaId> replicas;
   private final int size;
-  private final long patience;
+  private final long timeoutMs;
 
   /** How many slots each acceptor has helped to choose in the last trial. */
   private final TreeMap<ReplicaId, Integer> helped = new TreeMap<>();
 
-  /** Silent replicas, or the quorum that was too slow. Others with the same count go first. */
+  /** The silent replicas, or the quorum that was too slow. They lose ties in the next selection. */
   private List<ReplicaId> suspects = List.of();
 
-  /** Empty until it is needed. */
+  /** The selected quorum. It is computed lazily, and is empty until then. */
   private List<ReplicaId> quorum = List.of();
 
   private long trialUntil = Long.MIN_VALUE;
 
   /**
-   * @param size acceptors in a quorum
-   * @param patience a quorum may take this long, in ms; 0: all acceptors are always asked
+   * Creates a selector among these voters.
+   *
+   * @param size the number of acceptors in a quorum
+   * @param timeoutMs how long a quorum may take to answer; with 0, all acceptors are always asked
    */
-  QuorumSelector(List<ReplicaId> replicas, int size, long patience) {
+  QuorumSelector(List<ReplicaId> replicas, int size, long timeoutMs) {
     this.replicas = replicas;
     this.size = size;
-    this.patience = patience;
+    this.timeoutMs = timeoutMs;
   }
 
   /**
-   * A ballot begins. Its quorum has as few of these replicas as it can. Otherwise the first slot of
-   * a new leader may wait for the dead one.
+   * Makes the quorum of a new ballot avoid these replicas where possible. Otherwise the first slot
+   * of a new leader might wait for the dead one.
    */
   void avoid(List<ReplicaId> silent) {
     suspects = silent;
@@ -60,7 +62,7 @@ final class QuorumSelector {
 
   /** The acceptors that are asked now. */
   List<ReplicaId> quorum(ReplicaId leader, long now) {
-    if (patience == 0 || now < trialUntil) {
+    if (timeoutMs == 0 || now < trialUntil) {
       return replicas;
     }
     if (quorum.isEmpty()) {
@@ -87,16 +89,19 @@ final class QuorumSelector {
     return others;
   }
 
-  /** Whether a question that left at that time, and has no quorum yet, is overdue. */
+  /**
+   * Returns whether a request that was sent at {@code sentAt}, and has no quorum yet, has timed
+   * out.
+   */
   boolean isOverdue(long sentAt, long now) {
-    return patience > 0 && now >= trialUntil && now - sentAt >= patience;
+    return timeoutMs > 0 && now >= trialUntil && now - sentAt >= timeoutMs;
   }
 
   /** The quorum may be too slow: begins a trial. */
   void selectAll(ReplicaId leader, long now) {
     suspects = quorum(leader, now);
     helped.clear();
-    trialUntil = now + TRIAL * patience;
+    trialUntil = now + TRIAL * timeoutMs;
   }
 
   /**

@@ -32,8 +32,8 @@ final class RejectedBallot {
   private long since;
 
   /**
-   * These confirmations count downwards, and those of reads upwards, so that answers are not mixed
-   * up.
+   * The number of the current confirmation. It is negative, so that answers cannot be confused with
+   * those for reads.
    */
   private long confirmation;
 
@@ -84,7 +84,7 @@ final class RejectedBallot {
     return news;
   }
 
-  /** {@code quorum}: the number of acceptors that the ballot needs. */
+  /** Returns whether so many acceptors reject the ballot that fewer than {@code quorum} remain. */
   boolean isLost(int quorum) {
     return replicas - rejecting.size() < quorum;
   }

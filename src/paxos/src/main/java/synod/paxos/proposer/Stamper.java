@@ -32,7 +32,10 @@ import synod.paxos.time.TimeOfDay;
  * time, and ends when the new leader has applied the slot with that stamp.
  */
 final class Stamper {
-  /** Two readings in whole ms can differ by almost one more than has passed between them. */
+  /**
+   * Subtracted from a measured interval, because readings in whole ms can overstate it by almost 1
+   * ms.
+   */
   private static final long ROUNDING_MS = 1;
 
   private final ProposerSettings settings;
@@ -48,7 +51,7 @@ final class Stamper {
   /**
    * A no-op without a time, for a slot that no promise has reported.
    *
-   * @param adopted a batch after the gap. If the log here is empty, it tells the level
+   * @param adopted a batch after the gap. If the local log is empty, it tells the level
    */
   Batch gap(Batch adopted) {
     int reached = clock.last().level();
@@ -87,8 +90,8 @@ final class Stamper {
   }
 
   /**
-   * The batch that ends the present epoch, and may raise the level. It has no time of day: a
-   * majority of the next members need not share a clock with one of the present members, so the two
+   * The batch that ends the current epoch, and may raise the level. It has no time of day: a
+   * majority of the next members need not share a clock with one of the current members, so the two
    * may agree on times that lie years apart.
    */
   Batch change(Epoch next) {
@@ -104,7 +107,7 @@ final class Stamper {
     return level >= Level.RUNS;
   }
 
-  /** For {@link synod.paxos.Message.ReadIndex#time}. */
+  /** Returns the log time for a read index, or 0 if the log's level does not allow one. */
   long timeOfRead() {
     return tellsTime() ? clock.timeOfRun() : 0;
   }

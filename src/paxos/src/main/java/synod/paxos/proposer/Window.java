@@ -16,7 +16,7 @@ import synod.paxos.Batch;
  * </ol>
  */
 final class Window {
-  /** In the order of the slots, which is usually the order in which they are chosen. */
+  /** The open slots in ascending order, which is usually the order in which they are chosen. */
   private final List<Open> open = new ArrayList<>();
 
   private final int size;
@@ -37,7 +37,7 @@ final class Window {
     }
   }
 
-  boolean hasRoom() {
+  boolean hasCapacity() {
     return next <= chosen + size;
   }
 

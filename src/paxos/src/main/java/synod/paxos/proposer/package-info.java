@@ -18,8 +18,8 @@
  *   <li>Proposed slots that wait for the tick, for each replica outside the quorum ({@code
  *       Followers}). Bound: 64 slots, or 64 KiB and one batch. At the bound: they are sent at once.
  *   <li>Reads that wait for a confirmation or a slot ({@code LinearizableReads}). Bound: 4,096
- *       questions of gateways, each for all reads that had gathered there. At the bound: the
- *       question is dropped, and the gateway asks again.
+ *       requests of gateways, each for all reads that had gathered there. At the bound: the request
+ *       is dropped, and the gateway asks again.
  *   <li>Open confirmations of reads. Bound: 1, or up to 256 with a distant quorum. At the bound:
  *       reads wait for the next one.
  * </ul>

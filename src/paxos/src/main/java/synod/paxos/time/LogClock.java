@@ -16,20 +16,23 @@ public final class LogClock {
   private final TimeOfDay timeOfDay;
   private Applied last;
 
-  /** The slot for which the leader here waits. */
+  /** The slot for which the local leader waits. */
   private long awaited = NO_SLOT;
 
-  /** The last run that this process has opened, and its time less {@link Source#elapsed}. */
+  /**
+   * The ballot of the last run that this process has opened. {@link #offset} is that run's log time
+   * minus {@link Source#elapsed}.
+   */
   private Ballot stamper = Ballot.NONE;
 
   private long offset;
 
-  /** See {@link #leap}. */
+  /** A lower bound of the log time, which only {@link #leap} sets. */
   private long least;
 
   /** The two clocks of a machine. */
   public interface Source {
-    /** Milliseconds that neither fall nor jump, from an arbitrary beginning. */
+    /** Returns the monotonic clock, in ms from an arbitrary origin. */
     long elapsed();
 
     /** Milliseconds since 1970 by the wall clock, which may be wrong, and corrected at any time. */
@@ -37,7 +40,7 @@ public final class LogClock {
   }
 
   /**
-   * The state of this replica.
+   * The last slot that this replica has applied, with the log's time and level after it.
    *
    * @param level 0 if the log is empty
    * @param at {@link Source#elapsed}, read after the slot was applied, installed or loaded
@@ -60,7 +63,10 @@ public final class LogClock {
 
   // ---------------------------------------------------------------- the learner
 
-  /** The state here may have changed. Returns whether the leader here has waited for that. */
+  /**
+   * Records the last applied slot. Returns whether the local leader waits for it, and must be
+   * woken.
+   */
   public synchronized boolean applied(long slot, LogTime time, int level) {
     if (slot > last.slot()) {
       last = new Applied(slot, time, level, source.elapsed());
@@ -77,19 +83,22 @@ public final class LogClock {
     return last;
   }
 
-  /** The state here if it has applied this slot. Otherwise {@link #applied} will tell. */
+  /**
+   * Returns the last applied slot if it is at least {@code slot}. Otherwise {@link #applied}
+   * returns true once that slot is reached.
+   */
   public synchronized Optional<Applied> await(long slot) {
     awaited = last.slot() < slot ? slot : NO_SLOT;
     return last.slot() < slot ? Optional.empty() : Optional.of(last);
   }
 
-  /** A run of this process begins, with this time at this reading of {@link Source#elapsed}. */
+  /** Opens a run, whose log time is {@code time} when {@link Source#elapsed} reads {@code at}. */
   public synchronized void open(Ballot ballot, long time, long at) {
     stamper = ballot;
     offset = Math.max(time, least) - at;
   }
 
-  /** The time of the last run that this process has opened. */
+  /** Returns the current log time according to the last run that this process has opened. */
   public synchronized long timeOfRun() {
     return offset + source.elapsed();
   }
@@ -116,7 +125,10 @@ public final class LogClock {
     return Math.max(0, Math.max(time() - time, byDay));
   }
 
-  /** For tests of applications: so many ms have passed at once, as the next stamp will say. */
+  /**
+   * Advances the log time by {@code ms}, for tests of applications. The next batch carries the new
+   * time.
+   */
   public synchronized void leap(long ms) {
     least = time() + ms;
     offset += ms;

@@ -6,11 +6,11 @@ import synod.paxos.Batch;
 import synod.paxos.Run;
 
 /**
- * The time of the log after a slot. It is a part of the replicated state, and keys end by it.
+ * The time of the log after a slot. It is a part of the replicated state, and keys expire by it.
  *
  * <p>Each leader stamps by its own monotonic clock, and Multi-Paxos can choose a batch after slots
  * that its stamper never saw. The time of such a <em>stray</em> batch may be far ahead. So only an
- * unbroken {@link Run} advances the time, and no key ends early ({@code Time.tla}):
+ * unbroken {@link Run} advances the time, and no key expires early ({@code Time.tla}):
  *
  * <ol>
  *   <li>A gap or a stray adds no time.
@@ -19,7 +19,7 @@ import synod.paxos.Run;
  *   <li>Any other batch that counts directly follows one of its own run, and adds the time since
  *       that stamp.
  *   <li>So the steps after slot i measure disjoint intervals, all after i was stamped.
- *   <li>A key of slot i ends only when these steps exceed its time to live.
+ *   <li>A key of slot i expires only when these steps exceed its time to live.
  * </ol>
  *
  * @param time ms that have passed since the log began; it never falls
@@ -52,8 +52,8 @@ public record LogTime(long time, long timeOfDay, Ballot keeper) {
   }
 
   /**
-   * The next opening may count the downtime since this time of day. That must not include time
-   * before the commands of the stray were sent.
+   * Returns the log's time of day after a stray batch. The next run may count downtime from there,
+   * so it must not lie before the stray's commands were sent.
    */
   private long dayAfterStray(Batch stray) {
     return timeOfDay == TimeOfDay.UNKNOWN || stray.timeOfDay() == TimeOfDay.UNKNOWN

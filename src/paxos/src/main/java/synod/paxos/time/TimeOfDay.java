@@ -27,7 +27,7 @@ public final class TimeOfDay {
   /** The voters that have agreed last, or none yet. */
   private List<ReplicaId> voters = List.of();
 
-  /** What they have agreed on, less {@link LogClock.Source#elapsed}. */
+  /** The agreed time of day minus {@link LogClock.Source#elapsed}. */
   private long offset;
 
   private boolean isAgreed;
@@ -39,7 +39,10 @@ public final class TimeOfDay {
     this.source = source;
   }
 
-  /** These voters agree on this time of day, less {@link LogClock.Source#elapsed}. */
+  /**
+   * Records that these voters agree. {@code newOffset} is their time of day minus {@link
+   * LogClock.Source#elapsed}.
+   */
   public synchronized void agreed(long newOffset, List<ReplicaId> by) {
     isCorrected |= !voters.isEmpty() && Math.abs(newOffset - offset) > MARGIN_MS;
     offset = newOffset;
@@ -47,17 +50,22 @@ public final class TimeOfDay {
     isAgreed = true;
   }
 
-  /** These voters do not agree. What other voters agreed on before no longer counts. */
+  /**
+   * Records that these voters disagree. An earlier agreement stays valid only if it had the same
+   * voters.
+   */
   public synchronized void disputed(List<ReplicaId> by) {
     isAgreed &= voters.equals(by);
   }
 
-  /** In ms since 1970, or {@link #UNKNOWN}. */
+  /** Returns the agreed time of day in ms since 1970, or {@link #UNKNOWN}. */
   public synchronized long now() {
     return isAgreed ? offset + source.elapsed() : UNKNOWN;
   }
 
-  /** The log has this time of day now. */
+  /**
+   * Notes the time of day of an applied slot. A clock correction is over once the log reflects it.
+   */
   synchronized void applied(long ofLog) {
     if (isCorrected && Math.abs(now() - ofLog) <= MARGIN_MS) {
       isCorrected = false;

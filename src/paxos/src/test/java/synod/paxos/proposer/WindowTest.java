@@ -22,15 +22,15 @@ class WindowTest {
     assertEquals(4, window.chosen());
     assertEquals(4, window.lastProposed());
     assertEquals(5, window.next());
-    assertTrue(window.hasRoom());
+    assertTrue(window.hasCapacity());
   }
 
   @Test
   void hasRoomForAsManySlotsAsItsSize() {
     propose(2);
-    assertTrue(window.hasRoom());
+    assertTrue(window.hasCapacity());
     propose(1);
-    assertFalse(window.hasRoom());
+    assertFalse(window.hasCapacity());
     assertEquals(3, window.openSlots());
   }
 
@@ -40,11 +40,11 @@ class WindowTest {
     propose(3);
 
     assertFalse(window.choose(6));
-    assertFalse(window.hasRoom());
+    assertFalse(window.hasCapacity());
     assertEquals(4, window.chosen());
 
     assertTrue(window.choose(5));
-    assertTrue(window.hasRoom());
+    assertTrue(window.hasCapacity());
     assertEquals(6, window.chosen());
 
     assertTrue(window.choose(7));

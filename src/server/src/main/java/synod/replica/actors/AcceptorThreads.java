@@ -36,15 +36,16 @@ public final class AcceptorThreads extends Setup {
   private final EventLoopThread loop;
   private final Inbox inbox;
 
-  /** {@code bound}: of the {@link BoundedMailbox}, in bytes. */
+  /** {@code bound} is the capacity of the {@link BoundedMailbox}, in bytes. */
   public AcceptorThreads(EventLoopThread loop, long bound) {
     this.loop = loop;
     this.inbox = new Inbox(bound, loop);
   }
 
   /**
-   * If the answer must wait for earlier writes, the acceptor sends itself a {@link
-   * synod.replica.hosting.ControlMessage.Flush}. The flush runs on its own thread.
+   * Returns whether the acceptor can handle this message without the disk. If the answer must wait
+   * for earlier writes, the acceptor sends itself a {@link
+   * synod.replica.hosting.ControlMessage.Flush}. The flush runs on the acceptor's thread.
    */
   private static boolean needsNoDisk(@Nullable Envelope next) {
     return next != null
@@ -72,7 +73,7 @@ public final class AcceptorThreads extends Setup {
     }
   }
 
-  /** {@code mailbox-type} in the configuration. */
+  /** The acceptor's mailbox, which Akka's configuration names as {@code mailbox-type}. */
   public static final class Mailbox implements MailboxType, ProducesMessageQueue<Inbox> {
     private final Inbox inbox;
 
@@ -87,7 +88,7 @@ public final class AcceptorThreads extends Setup {
     }
   }
 
-  /** {@code executor} in the configuration. */
+  /** The acceptor's executor, which Akka's configuration names as {@code executor}. */
   public static final class Executors extends ExecutorServiceConfigurator {
     private final AcceptorThreads threads;
 

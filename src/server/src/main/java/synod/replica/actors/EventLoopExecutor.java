@@ -44,7 +44,7 @@ public final class EventLoopExecutor extends ExecutorServiceConfigurator {
     return () -> new SharedExecutor(loop);
   }
 
-  /** An executor of which a shutdown leaves the loop running. */
+  /** An executor whose shutdown leaves the event loop running. */
   private static final class SharedExecutor extends AbstractExecutorService {
     private final Executor loop;
     private volatile boolean stopped;

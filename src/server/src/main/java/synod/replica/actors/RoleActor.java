@@ -17,7 +17,10 @@ import synod.replica.hosting.Mailbox;
 public final class RoleActor {
   private RoleActor() {}
 
-  /** Restarts the role after an exception, within a limit, but never after one of the store. */
+  /**
+   * Returns the actor's behavior. Supervision restarts the role after an exception, within a limit,
+   * but stops the actor after a storage failure.
+   */
   public static <M extends Message> Behavior<RoleInput<M>> supervised(
       HostedRole<M> role, Settings.Supervision limit) {
     Behavior<RoleInput<M>> stopsOnStoreFailure =

@@ -6,8 +6,8 @@
  *
  * <ul>
  *   <li>Messages in the mailboxes of roles and gateway ({@code BoundedMailbox}). Bound: 16 MiB each
- *       ({@code links.max-mailbox}). At the bound: messages from peers, and those that the own log
- *       holds, are dropped.
+ *       ({@code links.max-mailbox}). At the bound: messages from peers, and those that the local
+ *       log holds, are dropped.
  * </ul>
  */
 @NullMarked

@@ -12,8 +12,8 @@ import synod.paxos.ReplicaId;
 import synod.store.tables.StateSummary;
 
 /**
- * What an operator can make a replica do. The {@link Diagnostics} tell whether a request is sound.
- * Callbacks may run on any thread, unless their method names one.
+ * The operations that an operator can request. Callers validate a request with the {@link
+ * Diagnostics}. Callbacks may run on any thread, unless their method names one.
  */
 public interface Administration extends Diagnostics {
   /**
@@ -43,7 +43,7 @@ public interface Administration extends Diagnostics {
    */
   void backup(Path to, Consumer<CopyResult> then);
 
-  /** Makes backups that a client reads; empty if nothing is on a disk. */
+  /** Returns the source of backups that a client downloads; empty if the replica has no disk. */
   Optional<BackupSource> backupSource();
 
   /** The result of {@link #snapshot} and {@link #backup}. */
@@ -51,13 +51,13 @@ public interface Administration extends Diagnostics {
     /** The copy is durable, and holds this state. */
     record Done(StateSummary state) implements CopyResult {}
 
-    /** There is no copy. */
+    /** No snapshot or backup was made, for the given reason. */
     record Refused(String why) implements CopyResult {}
   }
 
   /**
-   * Ends the replica. Its next start sets its state aside, and it learns that of the others. {@code
-   * then} runs just before the end.
+   * Ends the replica for a repair. Its next start moves the local state aside, and copies the state
+   * of a peer. {@code then} runs just before the end.
    */
   void repair(Runnable then);
 

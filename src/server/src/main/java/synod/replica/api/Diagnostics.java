@@ -37,20 +37,20 @@ public interface Diagnostics {
   /** Where clients are told to find a member. */
   Epoch.Announced announced(Epoch.Member member);
 
-  /** Replicas that are no members and ask this one for the log. */
+  /** Replicas that are not members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers();
 
   /** The leader, if one is known. */
   Optional<ReplicaId> leader();
 
-  /** Runs the follower after each change of {@link #leader}. It must be fast. */
-  Subscription followLeader(Runnable follower);
+  /** Calls the listener after each change of {@link #leader}. The listener must be fast. */
+  Subscription followLeader(Runnable listener);
 
-  /** Only the event loop may ask. */
+  /** Returns whether this replica is cut off from the others. Only the event loop may call it. */
   Contact contact();
 
-  /** The event loop runs the follower when the {@link Contact} has changed. */
-  Subscription followCuts(Runnable follower);
+  /** Calls the listener on the event loop whenever the {@link Contact} changes. */
+  Subscription followCuts(Runnable listener);
 
   /** Ends each pending command and read as its timeout would. None of them is sent again. */
   void giveUpPending();
@@ -63,7 +63,7 @@ public interface Diagnostics {
   Status status();
 
   /**
-   * What leases do at this replica. {@link Epoch#leases} tells whether they are on.
+   * The lease statistics of this replica. {@link Epoch#leases} tells whether they are on.
    *
    * @param remainingMs for how long it may still read under its lease; 0 without one
    * @param reads how often a lease has spared it a confirmation since its start
@@ -75,13 +75,16 @@ public interface Diagnostics {
   /** The id of this history of the store; 0 until the replica knows it. */
   long clusterId();
 
-  /** The members whose limit of memory holds for all; empty if no other has a higher one. */
+  /**
+   * Returns the members with the lowest memory limit, which binds the cluster; empty if all are
+   * equal.
+   */
   List<ReplicaId> minMemory();
 
   /** The free disk, and the ages of snapshots, backups and certificates. */
   Upkeep upkeep();
 
-  /** Empty if the replica has no backup directory. */
+  /** Returns the progress of continuous backups; empty if the replica has no backup directory. */
   Optional<BackupState> backupState();
 
   /** The recent history of slots, elections and crashes in this process. */
@@ -96,7 +99,10 @@ public interface Diagnostics {
    */
   Subscription trace(Consumer<Entry> listener);
 
-  /** Has the meter measure the commands that this replica applies. There is one at a time. */
+  /**
+   * Sets the meter that measures the commands that this replica applies. It replaces any earlier
+   * one.
+   */
   void measureWith(KvStateMachine.Meter meter);
 
   /** At most {@code count} applied slots, beginning with {@code from}. */

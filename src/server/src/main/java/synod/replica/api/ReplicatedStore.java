@@ -16,7 +16,7 @@ import synod.store.log.Outcome;
 
 /**
  * Reads and writes the data through one replica. Commands of clients need nothing else. The server
- * calls it on the event loop, and callbacks and followers run there.
+ * calls it on the event loop, and callbacks and listeners run there.
  */
 public interface ReplicatedStore {
   ReplicaId self();
@@ -32,7 +32,7 @@ public interface ReplicatedStore {
     write(command, PiggybackedReads.NONE, then);
   }
 
-  /** The same for a command that passes reads of its connection. */
+  /** Replicates a command on which earlier reads of its connection are piggybacked. */
   void write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then);
 
   /**
@@ -42,13 +42,16 @@ public interface ReplicatedStore {
    */
   void read(Consumer<Outcome> then);
 
-  /** The same by a slot that is stamped after this call, for a read that has met a due key. */
+  /**
+   * Confirms a read by a slot that is timestamped after this call. A read needs that if it has
+   * touched a key that is due to expire.
+   */
   void readAfterSlot(Consumer<Outcome> then);
 
   /**
-   * One after the other, if the read needs both.
+   * Confirms a read, and then also waits for a new slot if the read needs one.
    *
-   * @param needsSlot gets the time of the confirmation, and must be quick
+   * @param needsSlot decides that from the time of the confirmation, and must be fast
    */
   default void read(LongPredicate needsSlot, Consumer<Outcome> then) {
     read(
@@ -81,8 +84,8 @@ public interface ReplicatedStore {
   /** Which commands may add data, by the memory and the disk space of this replica. */
   Command.SpacePressure room();
 
-  /** Passes the events of every applied slot to the follower until the subscription is closed. */
-  Subscription followStore(KvStateMachine.ApplyListener follower);
+  /** Passes the events of every applied slot to the listener until the subscription is closed. */
+  Subscription followStore(KvStateMachine.ApplyListener listener);
 
   /** The last changes of keys. */
   ChangeHistory changes();

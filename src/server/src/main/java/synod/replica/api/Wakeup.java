@@ -7,26 +7,33 @@ import java.util.function.LongSupplier;
 import synod.diagnostics.Subscription;
 
 /**
- * The first ticks after a pause of the event loop. Clients may have given up during the pause, and
- * written newer values elsewhere. So writes wait until the server has read its sockets, and knows
- * which clients have left. Only the event loop uses it, and times are those of its clock.
+ * Tracks the wake-up period: the first ticks after the event loop was paused. Clients may have
+ * given up during the pause, and written newer values elsewhere. So writes wait until the server
+ * has read its sockets, and knows which clients have left. Only the event loop uses it, and times
+ * are those of its clock.
  *
- * <p>Work is no pause, however long it delays the next tick. A long slot {@linkplain #works
- * reports} its progress, and other work shows in the processor time of the loop.
+ * <p>A busy loop does not count as paused, however long it delays the next tick. A long slot
+ * {@linkplain #works reports} its progress, and other work shows in the processor time of the loop.
  */
 public final class Wakeup {
-  /** The loop reads its sockets between two ticks, and accepts a socket before it reads it. */
+  /**
+   * The wake-up lasts this many ticks. The loop polls its sockets between ticks, and needs one poll
+   * to accept a connection and another to read it.
+   */
   private static final int QUIET_TICKS = 3;
 
   /** Neither clients nor further pauses can delay the writes beyond this. */
   private static final int MAX_TICKS = 10;
 
-  /** A loop that gets less than this part of a processor stands still. */
+  /**
+   * The loop counts as paused if its processor time is below the elapsed time divided by this
+   * number.
+   */
   private static final int MIN_SHARE_DIVISOR = 10;
 
   private final long minPauseNanos;
   private final LongSupplier cpuNanos;
-  private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private boolean hasTicked;
   private long tickedAt;
   private long ranAt;
@@ -36,14 +43,18 @@ public final class Wakeup {
   private int ticksLeft;
 
   /**
-   * {@code minPause}: a shorter gap is no pause. {@code cpuNanos}: the processor time of the loop.
+   * Only a gap above {@code minPause} counts as a pause. {@code cpuNanos} reads the loop's
+   * processor time.
    */
   public Wakeup(Duration minPause, LongSupplier cpuNanos) {
     this.cpuNanos = cpuNanos;
     this.minPauseNanos = minPause.toNanos();
   }
 
-  /** Also true before the first tick after a pause, since the loop may serve sockets first. */
+  /**
+   * Returns whether the wake-up is in progress. That is also true before the first tick after a
+   * pause, since the loop may serve sockets first.
+   */
   public boolean isInProgress(long now) {
     return ticksLeft > 0 || followsPause(now);
   }
@@ -57,27 +68,33 @@ public final class Wakeup {
     return gap > minPauseNanos && cpuNanos.getAsLong() - cpuNanosThen < gap / MIN_SHARE_DIVISOR;
   }
 
-  /** The loop runs, although it cannot tick. A pause before this moment still counts. */
+  /**
+   * Records that the loop is running, although it is too busy to tick. An earlier pause still
+   * counts.
+   */
   public void works(long now) {
     hasPaused = followsPause(now);
     ranAt = now;
     cpuNanosThen = cpuNanos.getAsLong();
   }
 
-  /** Input that may stem from the pause was read at this time, and more may follow. */
+  /**
+   * Extends the wake-up, because input from the pause may have been read at this time and more may
+   * follow.
+   */
   public void extend(long readAt) {
     if (ticksLeft > 0 && readAt - tickedAt >= 0) {
       ticksLeft = QUIET_TICKS;
     }
   }
 
-  /** The follower runs at the first and at the last tick of each wake-up. */
-  public Subscription follow(Runnable follower) {
-    followers.add(follower);
-    return () -> followers.remove(follower);
+  /** Calls the listener at the first and the last tick of each wake-up. */
+  public Subscription follow(Runnable listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
   }
 
-  /** Precedes each tick of the roles. */
+  /** Advances the wake-up. It must be called before each tick of the roles. */
   public void tick(long now) {
     boolean wasInProgress = ticksLeft > 0;
     ticks = wasInProgress ? ticks + 1 : 0;
@@ -88,7 +105,7 @@ public final class Wakeup {
     hasTicked = true;
     tickedAt = now;
     if (wasInProgress != isInProgress(now)) {
-      followers.forEach(Runnable::run);
+      listeners.forEach(Runnable::run);
     }
   }
 }

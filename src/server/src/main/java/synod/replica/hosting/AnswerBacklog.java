@@ -11,7 +11,7 @@ import synod.store.log.AnswerCodec;
 import synod.store.log.SessionId;
 
 /**
- * Bounds the large answers on their way from the learner to the gateway. A learner that catches up
+ * Bounds the large answers in transit from the learner to the gateway. A learner that catches up
  * applies thousands of slots in one step, and a command of 20 bytes can have an answer of
  * megabytes.
  */
@@ -47,7 +47,7 @@ public final class AnswerBacklog {
     return result;
   }
 
-  /** The gateway has these results. */
+  /** Releases the memory that was counted for these results, which the gateway has now received. */
   void taken(List<CommandResult> results) {
     for (int i = 0; i < results.size() && memory.held(Account.RESULTS) > 0; i++) {
       int size = results.get(i).answer().size();
@@ -57,7 +57,10 @@ public final class AnswerBacklog {
     }
   }
 
-  /** Forgets what is counted now and then: results are lost if their learner crashes. */
+  /**
+   * Resets the count on each tick. Otherwise results that are lost in a crash of the learner would
+   * stay counted.
+   */
   void reset() {
     memory.set(Account.RESULTS, 0);
   }

@@ -25,7 +25,10 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
   /** Lets the role check its timeouts. */
   record Tick<M extends Message>() implements ControlMessage<M> {}
 
-  /** A role sends it to itself, after the messages that are already in its mailbox. */
+  /**
+   * Releases the outbox. A role sends this to itself, so that one sync covers all messages already
+   * in its mailbox.
+   */
   record Flush<M extends Message>() implements ControlMessage<M> {}
 
   /** From the disk thread: this many writes of the outbox are durable. */
@@ -35,7 +38,7 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
   record Crash<M extends Message>(String why) implements ControlMessage<M> {}
 
   /**
-   * An envelope while a trace runs.
+   * Wraps an envelope while tracing is on.
    *
    * @param id links the sending of the message to its receipt
    * @param trace records what happens to the message
@@ -48,10 +51,13 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
     Consumer<Outcome> then();
   }
 
-  /** The replica is cut off, and has sent its clients away. */
+  /**
+   * Makes the gateway end its pending requests, because the replica is cut off and has disconnected
+   * its clients.
+   */
   record GiveUp() implements ControlMessage<Message.ToGateway> {}
 
-  /** Requests have gathered. */
+  /** Tells the gateway that client requests are waiting in {@code gathered}. */
   record Requests(GatheredRequests gathered) implements ControlMessage<Message.ToGateway> {}
 
   record Write(Command command, PiggybackedReads piggybacked, Consumer<Outcome> then)
@@ -61,7 +67,7 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
     }
   }
 
-  /** An operator wants the next epoch. It does not come if one of {@code needed} is silent. */
+  /** Requests a membership change. It is refused if a replica in {@code needed} does not answer. */
   record ChangeMembers(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then)
       implements ControlMessage<Message.ToGateway> {}
 

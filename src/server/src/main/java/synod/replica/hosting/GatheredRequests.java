@@ -7,9 +7,9 @@ import synod.gateway.Gateway;
 import synod.replica.hosting.ControlMessage.ClientRequest;
 
 /**
- * The requests of clients on their way to the gateway. All that arrive before the gateway's next
- * step travel in one message, in their order: a message costs more than the gateway spends on a
- * request. Thread-safe.
+ * The requests of clients in transit to the gateway. All that arrive before the gateway's next step
+ * travel in one message, in their order: a message costs more than the gateway spends on a request.
+ * Thread-safe.
  */
 public final class GatheredRequests {
   private final Consumer<ControlMessage.Requests> gateway;

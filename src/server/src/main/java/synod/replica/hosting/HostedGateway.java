@@ -66,7 +66,7 @@ public final class HostedGateway implements Hosted<Message.ToGateway> {
     outbox.release();
   }
 
-  /** No further input comes. Each pending request gets an outcome. */
+  /** Stops the gateway, and gives each pending request an outcome. No input may follow. */
   public void stop() {
     gateway.stop();
     arrived.forEachRemaining(GatheredRequests::refuse);

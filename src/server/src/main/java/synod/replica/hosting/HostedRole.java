@@ -95,7 +95,7 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     shared.owner().events().accept(event);
   }
 
-  /** The role between two crashes. */
+  /** One instance of the role with its outbox. A crash or a membership change replaces it. */
   private final class Incarnation {
     private final Role<M> role;
     private final Outbox outbox;
@@ -133,8 +133,8 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
       Message message = envelope.message();
       if (messages.isInstance(message) && filter.admits(envelope)) {
         if (Message.isOfRing(message)) {
-          // Akka does not wake the IdleTicker. From an old tick, the next hop would time out at
-          // once.
+          // A message from Akka remoting does not wake the IdleTicker. Update the role's time
+          // first, or the next hop would time out at once.
           role.tick(now(), outbox);
         }
         role.receive(envelope, outbox);
@@ -164,7 +164,10 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
       }
     }
 
-    /** The disk listener hears no end if the disk fails. */
+    /**
+     * Syncs on this thread, and then sends. If the sync fails, the disk listener is not told that
+     * it ended.
+     */
     private void syncAndRelease() {
       observers.disk().begins(name);
       if (outbox.needsSync()) {
@@ -178,7 +181,7 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
 
     private void syncInBackground() {
       long began = observers.clock().now();
-      outbox.syncBehind(
+      outbox.syncInBackground(
           writes -> {
             reportSync(began);
             self.tell(new ControlMessage.Synced<>(outbox, writes));

@@ -2,7 +2,7 @@ package synod.replica.hosting;
 
 import synod.paxos.Message;
 
-/** All that a replica needs a host for. */
+/** The four roles and the gateway of a replica, ready to be run by actors or by the event loop. */
 public record HostedRoles(
     HostedRole<Message.ToProposer> proposer,
     HostedRole<Message.ToAcceptor> acceptor,

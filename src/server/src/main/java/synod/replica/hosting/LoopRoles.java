@@ -34,7 +34,10 @@ public final class LoopRoles {
     return roles;
   }
 
-  /** Each pending or later request gets an outcome. Only a task of the loop may call it. */
+  /**
+   * Stops the roles. Each pending or later request gets an outcome. Only a task of the loop may
+   * call it.
+   */
   public void stop() {
     hasStopped = true;
     gateway.stop();

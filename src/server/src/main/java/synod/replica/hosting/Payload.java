@@ -11,7 +11,7 @@ public final class Payload {
 
   private Payload() {}
 
-  /** In bytes. */
+  /** Returns the size of the client data in the message, in bytes. */
   public static long of(Message message) {
     if (message instanceof Message.Accept accept) {
       return accept.batch().size();

@@ -9,7 +9,7 @@ import synod.transport.Clock;
 /**
  * What the roles of one replica share.
  *
- * @param clock in ms; never falls
+ * @param clock a monotonic clock, in ms
  */
 public record RoleContext(
     Outbox.Owner owner, Filter filter, LongSupplier clock, Observers observers) {
@@ -23,6 +23,6 @@ public record RoleContext(
     boolean ignores(Envelope<?> envelope);
   }
 
-  /** Hear what the roles do. {@code clock} measures the syncs. */
+  /** The listeners for the roles' syncs and messages. {@code clock} times the syncs. */
   public record Observers(Events.DiskListener disk, TraceRecorder trace, Clock clock) {}
 }

@@ -13,7 +13,7 @@ public record Roles(
     Mailbox<Message.ToElector> elector,
     Mailbox<Message.ToGateway> gateway) {
 
-  /** Those of a replica that has not started: they drop all inputs. */
+  /** The mailboxes of a replica that has not started. They drop all inputs. */
   public static final Roles NONE =
       new Roles(input -> {}, input -> {}, input -> {}, input -> {}, input -> {});
 

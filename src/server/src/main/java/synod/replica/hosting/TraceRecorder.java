@@ -20,13 +20,13 @@ import synod.paxos.RoleInput;
 import synod.transport.Clock;
 
 /**
- * Records the trace of one replica for its followers. Without followers, a message costs one
+ * Records the trace of one replica for its listeners. Without listeners, a message costs one
  * branch. Any thread may call it.
  *
  * <ol>
  *   <li>The number of an entry is never used twice, not even by the next process on the same disk:
  *       its upper bits hold the incarnation.
- *   <li>Followers receive the entries in the order of their numbers.
+ *   <li>Listeners receive the entries in the order of their numbers.
  *   <li>Both ends know the identity of a message, although the message does not carry it. On a TCP
  *       connection it is the name of the connection and the position there, since TCP keeps the
  *       order. Within a replica it is a counter. For the messages of an election, which are sent
@@ -43,7 +43,7 @@ public final class TraceRecorder {
   private final ReplicaId self;
   private final Clock clock;
   private final long incarnation;
-  private final List<Consumer<Entry>> followers = new CopyOnWriteArrayList<>();
+  private final List<Consumer<Entry>> listeners = new CopyOnWriteArrayList<>();
   private volatile boolean isOn;
   private long entries;
   private long messages;
@@ -54,15 +54,15 @@ public final class TraceRecorder {
     this.incarnation = incarnation;
   }
 
-  public Subscription follow(Consumer<Entry> follower) {
-    change(() -> followers.add(follower));
-    return () -> change(() -> followers.remove(follower));
+  public Subscription follow(Consumer<Entry> listener) {
+    change(() -> listeners.add(listener));
+    return () -> change(() -> listeners.remove(listener));
   }
 
-  private void change(Runnable ofFollowers) {
-    synchronized (followers) {
-      ofFollowers.run();
-      isOn = !followers.isEmpty();
+  private void change(Runnable ofListeners) {
+    synchronized (listeners) {
+      ofListeners.run();
+      isOn = !listeners.isEmpty();
     }
   }
 
@@ -135,7 +135,10 @@ public final class TraceRecorder {
     }
   }
 
-  /** Records that a role takes a message of Akka. Ignores all others, which precede the trace. */
+  /**
+   * Records that a role receives a message by Akka remoting. Other untraced messages were sent
+   * before the trace began, and are ignored.
+   */
   public void receivedByAkka(Envelope<?> envelope) {
     if (isOn && !envelope.from().equals(self) && Message.isOfRing(envelope.message())) {
       received(inElection(envelope), envelope);
@@ -195,6 +198,6 @@ public final class TraceRecorder {
     long number = (incarnation << INCARNATION_SHIFT) + entries;
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, clock.timeOfDay());
     Entry entry = new Entry(self.number(), number, micros, fact);
-    followers.forEach(follower -> follower.accept(entry));
+    listeners.forEach(listener -> listener.accept(entry));
   }
 }

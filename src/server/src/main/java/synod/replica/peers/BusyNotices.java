@@ -5,9 +5,9 @@ import synod.store.KvStateMachine;
 
 /**
  * Decides when a replica says that it is busy: when the state machine expects a long slot, and
- * whenever a slot has worked for {@link #INTERVAL_MS}. Steps alone would not do. Code that is not
- * compiled yet takes fifty times as long for them on a busy machine, and the peers wait only {@link
- * LongSlots#TIMEOUT_MS} after each notice.
+ * whenever a slot has worked for {@link #INTERVAL_MS}. Counting script steps would not be enough.
+ * Code that is not compiled yet takes fifty times as long for them on a busy machine, and the peers
+ * wait only {@link LongSlots#TIMEOUT_MS} after each notice.
  */
 public final class BusyNotices implements KvStateMachine.ApplyListener {
   static final long INTERVAL_MS = 100;

@@ -12,8 +12,8 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 
 /**
- * Finds out that a replica is cut off while the others may serve. Only the event loop uses it, and
- * safety never depends on it. A replica is not cut off
+ * Detects that this replica is partitioned from others that may still be serving. Only the event
+ * loop uses it, and safety never depends on it. A replica is not cut off
  *
  * <ol>
  *   <li>while it reaches the leader, or leads and reaches a quorum;
@@ -23,10 +23,16 @@ import synod.paxos.ReplicaId;
  * </ol>
  */
 public final class Isolation {
-  /** In suspect timeouts. A silent leader is suspected after two at most. */
+  /**
+   * After this many suspect timeouts with an unreachable leader, the replica is cut off. A dead
+   * leader is suspected after two at most.
+   */
   private static final int TIMEOUT_WITH_LEADER = 3;
 
-  /** A longer gap between two checks is a pause of this process, and counts as this part. */
+  /**
+   * A gap between checks counts for at most the suspect timeout divided by this number. A longer
+   * gap means that this process was paused.
+   */
   private static final int MIN_CHECKS = 4;
 
   private final ReplicaId self;
@@ -47,7 +53,10 @@ public final class Isolation {
 
     Optional<ReplicaId> leader();
 
-    /** Whether it has answered lately, or has a known reason not to. True of the own replica. */
+    /**
+     * Returns whether the replica has answered recently, or is known to be busy. It is true for
+     * this replica.
+     */
     boolean reaches(ReplicaId replica);
 
     /** Whether its machine has said that its process has ended. */
@@ -60,7 +69,7 @@ public final class Isolation {
     this.suspectMs = suspect.toMillis();
   }
 
-  /** Runs with each tick. {@code now}: in ms; never falls. */
+  /** Updates the timers on each tick. {@code now} is a monotonic time in ms. */
   public void check(long now) {
     long passed = Math.min(now - checkedAt.orElse(now), suspectMs / MIN_CHECKS);
     checkedAt = OptionalLong.of(now);
@@ -80,13 +89,19 @@ public final class Isolation {
     }
   }
 
-  /** An operator has healed a link. The others get the whole time again to answer. */
+  /**
+   * Restarts the timeouts after an operator has healed a link, so that the peers have time to
+   * answer.
+   */
   public void restart() {
     inDoubtMs = 0;
     withLeaderOutOfReachMs = 0;
   }
 
-  /** A leader in reach ends a cut at once, also between two checks. */
+  /**
+   * Returns the current connectivity. A reachable leader ends a partition at once, even between
+   * checks.
+   */
   public Contact contact() {
     if (isServed()) {
       return Contact.IN_TOUCH;

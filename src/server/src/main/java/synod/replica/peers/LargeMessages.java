@@ -17,10 +17,10 @@ import synod.replica.hosting.Payload;
  * Safe for use by several threads.
  */
 public final class LargeMessages {
-  /** A sent message is remembered for so many times its {@link #timeoutMs}. */
+  /** A sent message is remembered for this many times its {@link #timeoutMs}. */
   private static final int REMEMBERED = 8;
 
-  /** A submit begins with the id of its command. */
+  /** This many leading bytes identify a submit, because they hold the id of its first command. */
   private static final int ID_BYTES = 16;
 
   private final Map<List<Object>, Sent> sent = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class LargeMessages {
     return last == null ? Verdict.FIRST : Verdict.REPEAT;
   }
 
-  /** Tells a message from others of its kind, and keeps none of its commands. */
+  /** Returns a key that identifies the message within its type, without retaining its payload. */
   private static Object identity(Message message) {
     if (message instanceof Message.Accept accept) {
       return List.of(accept.ballot(), accept.slot(), accept.requestsVote());

@@ -12,18 +12,24 @@ import synod.paxos.proposer.BusyReplicas;
  * and again, and is busy until another message arrives. Safe for use by several threads.
  */
 public final class LongSlots implements BusyReplicas {
-  /** No elector sends a ping with this time. Only replicas at level 8 know it. */
+  /**
+   * The busy notice: a ping with a time that no elector sends. Replicas understand it from level 8
+   * on.
+   */
   public static final Message.Ping NOTICE = new Message.Ping(Long.MIN_VALUE + 8);
 
-  /** A peer that is silent for longer after its notice may have lost its machine. */
+  /** A notice expires after this time, because the peer's machine may have failed. */
   static final long TIMEOUT_MS = 20_000;
 
-  /** After its own slot, a replica needs this time to hear the others again. */
+  /**
+   * After applying a long slot, a replica tolerates silence for this time, until it hears its peers
+   * again.
+   */
   static final long RECOVERY_MS = 500;
 
   /**
-   * A longer pause between two questions counts as so long. Otherwise the garbage collection after
-   * a long slot could use up the recovery before the elector has asked.
+   * A gap between two queries uses up at most this much of the recovery time. Otherwise a garbage
+   * collection after a long slot could consume all of it before the elector checks.
    */
   static final long LONGEST_PAUSE_MS = 100;
 
@@ -39,12 +45,15 @@ public final class LongSlots implements BusyReplicas {
     this.clock = clock;
   }
 
-  /** This replica is in a long slot. It has ended when a role asks the next time. */
+  /** Records that this replica is applying a long slot. The next query of a role marks its end. */
   public void begin() {
     hasBegun = true;
   }
 
-  /** A large message is on its way. No other slot is chosen meanwhile, so nobody is heard. */
+  /**
+   * Starts a grace period for a large message in flight. No other slot is chosen meanwhile, so
+   * silence is expected.
+   */
   public void transfers(long timeoutMs) {
     if (timeoutMs > 0) {
       transfersUntil = Math.max(transfersUntil, clock.getAsLong() + timeoutMs);

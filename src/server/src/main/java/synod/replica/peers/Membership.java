@@ -18,8 +18,8 @@ import synod.replica.platform.Links;
 import synod.replica.platform.ReplicaStorage;
 
 /**
- * The members of the cluster as this replica knows them. The log says who they are. Only as long as
- * no operator has changed them, the configuration does.
+ * The members of the cluster as this replica knows them. The configuration defines them until the
+ * first membership change, and the log from then on.
  *
  * <p>A replica enters an epoch in this order: its links know the new members, then its roles are
  * built again, and then they get a message that came too early. The links to former members stay
@@ -34,12 +34,18 @@ public final class Membership {
   private volatile Settings settings;
   private volatile boolean leadsNext;
 
-  /** Whether a cluster has called this replica, which was not started to join one. */
+  /**
+   * Whether this replica became a newcomer because an existing cluster contacted it, and not by
+   * configuration.
+   */
   private volatile boolean wasCalled;
 
   private volatile Links links = Links.NONE;
 
-  /** {@code configured}: the configuration file. */
+  /**
+   * Takes the members from the stored state, or else from the configuration file, {@code
+   * configured}.
+   */
   public Membership(ReplicaId self, Settings configured, ReplicaStorage storage) {
     this.self = self;
     this.configured = configured;
@@ -54,7 +60,10 @@ public final class Membership {
     tellLeases(false, epoch);
   }
 
-  /** The membership in the log overrides the configuration file, except for the listen address. */
+  /**
+   * Logs where the configuration differs from the epoch. The membership in the log overrides the
+   * configuration file, except for the listen address.
+   */
   private void tellDifferences(Epoch epoch) {
     Optional<Epoch.Address> known = epoch.member(self).map(Epoch.Member::address);
     if (known.isEmpty()) {
@@ -98,14 +107,15 @@ public final class Membership {
     }
   }
 
-  /** The configuration file alone. */
+  /** Returns the settings as the configuration file has them, without later membership changes. */
   public Settings configured() {
     return configured;
   }
 
   /**
-   * A replica that joins knows whom to ask, and is no member before the log says so. One that the
-   * members have called is one until the log says otherwise, and its clients wait meanwhile.
+   * Returns whether this replica is a member. One that was started to join is not, until the log
+   * adds it. One that an existing cluster has contacted counts as a member until the log says
+   * otherwise, and its clients wait meanwhile.
    */
   public boolean isMember() {
     return epoch().isUnknown() ? wasCalled : gate.hasMember(self);
@@ -115,7 +125,7 @@ public final class Membership {
     links = peers;
   }
 
-  /** The other replicas of the configuration file that are no members of this epoch. */
+  /** The other replicas of the configuration file that are not members of this epoch. */
   public List<ReplicaId> configuredBeside(Epoch epoch) {
     return configured.members().replicas().stream()
         .filter(id -> !id.equals(self) && epoch.member(id).isEmpty())
@@ -132,7 +142,7 @@ public final class Membership {
     links.askAt(addresses);
   }
 
-  /** The former members have had time to hear of the change. */
+  /** Drops the links to former members, once they have had time to learn of the change. */
   public void forgetFormerMembers() {
     links.setMembers(settings.replicas());
   }
@@ -145,12 +155,14 @@ public final class Membership {
     return gate.epoch();
   }
 
-  /** The configuration, with the present members in the place of the configured ones. */
+  /** The configuration, with the current members in the place of the configured ones. */
   public Settings settings() {
     return settings;
   }
 
-  /** Where the others find this replica: its own configuration says so, whatever the log does. */
+  /**
+   * Returns this replica's address for peers. Its own configuration takes precedence over the log.
+   */
   public Epoch.Address address() {
     return configured
         .firstEpoch()
@@ -166,7 +178,7 @@ public final class Membership {
   }
 
   /**
-   * The log has led to the next epoch.
+   * Enters the epoch that the applied log has reached.
    *
    * @param leader the ballot of the last leader that was heard here
    * @param rebuild builds the roles again
@@ -188,14 +200,17 @@ public final class Membership {
     early.ifPresent(deliver);
   }
 
-  /** The first epoch is over, and this replica has none of its slots. */
+  /**
+   * Makes this replica a newcomer, because the cluster has left the first epoch and this replica
+   * has none of its slots.
+   */
   void becomeNewcomer() {
     Epoch first = epoch();
     wasCalled = true;
     gate.enter(Epoch.unknown(first.members(), first.quorums()));
   }
 
-  /** All members, and the former ones that are none any more. */
+  /** Returns the current members, followed by those that have just been removed. */
   private static List<Settings.Member> union(
       List<Settings.Member> members, List<Settings.Member> former) {
     List<Settings.Member> all = new ArrayList<>(members);

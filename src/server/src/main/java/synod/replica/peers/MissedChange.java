@@ -18,7 +18,7 @@ import synod.storage.OtherMembersException;
 public final class MissedChange {
   private static final Logger LOG = LoggerFactory.getLogger(MissedChange.class);
 
-  /** Long enough for replicas that were started at the same time. */
+  /** How long to wait for the peers. It allows for replicas that were started at the same time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration POLL = Duration.ofMillis(20);

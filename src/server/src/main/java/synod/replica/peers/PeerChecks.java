@@ -48,7 +48,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   private final ClockRates rates = new ClockRates();
   private volatile Runnable rebuildRoles = () -> {};
 
-  /** What the log has said last. Only {@link #report} uses these three. */
+  /** The findings that were logged last. Only {@link #report} uses this field and the next two. */
   private Map<ReplicaId, String> toldRefusals = Map.of();
 
   private List<ReplicaId> toldDiffering = List.of();
@@ -99,7 +99,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   public Optional<Envelope<?>> hear(Envelope<?> envelope, Network replies) {
     long now = clock.nowMs();
     if (!cluster.hear(envelope, now)) {
-      if (cluster.showsWrongGuess(envelope)) {
+      if (cluster.showsMistakenBootstrap(envelope)) {
         comparison.stop(new Divergence(1, List.of(envelope.from())));
       }
       cluster.answer(envelope).ifPresent(replies::send);
@@ -125,7 +125,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return storage.clock().source().elapsed();
   }
 
-  /** Whether a role may hear this message of another replica. */
+  /** Whether a role may receive this message of another replica. */
   public boolean admits(Envelope<?> envelope) {
     return cluster.admits(envelope) && comparison.admits(envelope);
   }
@@ -195,7 +195,7 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return comparison.verdict(other, clock.nowMs());
   }
 
-  /** Whether the state here is not that of the cluster, so that no client may see it. */
+  /** Whether the local state is not that of the cluster, so that no client may see it. */
   public boolean isDiverged() {
     return comparison.divergence().isPresent();
   }
@@ -210,12 +210,15 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return ClockRateText.of(rates.apart(elapsed()));
   }
 
-  /** Only the histories of two clusters differ in the first slot. */
-  private static boolean isWrongGuess(Divergence divergence) {
+  /**
+   * Returns whether this replica has bootstrapped a second cluster by mistake. Only different
+   * clusters differ in the first slot.
+   */
+  private static boolean isMistakenBootstrap(Divergence divergence) {
     return divergence.slot() == 1;
   }
 
-  private String describeWrongGuess() {
+  private String describeMistakenBootstrap() {
     return "it has begun a cluster alone on an empty disk, and an older cluster has it as a member,"
         + " so it does not serve: 'repair "
         + self
@@ -223,8 +226,8 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   }
 
   private String describe(Divergence divergence) {
-    if (isWrongGuess(divergence)) {
-      return describeWrongGuess();
+    if (isMistakenBootstrap(divergence)) {
+      return describeMistakenBootstrap();
     }
     return String.format(
         Locale.ROOT,
@@ -239,37 +242,37 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   public Map<ReplicaId, String> refusals() {
     long own = cluster.number();
     Map<ReplicaId, String> refusals = new TreeMap<>();
-    for (ClusterId.Stranger stranger : cluster.strangers(clock.nowMs())) {
-      if (comparison.divergence().filter(PeerChecks::isWrongGuess).isPresent()) {
+    for (ClusterId.ForeignReplica foreign : cluster.foreignReplicas(clock.nowMs())) {
+      if (comparison.divergence().filter(PeerChecks::isMistakenBootstrap).isPresent()) {
         refusals.put(
-            stranger.replica(), "this replica has the wrong data: " + describeWrongGuess());
+            foreign.replica(), "this replica has the wrong data: " + describeMistakenBootstrap());
       } else if (own != 0) {
-        refusals.put(stranger.replica(), ofAnotherCluster(stranger, own));
-      } else if (stranger.last() - stranger.since() >= LEADER_HEARD_MS) {
-        refusals.put(stranger.replica(), withoutLeader(stranger));
+        refusals.put(foreign.replica(), ofAnotherCluster(foreign, own));
+      } else if (foreign.last() - foreign.since() >= LEADER_HEARD_MS) {
+        refusals.put(foreign.replica(), withoutLeader(foreign));
       }
     }
     return refusals;
   }
 
-  private static String ofAnotherCluster(ClusterId.Stranger stranger, long own) {
+  private static String ofAnotherCluster(ClusterId.ForeignReplica foreign, long own) {
     return String.format(
         Locale.ROOT,
         "its data directory is of the cluster %s, this one of %s: stop the replica that has the"
             + " wrong data, move its directory aside, and start it with 'join'",
-        text(stranger.cluster()),
+        text(foreign.cluster()),
         text(own));
   }
 
-  private static String withoutLeader(ClusterId.Stranger stranger) {
+  private static String withoutLeader(ClusterId.ForeignReplica foreign) {
     return String.format(
         Locale.ROOT,
         "it has the data of the cluster %s, which has no leader, and this replica has none. If"
             + " disks were lost, that may be the last copy: start the other members, or see"
             + " 'recover'. If that was a trial: stop replica %s, move its data directory aside, and"
             + " start it again",
-        text(stranger.cluster()),
-        stranger.replica());
+        text(foreign.cluster()),
+        foreign.replica());
   }
 
   /** Logs what has changed since the last call. One thread at a time may call it. */

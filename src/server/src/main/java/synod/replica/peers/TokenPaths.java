@@ -18,24 +18,31 @@ import synod.paxos.ReplicaId;
  * <p>The event loop calls all methods but {@link #isBlocked}.
  */
 public final class TokenPaths {
-  /** No clock shows this time. A pong repeats it. */
+  /**
+   * The probe: a ping with a time that no clock shows. The pong echoes that time, which identifies
+   * it.
+   */
   public static final Message.Ping PROBE = new Message.Ping(Long.MIN_VALUE);
 
-  /** Each message of Akka wakes a dozen threads, so an idle cluster sends few. */
+  /**
+   * The interval between successful probes. It is long, because each Akka message wakes a dozen
+   * threads.
+   */
   private static final long INTERVAL_MS = 5_000;
 
   private static final long RETRY_MS = 1_000;
 
-  /** A connection that has worked is replaced after so many lost probes. */
+  /** A connection that has worked is replaced after this many lost probes. */
   private static final int FIRST_RECONNECT = 4;
 
   /**
-   * The same before the first answer. Both processes may still be loading Akka's streams, which
-   * takes ten seconds on a busy machine, and a new connection would repeat the handshake.
+   * A connection that has never worked is replaced after this many lost probes. Both processes may
+   * still be loading Akka's streams, which takes ten seconds on a busy machine, and a new
+   * connection would repeat the handshake.
    */
   private static final int FIRST_RECONNECT_AT_START = 16;
 
-  /** A path is blocked if the new connection loses so many probes too. */
+  /** A path is blocked if the new connection loses this many probes too. */
   private static final int PROBES_OF_A_HANDSHAKE = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenPaths.class);

@@ -4,9 +4,9 @@
  * classes about each message.
  *
  * <p>A replica answers nothing while it applies a slot. If that takes long, it tells its peers from
- * within the slot, ten times a second ({@code BusyNotices}). So it does in a script that only
- * reads. The peers do not suspect it until another message comes, for at most 20 s after the last
- * notice ({@code LongSlots}). Timeouts for a slot of more than 2 MiB grow with its size.
+ * within the slot, ten times a second ({@code BusyNotices}). It does the same during a long
+ * read-only script. The peers do not suspect it until another message comes, for at most 20 s after
+ * the last notice ({@code LongSlots}). Timeouts for a slot of more than 2 MiB grow with its size.
  */
 @NullMarked
 package synod.replica.peers;

@@ -20,7 +20,10 @@ public interface Disk {
   /** Makes the id durable, in the background. */
   default void storeClusterId(long id) {}
 
-  /** The same for a replica that becomes a newcomer. {@code stored} runs afterwards. */
+  /**
+   * Durably stores the cluster id, and that this replica joins as a newcomer. Then it runs {@code
+   * stored}.
+   */
   default void storeJoined(long id, Runnable stored) {
     stored.run();
   }
@@ -32,7 +35,10 @@ public interface Disk {
 
   default void storeDivergence(Divergence divergence) {}
 
-  /** Has the next process set the whole store aside. {@code stored} runs when that is durable. */
+  /**
+   * Marks the store so that the next process moves it aside. {@code stored} runs when the mark is
+   * durable.
+   */
   default void askForRepair(Runnable stored) {
     stored.run();
   }
@@ -47,7 +53,7 @@ public interface Disk {
     return 0;
   }
 
-  /** Where the replica stores its data, and which large files of others lie there. */
+  /** Describes the data directory, and any large files in it that are not Synod's. */
   default String place() {
     return "";
   }
@@ -55,15 +61,15 @@ public interface Disk {
   /** Releases space if possible. Called again and again while space is short. */
   default void makeRoom() {}
 
-  /** Starts to sync the slots that the replica has only learned. */
+  /** Starts to sync the slots that the replica has learned without accepting them. */
   default void syncLearned() {}
 
-  /** How long such a sync has been running; zero if there is none. */
+  /** Returns how long the current {@link #syncLearned} has been running; zero if none is. */
   default Duration waitsForDisk() {
     return Duration.ZERO;
   }
 
-  /** One line for each long task that is under way, such as a snapshot that is being loaded. */
+  /** One line for each long task that is in progress, such as a snapshot that is being loaded. */
   default List<String> progress() {
     return List.of();
   }

@@ -36,7 +36,7 @@ public final class DiskThread implements Disk {
   /** How long a replica waits for a data directory that was moved away. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The neighbours are counted anew once in so many questions: within seconds. */
+  /** The replicas that share the disk are recounted once in this many calls of {@link #free}. */
   private static final int FREE_PER_COUNT = 50;
 
   private final DataDirectory directory;
@@ -44,7 +44,9 @@ public final class DiskThread implements Disk {
   private final Consumer<String> fatal;
   private final ExecutorService thread;
 
-  /** Only the thread of this class uses these two. */
+  /**
+   * The number of replicas that share the disk. Only the disk thread uses this field and the next.
+   */
   private long sharers = 1;
 
   private int asked;
@@ -83,14 +85,14 @@ public final class DiskThread implements Disk {
               .toList());
     }
 
-    /** The replica itself included. */
+    /** Counts the replicas on this disk, including this one. */
     long count() {
       Optional<Object> disk = disk(own);
       return Math.max(
           1, all.stream().filter(data -> disk.isPresent() && disk(data).equals(disk)).count());
     }
 
-    /** Empty if there is no such directory. */
+    /** Identifies the disk that holds a directory; empty if the directory does not exist. */
     private static Optional<Object> disk(Path data) {
       try {
         return Optional.of(Disks.of(data));
@@ -156,7 +158,10 @@ public final class DiskThread implements Disk {
     return otherMembers;
   }
 
-  /** Only other voters can tell an empty directory of a new cluster from a lost one. */
+  /**
+   * Refuses to start a sole voter on an empty directory without an explicit bootstrap. No other
+   * voter could tell it whether the cluster is new or its disk was lost.
+   */
   private static void requireBootstrap(Settings settings, ReplicaId self) {
     Settings.Store store = settings.store();
     boolean isAlone = settings.members().replicas().equals(List.of(self)) && !store.joins();
@@ -224,7 +229,7 @@ public final class DiskThread implements Disk {
     try {
       task.run();
     } catch (Throwable e) {
-      // An Error as well: the sync that it interrupted is not repeated.
+      // An Error is fatal too, because the sync that it interrupted is never repeated.
       if (!thread.isShutdown()) {
         String why = e instanceof StoreException ? String.valueOf(e.getMessage()) : e.toString();
         fatal.accept("the disk has failed: " + why);

@@ -34,10 +34,10 @@ public interface Hooks {
     return machine;
   }
 
-  /** The replica has taken note of an event. */
+  /** Called after the replica has processed an event. */
   default void happened(Event event) {}
 
-  /** The levels of the log that the process speaks. */
+  /** The levels of the log that the process supports. */
   default Levels levels() {
     return Levels.SPOKEN;
   }

@@ -16,7 +16,7 @@ import synod.paxos.ReplicaId;
  * default methods suit a network that finds a replica by its id. Thread-safe.
  */
 public interface Links {
-  /** Those of a replica that has not started yet, or has no peers. */
+  /** Links that drop all messages, for a replica that has not started yet or has no peers. */
   Links NONE =
       new Links() {
         @Override
@@ -28,16 +28,21 @@ public interface Links {
 
   void send(Envelope<?> envelope);
 
-  /** Sends a message on the path of the ring's token. */
+  /**
+   * Sends a message to a peer's elector by the token's route, which in a server is Akka remoting.
+   */
   void sendToElector(Envelope<Message.ToElector> envelope);
 
   /** Closes the connections on the path of the token. The next messages open new ones. */
   default void reconnectElectors() {}
 
-  /** Sends what waits for these replicas now, although the event loop stays busy. */
+  /**
+   * Sends the messages queued for these replicas now, without waiting for the event loop to become
+   * free.
+   */
   default void flush(List<ReplicaId> replicas) {}
 
-  /** From now on it keeps links to these replicas. */
+  /** Sets the replicas to which links are maintained. */
   default void setMembers(List<Settings.Member> members) {}
 
   /** See {@link synod.gateway.MemberView#announced}. */
@@ -58,12 +63,12 @@ public interface Links {
     return Map.of();
   }
 
-  /** Replicas that are no members and ask this one for the log. */
+  /** Replicas that are not members and ask this one for the log. */
   default Map<ReplicaId, Epoch.Address> guests() {
     return Map.of();
   }
 
-  /** Empty without TLS. */
+  /** Returns when this replica's certificate expires; empty without TLS. */
   default Optional<Instant> certificateEnds() {
     return Optional.empty();
   }

@@ -18,7 +18,7 @@ public record Platform(
     SplittableRandom random,
     Hooks hooks,
     Consumer<String> fatal) {
-  /** With the heap of this JVM. */
+  /** Creates a platform with the maximum heap of this JVM and an unseeded random generator. */
   public Platform(EventLoop loop, ReplicaStorage storage, Hooks hooks, Consumer<String> fatal) {
     this(loop, storage, Runtime.getRuntime().maxMemory(), new SplittableRandom(), hooks, fatal);
   }

@@ -20,7 +20,7 @@ public record ReplicaStorage(
     LogClock clock,
     Disk disk,
     boolean joins) {
-  /** Of a member. */
+  /** Creates the storage of a replica that is already a member. */
   public ReplicaStorage(
       Journal journal, KvStateMachine machine, long incarnation, LogClock clock, Disk disk) {
     this(journal, machine, incarnation, clock, disk, false);

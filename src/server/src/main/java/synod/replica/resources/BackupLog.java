@@ -3,9 +3,12 @@ package synod.replica.resources;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Outages;
 
-/** Tells the log once that the backups work, once that they fail, and once that they work again. */
+/** Logs one line when backups first succeed, when they begin to fail, and when they recover. */
 public final class BackupLog {
-  /** An almost full disk fails and works in turn. */
+  /**
+   * A recovery is logged only after this time without a failure, because an almost full disk fails
+   * intermittently.
+   */
   static final long STEADY_MS = 10_000;
 
   private enum Told {

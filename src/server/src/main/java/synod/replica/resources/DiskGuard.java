@@ -14,22 +14,22 @@ import synod.store.log.Outcome.NotDone;
  * Refuses commands that make the state grow while disk space is short, so that the disks of all
  * replicas do not fill up in the same second. Deletes still work.
  *
- * <p>Each replica checks its own disk, and refuses only the commands of its own clients. For a
- * numbered command, the log has the last word: see {@link SessionRequest.Refuse}.
+ * <p>Each replica checks its own disk, and refuses only the commands of its own clients. The
+ * refusal of a command in a client session goes through the log: see {@link SessionRequest.Refuse}.
  */
 public final class DiskGuard {
-  /** Space for the log. The next snapshot needs as much again as the state. */
+  /** The disk space reserved for the log, in addition to the space for the next snapshot. */
   static final long LOG_RESERVE = 64L << 20;
 
   /**
-   * With less, even deletes are refused until a snapshot has freed space. A log without space would
-   * end the process.
+   * With less free space, even deletes are refused until a snapshot has freed space. A log without
+   * space would end the process.
    */
   private static final long LAST_RESERVE = LOG_RESERVE / 2;
 
   private static final long MEBIBYTE = 1 << 20;
 
-  /** While space is short, the files of others are listed anew once in so many checks. */
+  /** While space is short, the directory is searched for foreign files once in this many checks. */
   private static final int CHECKS_PER_SEARCH = 100;
 
   private final LongSupplier stateBytes;
@@ -38,7 +38,7 @@ public final class DiskGuard {
   private volatile long lastReclaimable;
   private volatile boolean checking;
 
-  /** Where the disk is full. A search of the directory takes time, so this is an old result. */
+  /** A cached {@link Disk#place}, because searching the directory is slow. */
   private volatile String place = "";
 
   /** The number of checks since that search. Only the disk's thread uses it. */
@@ -61,7 +61,7 @@ public final class DiskGuard {
             long free = disk.free();
             long reclaimable = disk.reclaimable();
             boolean isFull = free < neededSpace(reclaimable);
-            // Before others see that it is short: they name the place.
+            // Do this before publishing the shortage, because its report includes the directory.
             findPlace(isFull);
             lastFree = free;
             lastReclaimable = reclaimable;
@@ -91,7 +91,10 @@ public final class DiskGuard {
     return neededSpace(lastReclaimable);
   }
 
-  /** Space for the log and the next snapshot, and later for the one after it. */
+  /**
+   * Returns the space for the log and the next two snapshots. The second can reuse what the first
+   * frees.
+   */
   private long neededSpace(long reclaimable) {
     long state = stateBytes.getAsLong();
     return LOG_RESERVE + state + Math.max(0, state - reclaimable);
@@ -115,7 +118,7 @@ public final class DiskGuard {
     return Optional.of(place.isEmpty() ? why : why + "; " + place);
   }
 
-  /** What the disk leaves to the calls of a script or a transaction. */
+  /** Returns whether the free disk space lets the calls of a script or a transaction add data. */
   public Command.SpacePressure room() {
     return isShort() ? Command.SpacePressure.FULL : Command.SpacePressure.FREE;
   }

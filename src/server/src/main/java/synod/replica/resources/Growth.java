@@ -9,11 +9,11 @@ import synod.store.StoreReader;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 
-/** Tells before the log whether a single command, numbered or not, makes the state grow. */
+/** Predicts whether a single command makes the state grow, before it is submitted to the log. */
 public final class Growth {
   private Growth() {}
 
-  /** By the name of the command alone. */
+  /** Returns whether the command may add data, judging only by its name. */
   static boolean mayAddData(Command command) {
     return callIn(command)
         .flatMap(call -> RedisCommands.find(new Arguments(call.arguments())))
@@ -22,8 +22,9 @@ public final class Growth {
   }
 
   /**
-   * Whether this request is {@linkplain RedisCommand#addsNothing an exception}, such as the renewal
-   * of a waiter. If the state is stale, the request adds at most an entry that the state still had.
+   * Returns whether this request {@linkplain RedisCommand#addsNothing adds no data} although its
+   * command can, as when a lock waiter renews its entry. If the local state is stale, the request
+   * at most restores an entry that this state still has.
    */
   public static boolean addsNothing(Command command, StoreReader state) {
     return callIn(command).filter(call -> passesTest(call, state)).isPresent();

@@ -12,7 +12,7 @@ import synod.store.log.Outcome.NotDone;
  * Flow control for a store that the log has found full. The log refuses each write that adds data,
  * but only after all replicas have synced it. Clients that repeat large ones would keep the links
  * and disks busy, and delay the clients that empty the store. So only about one MiB a second of
- * such writes go to the log, and the others get its answer at once.
+ * such writes go to the log, and the others are refused at once.
  */
 public final class LargeWriteQuota {
   private static final long BURST = 8 << 20;
@@ -26,7 +26,7 @@ public final class LargeWriteQuota {
     this.isFull = isFull;
   }
 
-  /** Runs with each check of the resources. */
+  /** Refills the token bucket. It runs with each check of the resources. */
   public void refill() {
     credit.updateAndGet(left -> Math.min(BURST, left + BURST / REFILLS_PER_BURST));
   }

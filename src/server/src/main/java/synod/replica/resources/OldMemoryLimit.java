@@ -10,7 +10,7 @@ import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 
 /**
- * Keeps {@code store.max-memory} for a cluster of version 0.1 whose upgrade is not finished. Its
+ * Enforces {@code store.max-memory} for a cluster of version 0.1 whose upgrade is not finished. Its
  * log has no limit, so each replica refuses the commands of its own clients, as that version did.
  * From {@link Level#APPLIED_LIMITS} on it refuses nothing.
  */

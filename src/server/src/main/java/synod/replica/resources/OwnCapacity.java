@@ -7,8 +7,8 @@ import synod.heap.HeapPlan;
 import synod.store.log.Command.Capacity;
 
 /**
- * What this process can hold. A change reaches the state only through the log: the gateway
- * announces each capacity that differs from the stored one. Thread-safe.
+ * The limits of this process for memory and commands. A change reaches the state only through the
+ * log: the gateway announces each capacity that differs from the stored one. Thread-safe.
  */
 public final class OwnCapacity {
   private final long heap;
@@ -42,12 +42,14 @@ public final class OwnCapacity {
     return capacity;
   }
 
-  /** Version 0.1 receives 8 MiB, unless its settings need more. */
+  /**
+   * Returns the largest command that version 0.1 receives: 8 MiB, unless its settings need more.
+   */
   public long oldMaxCommand() {
     return oldMaxCommand;
   }
 
-  /** Returns whether that is a change. */
+  /** Applies reloaded settings, and returns whether the capacity has changed. */
   public synchronized boolean apply(LiveSettings live) {
     Capacity before = capacity;
     capacity = with(live);

@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import synod.diagnostics.Outages;
 
 /**
- * Tells the log when this replica begins to refuse commands that add data, and when it accepts them
- * again. Close to the limit both can alternate many times a second, so there is at most one line a
- * minute, and the last line is always true a minute later. State: what the log says.
+ * Logs when this replica begins to refuse commands that add data, and when it accepts them again.
+ * Close to the limit both can alternate many times a second, so there is at most one line a minute,
+ * and the last line is always true a minute later.
  */
 public final class RefusalLog {
   private static final long REPEAT_AFTER_MS = TimeUnit.MINUTES.toMillis(1);
@@ -20,7 +20,10 @@ public final class RefusalLog {
     this.listener = listener;
   }
 
-  /** {@code why}: the reason for refusals; empty if there are none. */
+  /**
+   * Logs a change if one is due. {@code why} is the reason for refusals, or empty if there are
+   * none.
+   */
   public void check(Optional<String> why, long nowMs) {
     boolean isNew = why.isPresent() != refuses;
     if (isNew && (toldAt == Long.MIN_VALUE || nowMs - toldAt >= REPEAT_AFTER_MS)) {

@@ -22,7 +22,7 @@ public record StateMemory(KvStateMachine machine, Capacities capacities) {
     return machine.fixedMemory() > limit();
   }
 
-  /** Why commands that add data are refused, for the log; empty if they are not. */
+  /** Why commands that add data are refused, for a log message; empty if they are not. */
   public Optional<String> shortage() {
     return isFull()
         ? Optional.of(

@@ -6,7 +6,7 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
- *   <li>Writes of more than 4 KiB on their way to a full store ({@code LargeWriteQuota}). Bound: 8
+ *   <li>Writes of more than 4 KiB in transit to a full store ({@code LargeWriteQuota}). Bound: 8
  *       MiB at once, and about 1 MiB a second. At the bound: {@code OOM}.
  * </ul>
  */

@@ -16,7 +16,7 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 
 /**
- * Finds out whether this replica's disk holds everything that its acceptor has ever said: before
+ * Finds out whether this replica's disk holds every vote that its acceptor has ever sent: before
  * the acceptor votes, and as long as it votes. Disks are wiped, and old copies of them are put
  * back.
  *
@@ -26,13 +26,13 @@ import synod.paxos.ReplicaId;
  * 2} others have met its incarnation.
  *
  * <ol>
- *   <li>A new disk may go on as one that returns when {@code n - n / 2} others have never met its
+ *   <li>A new disk becomes {@code RETURNING} when {@code n - n / 2} others have never met its
  *       replica. It gives the rest of them time to object, and waits while one does.
  *   <li>A disk that returns votes at once when {@code n - n / 2} others vouch for it ({@link
- *       Message.Opinion}). Each such set meets each set of {@code n / 2}, so one of them would know
- *       of a later incarnation. It also votes at once when all others trust it.
+ *       Message.Opinion}). Each such set intersects each set of {@code n / 2}, so one of them would
+ *       know of a later incarnation. It also votes at once when all others trust it.
  *   <li>When only {@code n / 2} others trust it, nothing is proven. It then votes only after it has
- *       asked {@link #TIMEOUT} times without an objection. A doubt restarts the count.
+ *       asked {@link #WAIT_ROUNDS} times without an objection. A doubt restarts the count.
  *   <li>A replica that votes still asks those that have not answered. An objection that arrives
  *       late puts it into quarantine.
  *   <li>A disk that has lost something forgets which incarnations it has met, since it may have
@@ -50,17 +50,17 @@ import synod.paxos.ReplicaId;
  * <p><b>A disk is trusted if no copy of it was put back.</b> All incarnations that others have met
  * were on this disk before, so they are in its history.
  *
- * <p><b>Limits.</b> An old copy votes if all replicas that know better stay out of reach for the
- * whole patience. It stops when the first of them answers. A ballot that was elected with its
- * promise meanwhile may have proposed another batch in a slot that was already chosen, and this
- * cannot be repaired. With five replicas this takes three losses: the disk, and both others that
- * have met its last incarnation. A copy that was taken while a process ran on the disk is not
- * recognised either, if it is put back before a later incarnation was met. Two processes of one
- * replica must never run at the same time.
+ * <p><b>Limits.</b> An old copy votes if all replicas that have met a later incarnation stay out of
+ * reach for the whole waiting period. It stops when the first of them answers. A ballot that was
+ * elected with its promise meanwhile may have proposed another batch in a slot that was already
+ * chosen, and this cannot be repaired. With five replicas this takes three losses: the disk, and
+ * both others that have met its last incarnation. A copy that was taken while a process ran on the
+ * disk is not recognised either, if it is put back before a later incarnation was met. Two
+ * processes of one replica must never run at the same time.
  */
 final class AcceptorAdmission {
-  /** So many times a disk asks, and waits, before it votes without the missing answers. */
-  static final int TIMEOUT = 8;
+  /** The number of request rounds after which an acceptor stops waiting for the missing answers. */
+  static final int WAIT_ROUNDS = 8;
 
   private final JournalView journal;
   private final AdmittedAcceptor.Settings settings;
@@ -74,7 +74,7 @@ final class AcceptorAdmission {
 
   private Optional<Kind> askedAs = Optional.empty();
   private long askedAt;
-  private int patience;
+  private int roundsLeft;
 
   AcceptorAdmission(JournalView journal, AdmittedAcceptor.Settings settings) {
     this.journal = journal;
@@ -97,14 +97,17 @@ final class AcceptorAdmission {
     }
     askedAt = now;
     ask(kind, out);
-    conclude(kind, patience == 0, out);
-    patience = Math.max(0, patience - 1);
+    conclude(kind, roundsLeft == 0, out);
+    roundsLeft = Math.max(0, roundsLeft - 1);
   }
 
-  /** A disk that was just found to be new has waited already. */
+  /**
+   * Starts asking with a new disk status. A disk that was just confirmed as new does not wait a
+   * second time.
+   */
   private void begin(Kind kind, Outbox out) {
     boolean wasFresh = askedAs.equals(Optional.of(Kind.FRESH)) && kind == Kind.RETURNING;
-    patience = wasFresh ? patience : TIMEOUT;
+    roundsLeft = wasFresh ? roundsLeft : WAIT_ROUNDS;
     askedAs = Optional.of(kind);
     if (journal.diskStatus().isBounded()) {
       out.forgetMet();
@@ -153,14 +156,14 @@ final class AcceptorAdmission {
     opinions.put(from, met.opinion());
     switch (met.opinion()) {
       case OBJECTS -> objected(kind, out);
-      case DOUBTS -> patience = TIMEOUT;
+      case DOUBTS -> roundsLeft = WAIT_ROUNDS;
       case ABSTAINS, TRUSTS, VOUCHES -> conclude(kind, false, out);
     }
   }
 
   /**
-   * A new disk that has learned nothing stays new, and asks on. The replica that objects may be the
-   * one with the wrong disk, left over from another cluster.
+   * Quarantines the disk after an objection. A new disk that has applied nothing keeps asking
+   * instead, because the objecting replica may itself have a disk from another cluster.
    */
   private void objected(Kind kind, Outbox out) {
     if (kind != Kind.FRESH || journal.applied() > 0) {
@@ -168,7 +171,7 @@ final class AcceptorAdmission {
     }
   }
 
-  private void conclude(Kind kind, boolean patient, Outbox out) {
+  private void conclude(Kind kind, boolean hasWaited, Outbox out) {
     int replicas = settings.replicas().size();
     int half = replicas / 2;
     long vouching = opinions.values().stream().filter(Opinion.VOUCHES::equals).count();
@@ -176,12 +179,12 @@ final class AcceptorAdmission {
     boolean all = trusting >= replicas - 1;
     if (kind == Kind.FRESH) {
       boolean isOpposed = opinions.containsValue(Opinion.OBJECTS);
-      if (all || (patient && !isOpposed && trusting >= replicas - half)) {
+      if (all || (hasWaited && !isOpposed && trusting >= replicas - half)) {
         stand(Kind.RETURNING, out);
       }
     } else if (kind != Kind.VOTING && kind != Kind.QUARANTINED) {
       boolean proven = all || vouching >= replicas - half;
-      if (proven || (patient && trusting >= half)) {
+      if (proven || (hasWaited && trusting >= half)) {
         out.setDiskStatus(DiskStatus.of(Kind.VOTING));
       }
     }
@@ -196,9 +199,9 @@ final class AcceptorAdmission {
   // replicas
 
   /**
-   * A new disk is remembered only when it asks again as one that returns, since it may not be new
-   * after all. A replica that votes tells its own incarnation to one that may not know it, or may
-   * have forgotten it.
+   * Answers a peer that asks whether its disk may vote. A disk that claims to be new is recorded
+   * only when it asks again as {@code RETURNING}, because the claim may be false. A voting replica
+   * also sends its own incarnation to a peer that may not know it.
    */
   void hello(ReplicaId from, Message.Hello hello, Outbox out) {
     Incarnation incarnation = hello.history().latest();
@@ -220,8 +223,9 @@ final class AcceptorAdmission {
   }
 
   /**
-   * A replica vouches only if it remembers an earlier incarnation. While a whole cluster starts, no
-   * replica votes yet, so disks that return trust each other.
+   * Returns the opinion on a disk without a known conflict. A replica vouches only if it remembers
+   * an earlier incarnation. While a whole cluster starts, no replica votes yet, so returning disks
+   * trust each other.
    */
   private Opinion trust(Kind as, boolean isKnown) {
     return switch (journal.diskStatus().kind()) {
@@ -233,8 +237,9 @@ final class AcceptorAdmission {
   }
 
   /**
-   * A disk is not new if any replica has ever met its replica. If a disk that returns is
-   * distrusted, the old copy may be on either side, unless this replica votes.
+   * Returns the opinion on a disk that conflicts with the recorded incarnation. Any record refutes
+   * a claim to be new. For a returning disk, either side may be the old copy, unless this replica
+   * votes.
    */
   private Opinion distrust(Kind as) {
     return switch (journal.diskStatus().kind()) {

@@ -19,14 +19,14 @@ import synod.paxos.Role;
 import synod.paxos.acceptor.Acceptor;
 
 /**
- * An acceptor that votes only while its disk is known to hold everything that it has ever said.
+ * An acceptor that votes only while its disk is known to hold every vote that it has ever sent.
  * {@link AcceptorAdmission} finds that out.
  *
  * <p>Until then it answers no proposer, and only tells its own learner and elector about the
  * leader.
  *
- * <p>{@link EpochEntry} decides about the first answers of an {@link Epoch}. A replica that is no
- * voter there never answers.
+ * <p>{@link EpochEntry} decides about the first answers of an {@link Epoch}. A replica that is not
+ * a voter there never answers.
  *
  * <p>If the disk turns out to be an old copy after all, the acceptor withdraws from two ballots:
  * the last one that it has promised, and its own replica's. A leader at one of them may not know of
@@ -41,7 +41,10 @@ public final class AdmittedAcceptor implements Role<Message.ToAcceptor> {
   private boolean mayVote = true;
   private boolean voting;
 
-  /** The last prepare that arrived before it might vote. */
+  /**
+   * The last prepare that arrived while the acceptor could not vote. It is answered when voting
+   * begins.
+   */
   private Optional<Envelope<Message.ToAcceptor>> early = Optional.empty();
 
   /**
@@ -58,13 +61,13 @@ public final class AdmittedAcceptor implements Role<Message.ToAcceptor> {
       replicas = List.copyOf(replicas);
     }
 
-    /** For the first epoch. */
+    /** Creates the settings for the first epoch. */
     public Settings(List<ReplicaId> replicas, Quorums quorums, long askMs) {
       this(replicas, quorums, askMs, Optional.empty(), Level.NEWEST);
     }
   }
 
-  /** For an epoch without leases. */
+  /** Creates an acceptor for an epoch without leases. */
   public AdmittedAcceptor(JournalView journal, Settings settings) {
     this(journal, settings, Lease.Grantor.NONE);
   }
@@ -167,7 +170,10 @@ public final class AdmittedAcceptor implements Role<Message.ToAcceptor> {
     }
   }
 
-  /** Repeated whenever a message of that ballot arrives, since the rejection may be lost. */
+  /**
+   * Withdraws the promise for this ballot. This is repeated for each message of the ballot, because
+   * the rejection may be lost.
+   */
   private void withdraw(Ballot ballot, Outbox out) {
     if (ballot.equals(acceptor.prepared()) && !ballot.equals(Ballot.NONE)) {
       out.send(ballot.replica(), new Message.Rejected(ballot, ballot));
@@ -175,8 +181,8 @@ public final class AdmittedAcceptor implements Role<Message.ToAcceptor> {
   }
 
   /**
-   * A bounded disk votes again after a certain slot. An idle leader fills only ten slots a second,
-   * so it is asked for more.
+   * Asks the leader for another slot while the disk is under repair. The disk votes again only
+   * after a certain slot, and an idle leader would be slow to reach it.
    */
   private void requestSlot(Outbox out) {
     boolean waits = journal.diskStatus().isBounded();

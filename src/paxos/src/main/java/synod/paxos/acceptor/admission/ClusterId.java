@@ -15,7 +15,7 @@ import synod.paxos.Message.Opinion;
 import synod.paxos.ReplicaId;
 
 /**
- * The number of one history of the log: the hash of its first slot, or a number from a restore. All
+ * Identifies one history of the log: the hash of its first slot, or a number from a restore. All
  * envelopes between replicas carry it, and a replica ignores those with another number. Once known,
  * it never changes.
  *
@@ -31,22 +31,23 @@ import synod.paxos.ReplicaId;
  *       later epoch: its cluster exists already.
  * </ol>
  *
- * <p>Until then it hears from a replica with an id only the opinion of that replica on this disk.
+ * <p>Until then it accepts only one message from a replica that has an id: that replica's opinion
+ * on this disk.
  *
  * <p>{@link #hear} and {@link #firstSlotApplied} run on the thread of the learner, so that no slot
  * is applied between a decision and its effect. Any thread may call the other methods.
  */
 public final class ClusterId {
-  /** Replicas ping each other all the time. One that was silent for so long is down. */
+  /** Replicas ping each other all the time. One that was silent for this long is down. */
   private static final long EXPIRY_MS = 3_000;
 
-  /** Says nothing but the id in its envelope. */
+  /** A message without effect, which is sent only for the cluster id in its envelope. */
   static final Message ANSWER = new Message.Chosen(Ballot.NONE, 0);
 
   private final Host host;
   private final Set<ReplicaId> trusting = new TreeSet<>();
-  private final Map<ReplicaId, Stranger> strangers = new TreeMap<>();
-  private volatile boolean hasStrangers;
+  private final Map<ReplicaId, ForeignReplica> foreignReplicas = new TreeMap<>();
+  private volatile boolean hasForeignReplicas;
   private volatile long number;
 
   /** Whether the id is the hash of a first slot that this process has applied. */
@@ -55,7 +56,7 @@ public final class ClusterId {
   /** Whether the disk is about to record that this replica is a newcomer. */
   private boolean isJoining;
 
-  /** The replica of which this is the id. */
+  /** Gives access to the local replica's epoch and disk. */
   public interface Host {
     Epoch epoch();
 
@@ -72,26 +73,29 @@ public final class ClusterId {
   }
 
   /**
-   * A replica whose messages are ignored.
+   * A replica whose messages are ignored, because they carry another cluster id.
    *
    * @param epoch the number of the epoch in which it is
    * @param since when the first of them came, in ms
    * @param last when the last one came
    */
-  public record Stranger(ReplicaId replica, long cluster, int epoch, long since, long last) {}
+  public record ForeignReplica(ReplicaId replica, long cluster, int epoch, long since, long last) {}
 
-  /** {@code number}: 0 if it is not known yet. */
+  /** {@code number} is the stored cluster id, or 0 if it is not known yet. */
   public ClusterId(long number, Host host) {
     this.number = number;
     this.host = host;
   }
 
-  /** 0 if it is not known yet. */
+  /** Returns the cluster id, or 0 if it is not known yet. */
   public long number() {
     return number;
   }
 
-  /** {@code chain}: the hash of that slot. It has no effect if the id is known already. */
+  /**
+   * Adopts {@code chain}, the hash of the first slot, as the cluster id, unless an id is known
+   * already.
+   */
   public synchronized void firstSlotApplied(long chain) {
     if (number == 0) {
       adopt(chain);
@@ -101,13 +105,13 @@ public final class ClusterId {
 
   /** Learns from a message of another replica, and returns whether it {@link #admits} it. */
   public boolean hear(Envelope<?> envelope, long now) {
-    if (number == 0 || envelope.cluster() != number || hasStrangers) {
+    if (number == 0 || envelope.cluster() != number || hasForeignReplicas) {
       consider(envelope, now);
     }
     return admits(envelope);
   }
 
-  /** Whether a role may hear this message of another replica. */
+  /** Whether a role may receive this message of another replica. */
   public boolean admits(Envelope<?> envelope) {
     long own = number;
     if (envelope.cluster() == own) {
@@ -126,14 +130,14 @@ public final class ClusterId {
     }
     ReplicaId from = envelope.from();
     long cluster = envelope.cluster();
-    strangers.values().removeIf(stranger -> now - stranger.last() >= EXPIRY_MS);
-    Stranger before = strangers.remove(from);
+    foreignReplicas.values().removeIf(foreign -> now - foreign.last() >= EXPIRY_MS);
+    ForeignReplica before = foreignReplicas.remove(from);
     if (cluster != 0 && cluster != number) {
       long since = before != null && before.cluster() == cluster ? before.since() : now;
-      strangers.put(
-          from, new Stranger(from, cluster, Epoch.numberIn(envelope.members()), since, now));
+      foreignReplicas.put(
+          from, new ForeignReplica(from, cluster, Epoch.numberIn(envelope.members()), since, now));
     }
-    hasStrangers = !strangers.isEmpty();
+    hasForeignReplicas = !foreignReplicas.isEmpty();
   }
 
   private void decide(Envelope<?> envelope) {
@@ -150,12 +154,16 @@ public final class ClusterId {
       adopt(id);
     } else if (Epoch.numberIn(envelope.members()) > 0) {
       isJoining = true;
-      // A replica that had learned slots and then forgot that it joins would continue them alone.
+      // Use the id only once the join is durable. Otherwise a replica could learn slots, restart
+      // without knowing that it joins, and continue that log alone.
       host.join(id, () -> number = id);
     }
   }
 
-  /** An earlier opinion may arrive late, and nobody asks again, so none ends the trust. */
+  /**
+   * Records a peer that trusts this disk. Other opinions do not revoke that: they may be delayed
+   * older answers, and the peer is not asked again.
+   */
   private void remember(ReplicaId from, Opinion opinion) {
     if (opinion == Opinion.TRUSTS || opinion == Opinion.VOUCHES) {
       trusting.add(from);
@@ -176,10 +184,10 @@ public final class ClusterId {
 
   /**
    * Whether this replica has begun a cluster alone, and the message is of an older cluster that
-   * counts on it. It has then most likely lost its disk, and its clients must not see an empty
-   * store. A fetch proves nothing: it also goes to former members.
+   * lists it as a member. It has then most likely lost its disk, and its clients must not see an
+   * empty store. A fetch proves nothing: it also goes to former members.
    */
-  public synchronized boolean showsWrongGuess(Envelope<?> refused) {
+  public synchronized boolean showsMistakenBootstrap(Envelope<?> refused) {
     Epoch epoch = host.epoch();
     return isOfFirstSlot
         && epoch.number() == 0
@@ -191,8 +199,8 @@ public final class ClusterId {
   }
 
   /**
-   * The answer to a ping of another cluster. It tells the sender the id of this replica, which may
-   * send it nothing else.
+   * Returns the reply to a ping from another cluster. The reply carries this replica's cluster id,
+   * which the sender might otherwise never see.
    */
   public Optional<Envelope<?>> answer(Envelope<?> refused) {
     Message message = refused.message();
@@ -203,9 +211,9 @@ public final class ClusterId {
   }
 
   /** The replicas of other clusters that send messages, in the order of their ids. */
-  public synchronized List<Stranger> strangers(long now) {
-    return strangers.values().stream()
-        .filter(stranger -> stranger.cluster() != number && now - stranger.last() < EXPIRY_MS)
+  public synchronized List<ForeignReplica> foreignReplicas(long now) {
+    return foreignReplicas.values().stream()
+        .filter(foreign -> foreign.cluster() != number && now - foreign.last() < EXPIRY_MS)
         .toList();
   }
 }

@@ -11,7 +11,7 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 
 /**
- * What an acceptor knows when it enters an {@link Epoch}, or starts again in it.
+ * Decides whether an acceptor may vote when it enters an {@link Epoch}, or restarts in it.
  *
  * <ol>
  *   <li>Only a directory that the epoch lists may vote. Its replica has applied the change, so it
@@ -22,7 +22,7 @@ import synod.paxos.ReplicaId;
  *   <li>Any other process on a listed directory may be on an old copy of it, so the other voters
  *       are asked as after each start ({@link AcceptorAdmission}). They have met the listed
  *       process.
- *   <li>What a disk has said and lost counts only in the epochs in which it did. So a quarantine
+ *   <li>A vote that a disk has lost matters only in the epoch in which it was cast. So a quarantine
  *       ends with the epoch.
  * </ol>
  */
@@ -51,7 +51,7 @@ final class EpochEntry {
     return true;
   }
 
-  /** The replica votes on another disk, which was lost. */
+  /** Quarantines this disk if the epoch lists the replica as a voter with a different disk. */
   private void quarantine(Outbox out) {
     boolean isVoter = epoch.number() > 0 && epoch.voters().replicas().contains(out.self());
     if (isVoter && !journal.diskStatus().is(Kind.QUARANTINED)) {
@@ -59,7 +59,7 @@ final class EpochEntry {
     }
   }
 
-  /** The bounds of a damaged disk tell that it has said something in this epoch, and lost it. */
+  /** Returns whether a damaged disk may have lost votes that it cast in this epoch. */
   private boolean hasAnswered() {
     DiskStatus status = journal.diskStatus();
     return status.isBounded() && status.promised().epoch() >= epoch.number();
@@ -73,7 +73,10 @@ final class EpochEntry {
     return disks;
   }
 
-  /** The bounds of a damaged disk belong to earlier epochs, and must not become its promise. */
+  /**
+   * Sets the disk status for a new epoch. It first clears the bounds of a repair, which belong to
+   * earlier epochs and must not become the promised ballot.
+   */
   private void begin(Kind kind, Outbox out) {
     if (journal.diskStatus().isBounded()) {
       out.setDiskStatus(DiskStatus.of(Kind.RETURNING));

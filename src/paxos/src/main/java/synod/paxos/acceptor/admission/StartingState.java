@@ -32,7 +32,10 @@ import synod.paxos.acceptor.admission.StateComparison.Divergence;
  * <p>Thread-safe.
  */
 public final class StartingState {
-  /** Several pings, each of which repeats the question. */
+  /**
+   * How long to wait for a leader's read index. It spans several pings, each of which triggers a
+   * retry.
+   */
   static final long TIMEOUT_MS = 3_000;
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -40,14 +43,17 @@ public final class StartingState {
   private final Host host;
   private final long slot;
 
-  /** Differs from the ids of the gateway, and from that of the process before. */
+  /**
+   * The id of the read-index request. It differs from the gateway's ids and from that of the
+   * previous process.
+   */
   private final long readId;
 
   private volatile boolean isConfirmed;
   private volatile boolean hasWaited;
   private volatile long firstHeard = NEVER;
 
-  /** The replica that has started. */
+  /** Gives access to the local replica. */
   public interface Host {
     Epoch epoch();
 
@@ -59,7 +65,7 @@ public final class StartingState {
     void stop(Divergence found);
   }
 
-  /** The host has loaded its state, and applied nothing since. */
+  /** Must be called after the host has loaded its state, and before it applies any slot. */
   public StartingState(Incarnation process, Host host) {
     this.host = host;
     this.slot = host.applied();
@@ -67,14 +73,17 @@ public final class StartingState {
     this.isConfirmed = slot == 0;
   }
 
-  /** What to ask the sender of this message, which is of the same cluster. */
+  /**
+   * Returns a read-index request for a peer whose ping shows it behind the unconfirmed starting
+   * slot. The peer must belong to the same cluster.
+   */
   public Optional<Envelope<?>> question(Envelope<?> heard) {
     return heard.message() instanceof Message.CheckedPing ping && ping.slot() < slot && isOpen()
         ? Optional.of(new Envelope<>(heard.to(), heard.from(), new Message.Read(readId)))
         : Optional.empty();
   }
 
-  /** Learns from a message of another replica, and returns whether a role may hear it. */
+  /** Learns from a message of another replica, and returns whether a role may receive it. */
   public boolean hear(Envelope<?> envelope, long now) {
     if (!hasWaited) {
       firstHeard = Math.min(firstHeard, now);
@@ -88,7 +97,8 @@ public final class StartingState {
       if (index.id() == readId) {
         judge(index, envelope);
       }
-      // The gateway would answer its read from the foreign state.
+      // Drop an index below the starting slot: the gateway would serve a state that was never
+      // chosen.
       return index.id() != readId && index.slot() >= slot;
     }
     return !(message instanceof Message.Fetch fetch) || fetch.from() > slot || mayGive(envelope);
@@ -102,7 +112,10 @@ public final class StartingState {
     }
   }
 
-  /** A sole voter asks no leader: it elects itself. */
+  /**
+   * Returns whether this replica is a sole voter and the sender is in a later epoch. A sole voter
+   * elects itself, so no other leader can check its state.
+   */
   private boolean outranks(Envelope<?> heard) {
     return isLater(heard) && host.epoch().voters().replicas().equals(List.of(heard.to()));
   }
@@ -118,7 +131,10 @@ public final class StartingState {
         && (isEarlier || host.diskStatus().is(DiskStatus.Kind.VOTING));
   }
 
-  /** A peer of an earlier epoch that was told of a foreign slot would wait for it for ever. */
+  /**
+   * Holds back announcements of an unconfirmed slot. If the cluster has not chosen that slot, a
+   * peer in an earlier epoch would wait for it forever.
+   */
   public boolean maySend(Envelope<?> envelope) {
     return !(envelope.message() instanceof Message.Chosen chosen)
         || !chosen.ballot().equals(Ballot.NONE)

@@ -26,7 +26,7 @@ import synod.paxos.ReplicaId;
  * <p>Thread-safe.
  */
 public final class StateComparison {
-  /** A comparison counts for so long: some pings. */
+  /** The result of a comparison expires after this time, which spans several pings. */
   private static final long EXPIRY_MS = 10_000;
 
   private final ReplicaId self;
@@ -47,7 +47,9 @@ public final class StateComparison {
     /** A hash over the state and all slots up to this one; empty if it is not remembered. */
     OptionalLong checksum(long slot);
 
-    /** Called once. The next process on this disk has to begin with it. */
+    /**
+     * Stores the divergence, so that the next process on this disk starts as diverged. Called once.
+     */
     void diverged(Divergence divergence);
   }
 
@@ -64,19 +66,22 @@ public final class StateComparison {
 
   private record Compared(Verdict verdict, long at) {}
 
-  /** {@code divergence}: what an earlier process on this disk has found. */
+  /** {@code divergence} is the one that an earlier process has stored on this disk, if any. */
   public StateComparison(ReplicaId self, Optional<Divergence> divergence, Host host) {
     this.self = self;
     this.divergence = divergence;
     this.host = host;
   }
 
-  /** Empty while this replica may serve. */
+  /** Returns how this replica has diverged; empty while it may serve. */
   public Optional<Divergence> divergence() {
     return divergence;
   }
 
-  /** Whether this message of an own role may leave for its receiver, which may be an own role. */
+  /**
+   * Returns whether a local role may send this message. A diverged replica sends only pings, its
+   * cluster id, admission messages, and local messages that are not for its acceptor.
+   */
   public boolean maySend(Envelope<?> envelope) {
     if (divergence.isEmpty()) {
       return true;
@@ -88,17 +93,20 @@ public final class StateComparison {
         || (envelope.to().equals(self) && !(message instanceof Message.ToAcceptor));
   }
 
-  /** Whether a role may hear this message of another replica. */
+  /** Whether a role may receive this message of another replica. */
   public boolean admits(Envelope<?> envelope) {
     return divergence.isEmpty() || isAboutDisks(envelope.message());
   }
 
-  /** The others may need the opinion of this replica on their disks before they can vote. */
+  /**
+   * Admission messages pass even at a diverged replica, because peers may need its opinion on their
+   * disks before they can vote.
+   */
   private static boolean isAboutDisks(Message message) {
     return message instanceof Message.Hello || message instanceof Message.Met;
   }
 
-  /** The message as it travels to another replica. */
+  /** Adds the checksum of the state to an outgoing ping. Other messages stay unchanged. */
   public Envelope<?> withChecksum(Envelope<?> envelope) {
     if (envelope.message() instanceof Message.Ping ping && host.level() >= Level.COMPARED_STATES) {
       long slot = host.applied();
@@ -160,7 +168,10 @@ public final class StateComparison {
     }
   }
 
-  /** The replicas that prove this one wrong, now that the sender differs from it. */
+  /**
+   * Returns the replicas that prove this one diverged, after a mismatch with the sender; empty if
+   * they are too few.
+   */
   private Optional<List<ReplicaId>> outvoters(Envelope<?> last, long now) {
     Epoch epoch = host.epoch();
     List<ReplicaId> voters = epoch.voters().replicas();
@@ -172,7 +183,7 @@ public final class StateComparison {
     return differing.size() > voters.size() / 2 ? Optional.of(differing) : Optional.empty();
   }
 
-  /** What the last pings of this replica have shown. */
+  /** Returns the result of the latest comparison with that replica, unless it has expired. */
   public synchronized Verdict verdict(ReplicaId other, long now) {
     Compared last = compared.get(other);
     return last == null || now - last.at() >= EXPIRY_MS ? Verdict.UNKNOWN : last.verdict();

@@ -1,7 +1,7 @@
 /**
- * Whether an acceptor may vote. Disks are wiped, and old copies of them are put back. An acceptor
- * that has forgotten a promise or an acceptance ends agreement, so it asks the other replicas
- * first.
+ * Decides whether an acceptor may vote. Disks are wiped, and old copies of them are put back. An
+ * acceptor that has forgotten a promise or an acceptance can violate agreement, so it asks the
+ * other replicas first.
  *
  * <p>{@link synod.paxos.acceptor.admission.ClusterId} keeps two histories apart, and {@link
  * synod.paxos.acceptor.admission.StateComparison} stops a replica whose state differs from the

@@ -28,10 +28,10 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   /** A learner that lags by more than this many windows is behind. */
   static final int MANY_WINDOWS = 64;
 
-  /** The log waits this many times {@code fetchMs} for a peer that has been silent. */
-  private static final int TIMEOUT = 60;
+  /** The log keeps slots for a silent peer for this many times {@code fetchMs}. */
+  private static final int RETENTION_FACTOR = 60;
 
-  /** An answer of a peer that is ahead counts as lost after this part of {@code fetchMs}. */
+  /** A fetch from a peer that is ahead times out after {@code fetchMs} divided by this number. */
   private static final int ANSWERS_PER_FETCH = 4;
 
   private final JournalView journal;
@@ -47,7 +47,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
 
   private long lastHelp;
 
-  /** Until then the answer of a peer that is ahead may be on its way. */
+  /** The time at which the last fetch from a peer that is ahead times out. */
   private long answerDue = Long.MIN_VALUE;
 
   private Optional<PeerRotation> contacts = Optional.empty();
@@ -55,7 +55,10 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private long now;
   private long lastFetch;
 
-  /** The large slot that was applied last. Peers get it with its accept until this time. */
+  /**
+   * The last large slot that was applied. Fetches of it are ignored until {@link #largeUntil},
+   * because its accept may still be in flight.
+   */
   private long largeSlot;
 
   private long largeUntil;
@@ -77,7 +80,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   /**
-   * While it hears no leader, the learner also asks these replicas, which are no members of its
+   * While it hears no leader, the learner also asks these replicas, which are not members of its
    * epoch. That epoch may be long over, and all its members gone.
    */
   public void addContacts(List<ReplicaId> replicas) {
@@ -126,7 +129,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     if (transfer.tick(time, out)) {
       learner.installed(out);
       transfer.source().ifPresent(sender -> fetchMore(sender, out));
-    } else if (!transfer.underWay()) {
+    } else if (!transfer.isInProgress()) {
       catchUp(out);
     }
     appliedAtTick = machine.applied();
@@ -146,14 +149,17 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   /**
-   * After a restart of the role, the disk here may hold the batch that the leader has announced.
+   * After a restart of the role, the local disk may hold the batch that the leader has announced.
    */
   private void recallFromDisk(Outbox out) {
     long slot = machine.applied() + 1;
     out.sendRead(out.self(), () -> journal.accepted(slot).map(Message.Recalled::new));
   }
 
-  /** A peer that had the missing slots has the next ones too. Others may have truncated them. */
+  /**
+   * Fetches the next slots from the peer that supplied the last ones. Others may have truncated
+   * them.
+   */
   private void fetchMore(ReplicaId peer, Outbox out) {
     helper = Optional.of(peer);
     lastHelp = now;
@@ -161,11 +167,11 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   /**
-   * Each message from a later epoch leads here. A fetch for each of them would read the same slots
-   * many times.
+   * Fetches from a peer in a later epoch, unless a fetch is in flight. Each message from that epoch
+   * triggers this call, and would otherwise fetch the same slots again.
    */
   private void fetchFromLaterEpoch(ReplicaId peer, Outbox out) {
-    if (now >= answerDue && !transfer.underWay()) {
+    if (now >= answerDue && !transfer.isInProgress()) {
       fetchFromAhead(peer, out);
     }
   }
@@ -203,7 +209,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private void serve(ReplicaId from, Message.Fetch fetch, Outbox out) {
     long first = fetch.from();
     long applied = machine.applied();
-    retention.fetches(from, first, patientUntil());
+    retention.fetches(from, first, retentionDeadline());
     if (first == largeSlot && now < largeUntil) {
       return;
     }
@@ -215,12 +221,12 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
       transfer
           .offer(from, out)
           .ifPresentOrElse(
-              snapshot -> retention.takes(from, snapshot, patientUntil()),
-              () -> retention.awaits(from, patientUntil()));
+              snapshot -> retention.takes(from, snapshot, retentionDeadline()),
+              () -> retention.awaits(from, retentionDeadline()));
     }
   }
 
-  /** Nothing if the log has been truncated meanwhile. */
+  /** Reads a page of applied batches. Returns empty if the log has been truncated meanwhile. */
   private Optional<Message> piece(long first, long applied) {
     List<Batch> batches = journal.applied(first, PIECE_BYTES);
     return batches.isEmpty()
@@ -230,17 +236,20 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
 
   private void serve(ReplicaId from, Message.FetchSnapshot fetch, Outbox out) {
     if (transfer.serve(from, fetch, out)) {
-      retention.takes(from, fetch.snapshot(), patientUntil());
+      retention.takes(from, fetch.snapshot(), retentionDeadline());
     }
   }
 
-  private long patientUntil() {
-    return now + TIMEOUT * settings.fetchMs();
+  private long retentionDeadline() {
+    return now + RETENTION_FACTOR * settings.fetchMs();
   }
 
   // ---------------------------------------------------------------- progress
 
-  /** Repeated from time to time, for an elector or an acceptor that has restarted. */
+  /**
+   * Reports the applied slot to the local elector and acceptor. It repeats the report periodically,
+   * in case they have restarted.
+   */
   private void reportProgress(Outbox out) {
     long applied = machine.applied();
     boolean behind = isBehind(applied);
@@ -259,13 +268,16 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     reportedBehind = behind;
   }
 
-  /** The two thresholds differ, so that a short lag under load does not count. */
+  /**
+   * Returns whether the learner lags far behind. It uses hysteresis, so that a short lag under load
+   * does not count.
+   */
   private boolean isBehind(long applied) {
     long allowed = reportedBehind ? settings.window() : (long) MANY_WINDOWS * settings.window();
     return learner.known() - applied > allowed;
   }
 
-  /** The other replicas in turn, so that a dead one is not asked for ever. */
+  /** Picks peers round-robin, so that a dead one is not asked forever. */
   static final class PeerRotation {
     private final List<ReplicaId> replicas;
     private int next;

@@ -18,10 +18,11 @@ import synod.paxos.learner.StateMachine;
  * snapshot, the log after it stays until the peer has that too. Otherwise each snapshot would be
  * too old on arrival, as long as clients write. In each of the two phases the log grows by the size
  * of the snapshot at most, or by {@code retain.bytes()} if that is more. Then it is truncated all
- * the same, since the disk has an end, and another snapshot is cheaper to send.
+ * the same, since disk space is limited, and another snapshot is cheaper to send.
  *
  * <p>Slots that the backup directory lacks stay, too, while the log grows by a few times {@code
- * retain.bytes()}. Its writer comes only once a second, and the next one some seconds later.
+ * retain.bytes()}. The backup writer runs only once a second, and another replica needs some
+ * seconds to take its place.
  *
  * <p>Bytes are counted since the start of the role. Older slots count by number only.
  */
@@ -37,7 +38,7 @@ final class LogRetention {
   private long bytes;
   private Mark gone = new Mark(0, 0);
 
-  /** The value of {@link #bytes} when the backup last held no slot back. */
+  /** The value of {@link #bytes} when the backup began to delay truncation. */
   private long backupHoldsSince;
 
   LogRetention(JournalView journal, StateMachine machine, Learner.Settings.Retain retain) {
@@ -46,7 +47,7 @@ final class LogRetention {
     this.retain = retain;
   }
 
-  /** The bytes that had been applied in all after this slot. */
+  /** The total size of all batches that were applied up to this slot. */
   private record Mark(long slot, long bytes) {}
 
   /**
@@ -58,7 +59,7 @@ final class LogRetention {
   private record Hold(long slot, long end, long until) {}
 
   /**
-   * A peer needs a snapshot that is still to be made.
+   * Retains the log for a peer that waits for a snapshot to be made.
    *
    * @param until the time when the peer is given up, in ms, unless it asks again
    */
@@ -68,7 +69,7 @@ final class LogRetention {
   }
 
   /**
-   * A peer receives this snapshot, and then needs the slots after it.
+   * Retains the slots after this snapshot for the peer that is receiving it.
    *
    * @param until the time when the peer is given up, in ms, unless it asks again
    */
@@ -76,7 +77,7 @@ final class LogRetention {
     holds.put(peer, new Hold(snapshot.slot(), end(snapshot.slot(), snapshot.bytes()), until));
   }
 
-  /** Peers that need the same part of the log share its bound. */
+  /** Returns the byte count at which a hold ends. Holds on the same slot share one limit. */
   private long end(long slot, long size) {
     return holds.values().stream()
         .filter(hold -> hold.slot() == slot)
@@ -85,7 +86,10 @@ final class LogRetention {
         .orElse(bytes + Math.max(size, retain.bytes()));
   }
 
-  /** A peer has the slots before this one. Counts only for a peer that has taken a snapshot. */
+  /**
+   * Advances the peer's hold, because it has all slots before {@code from}. Does nothing without a
+   * hold.
+   */
   void fetches(ReplicaId peer, long from, long until) {
     holds.computeIfPresent(
         peer, (id, hold) -> new Hold(Math.max(from - 1, hold.slot()), hold.end(), until));
@@ -108,7 +112,10 @@ final class LogRetention {
     }
   }
 
-  /** The last slot that need not stay. Truncated already, or 0, if there is nothing to do. */
+  /**
+   * Returns the last slot that may be truncated. If nothing is due, that is 0 or an already
+   * truncated slot.
+   */
   private long due() {
     return Math.max(dueBySlots(), withoutBackup(dueByBytes()));
   }

@@ -17,7 +17,7 @@ import synod.paxos.learner.catchup.CatchUpLearner.PeerRotation;
 
 /**
  * Transfers a snapshot from a replica whose log is truncated to one that was away for longer than
- * the log reaches back. This class is both ends.
+ * the log reaches back. This class implements both the sender and the receiver.
  *
  * <p>The receiver pulls the pieces. It asks ahead for as many as have arrived in a tenth of {@code
  * fetchMs}, so a fast link stays busy, and heartbeats do not wait on a slow one. The snapshot at
@@ -28,17 +28,20 @@ final class SnapshotTransfer {
   /** Bytes in a piece. */
   static final int PIECE_BYTES = 128 * 1024;
 
-  /** The most pieces that are on their way at once. */
+  /** The most pieces that are in flight at once. */
   static final int MAX_AHEAD = 16;
 
   private static final int PERIODS_PER_FETCH = 10;
 
-  /** After so many unanswered requests per replica, another snapshot will do as well. */
-  private static final int TIMEOUT = 3;
+  /**
+   * After this many unanswered requests per replica, the transfer is abandoned for another
+   * snapshot.
+   */
+  private static final int MAX_UNANSWERED = 3;
 
   /**
    * If no snapshot comes of a request to make one, it is repeated after this many times {@code
-   * fetchMs}. The disk may have had no room for it.
+   * fetchMs}. The disk may have had no space for it.
    */
   private static final int PAUSE = 20;
 
@@ -89,10 +92,11 @@ final class SnapshotTransfer {
   // ---------------------------------------------------------------- the sender
 
   /**
-   * Offers a snapshot to a replica that asked for slots that are truncated here. It must reach to
-   * the log, which {@link LogRetention} keeps as it is until such a snapshot has been made.
+   * Offers a snapshot to a replica that asked for slots that are truncated here. The snapshot must
+   * leave no gap before the log, which {@link LogRetention} keeps as it is until such a snapshot
+   * has been made.
    *
-   * @return the snapshot that was offered; nothing while it is being made
+   * @return the snapshot that was offered; empty while it is being made
    */
   Optional<Snapshot> offer(ReplicaId to, Outbox out) {
     Optional<Snapshot> newest = snapshots().newest();
@@ -130,7 +134,7 @@ final class SnapshotTransfer {
   }
 
   /** Whether a snapshot is being received, so that no slots have to be fetched. */
-  boolean underWay() {
+  boolean isInProgress() {
     return snapshots().incoming().isPresent();
   }
 
@@ -138,7 +142,7 @@ final class SnapshotTransfer {
     if (offer.snapshot().slot() <= machine.applied() || !isWanted(offer.snapshot())) {
       return;
     }
-    if (!underWay()) {
+    if (!isInProgress()) {
       snapshots().receive(offer.snapshot());
       out.emit(new Event.SnapshotBegun(offer.snapshot(), from));
     }
@@ -217,7 +221,10 @@ final class SnapshotTransfer {
     return false;
   }
 
-  /** The sender keeps the log for a replica that asks, so it is asked until the installation. */
+  /**
+   * Repeats the request even after all pieces have arrived, because the sender retains its log only
+   * while the receiver keeps asking.
+   */
   private void askAgain(Snapshots.Stage stage, Outbox out) {
     if (stage == Snapshots.Stage.RECEIVING) {
       askAgain(out);
@@ -231,12 +238,14 @@ final class SnapshotTransfer {
   private void askAgain(Outbox out) {
     unanswered++;
     lastPiece = now;
-    // Only the silent sender has it: another snapshot is here sooner than that replica.
+    // If only the silent sender has this snapshot, starting another one is faster than waiting.
     boolean isLost = !lacking.isEmpty() && lacking.size() >= peers.size() - 2;
-    if (unanswered > (isLost ? TIMEOUT : TIMEOUT * peers.size())) {
+    if (unanswered > (isLost ? MAX_UNANSWERED : MAX_UNANSWERED * peers.size())) {
       abandon(out);
     } else {
-      ask(source.filter(s -> unanswered < TIMEOUT).orElseGet(() -> peers.next(out.self())), out);
+      ask(
+          source.filter(s -> unanswered < MAX_UNANSWERED).orElseGet(() -> peers.next(out.self())),
+          out);
     }
   }
 
@@ -271,7 +280,7 @@ final class SnapshotTransfer {
    */
   private boolean isWanted(Snapshot snapshot) {
     boolean stuck = isIncoming(snapshot) && unanswered > 0;
-    return stuck || !underWay();
+    return stuck || !isInProgress();
   }
 
   private Snapshots snapshots() {

@@ -64,9 +64,9 @@ class AcceptorAdmissionTest {
     probe.tell(acceptor, from, new Message.Met(probe.journal().incarnation(), as, opinion));
   }
 
-  /** So many asks, and the patience with them, are over. */
+  /** Lets all request rounds pass in which the acceptor waits for missing answers. */
   private void passAll() {
-    asks(AcceptorAdmission.TIMEOUT);
+    asks(AcceptorAdmission.WAIT_ROUNDS);
   }
 
   private void asks(int times) {
@@ -138,7 +138,7 @@ class AcceptorAdmissionTest {
     met(2, Kind.FRESH, Opinion.TRUSTS);
     met(3, Kind.FRESH, Opinion.TRUSTS);
     met(4, Kind.FRESH, Opinion.TRUSTS);
-    asks(AcceptorAdmission.TIMEOUT - 1);
+    asks(AcceptorAdmission.WAIT_ROUNDS - 1);
     Kind early = status();
     asks(1);
 
@@ -167,7 +167,7 @@ class AcceptorAdmissionTest {
     met(3, Kind.FRESH, Opinion.OBJECTS);
     met(4, Kind.FRESH, Opinion.TRUSTS);
     met(5, Kind.FRESH, Opinion.TRUSTS);
-    asks(3 * AcceptorAdmission.TIMEOUT);
+    asks(3 * AcceptorAdmission.WAIT_ROUNDS);
     assertEquals(Kind.FRESH, status());
     assertFalse(promises());
 
@@ -272,7 +272,7 @@ class AcceptorAdmissionTest {
     met(2, Kind.RETURNING, Opinion.TRUSTS);
     met(4, Kind.RETURNING, Opinion.VOUCHES);
 
-    asks(AcceptorAdmission.TIMEOUT - 1);
+    asks(AcceptorAdmission.WAIT_ROUNDS - 1);
     Kind early = status();
     asks(1);
 
@@ -307,14 +307,14 @@ class AcceptorAdmissionTest {
   }
 
   @Test
-  void aDoubtStartsThePatienceAnew() {
+  void aDoubtRestartsTheWait() {
     given(OLD, Kind.RETURNING);
     met(2, Kind.RETURNING, Opinion.TRUSTS);
     met(4, Kind.RETURNING, Opinion.TRUSTS);
-    asks(AcceptorAdmission.TIMEOUT - 1);
+    asks(AcceptorAdmission.WAIT_ROUNDS - 1);
 
     met(3, Kind.RETURNING, Opinion.DOUBTS);
-    asks(AcceptorAdmission.TIMEOUT);
+    asks(AcceptorAdmission.WAIT_ROUNDS);
     Kind early = status();
     asks(1);
 

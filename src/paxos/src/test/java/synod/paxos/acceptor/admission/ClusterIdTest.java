@@ -74,8 +74,9 @@ class ClusterIdTest implements ClusterId.Host {
     assertFalse(known.hear(from(8, NEXT, PING), 100));
     assertFalse(known.hear(from(8, NEXT, ACCEPT), 600));
 
-    assertEquals(List.of(new ClusterId.Stranger(TWO, 8, 1, 100, 600)), known.strangers(3_599));
-    assertEquals(List.of(), known.strangers(3_600));
+    assertEquals(
+        List.of(new ClusterId.ForeignReplica(TWO, 8, 1, 100, 600)), known.foreignReplicas(3_599));
+    assertEquals(List.of(), known.foreignReplicas(3_600));
     assertEquals(7, known.number());
     assertEquals(List.of(), joining);
   }
@@ -137,10 +138,10 @@ class ClusterIdTest implements ClusterId.Host {
     ClusterId restored = new ClusterId(7, this);
     unknown.firstSlotApplied(9);
 
-    assertTrue(unknown.showsWrongGuess(from(8, NEXT, PING)));
-    assertFalse(unknown.showsWrongGuess(from(8, FIRST, PING)));
-    assertFalse(unknown.showsWrongGuess(from(8, NEXT, new Message.Fetch(5))));
-    assertFalse(restored.showsWrongGuess(from(8, NEXT, PING)));
+    assertTrue(unknown.showsMistakenBootstrap(from(8, NEXT, PING)));
+    assertFalse(unknown.showsMistakenBootstrap(from(8, FIRST, PING)));
+    assertFalse(unknown.showsMistakenBootstrap(from(8, NEXT, new Message.Fetch(5))));
+    assertFalse(restored.showsMistakenBootstrap(from(8, NEXT, PING)));
   }
 
   @Test
@@ -164,6 +165,6 @@ class ClusterIdTest implements ClusterId.Host {
     joining.get(0).run();
 
     assertTrue(unknown.hear(from(8, NEXT, PING), 0));
-    assertEquals(List.of(), unknown.strangers(0));
+    assertEquals(List.of(), unknown.foreignReplicas(0));
   }
 }

@@ -173,7 +173,7 @@ class PutBackSeedsTest {
     /** With these alone, until there is nothing to say, or until a crash. */
     private void talk(List<ReplicaId> reachable) {
       int most = chance.nextInt(3) == 0 ? chance.nextInt(12) : Integer.MAX_VALUE;
-      int rounds = chance.nextInt(4) == 0 ? 2 * AcceptorAdmission.TIMEOUT : 5;
+      int rounds = chance.nextInt(4) == 0 ? 2 * AcceptorAdmission.WAIT_ROUNDS : 5;
       for (int round = 0; round < rounds; round++) {
         now += 100;
         int next = sent.size();

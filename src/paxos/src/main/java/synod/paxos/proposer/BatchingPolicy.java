@@ -5,8 +5,9 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 
 /**
- * Decides how long commands gather while slots are open. A lone command never waits, and neither
- * does a full batch. No slot follows a large one that is open: it would wait for that one anyway.
+ * Decides how long commands are collected into a batch while slots are open. A lone command never
+ * waits, and neither does a full batch. No slot follows a large one that is open: it would wait for
+ * that one anyway.
  *
  * <ul>
  *   <li>With a near quorum ({@link NetworkDelay}) the processor is the limit, and a slot costs all
@@ -17,16 +18,16 @@ import synod.paxos.Outbox;
  *       a whole round trip. An {@link Message.Alarm} ends the pause, since a tick is too late.
  * </ul>
  */
-final class Gathering {
+final class BatchingPolicy {
   private final ProposerSettings.Sizes sizes;
   private final NetworkDelay delay;
 
-  /** By {@link NetworkDelay#now}. */
+  /** The time of the last proposal, by {@link NetworkDelay#now}. */
   private long lastProposal;
 
   private boolean hasAlarm;
 
-  Gathering(ProposerSettings.Sizes sizes, NetworkDelay delay) {
+  BatchingPolicy(ProposerSettings.Sizes sizes, NetworkDelay delay) {
     this.sizes = sizes;
     this.delay = delay;
   }
@@ -41,7 +42,7 @@ final class Gathering {
     hasAlarm = false;
   }
 
-  /** Whether so many bytes of commands should get a slot now. If not, it may set an alarm. */
+  /** Whether this many bytes of commands should get a slot now. If not, it may set an alarm. */
   boolean isOver(int bytes, Window window, Outbox out) {
     if (window.openSlots() == 0) {
       return true;
@@ -56,7 +57,10 @@ final class Gathering {
     return delay.isDistant() ? hasPaused(out) : bytes >= largest;
   }
 
-  /** Further slots would wait in the links until they are repeated, and delay the heartbeats. */
+  /**
+   * Returns whether the open slots saturate the links. More slots would queue there until they are
+   * retransmitted, and delay the heartbeats.
+   */
   private boolean isCongested(Window window) {
     return !delay.isDistant() && Batch.isLarge(window.openBytes());
   }

@@ -22,13 +22,13 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Verdict;
 
 /**
- * Asks all future members for their disks before a change, and refuses a change after which the
- * store would stand still.
+ * Asks all future members for their disk identity and progress before a membership change, and
+ * refuses a change after which the cluster could make no progress.
  *
  * <ol>
  *   <li>A replica is asked at the address that the next epoch gives it. An answer from its old
  *       address proves nothing about the new one.
- *   <li>The question tests host and link port. The other ports must be those that the replica has
+ *   <li>The request tests host and link port. The other ports must be those that the replica has
  *       announced, and so must the spelling of the host: Akka compares addresses as text.
  *   <li>No connection goes to a new address before the replica has announced it. A mistyped one may
  *       belong to any other service.
@@ -40,7 +40,7 @@ import synod.paxos.acceptor.admission.StateComparison.Verdict;
  *       as well.
  * </ol>
  */
-final class RollCall {
+final class ReadinessCheck {
   /** A member that lacks more slots is behind. */
   private static final long MAX_BEHIND = 1_000;
 
@@ -53,10 +53,12 @@ final class RollCall {
   private final Map<ReplicaId, DiskIs> disks = new TreeMap<>();
 
   /**
+   * Creates the check for one membership change.
+   *
    * @param needed members that must be ready even if the quorums can do without them
-   * @param question tells the answers from those to an earlier roll call
+   * @param question the request id, which distinguishes the answers from those to an earlier check
    */
-  RollCall(MemberView view, Epoch wanted, Set<ReplicaId> needed, long question) {
+  ReadinessCheck(MemberView view, Epoch wanted, Set<ReplicaId> needed, long question) {
     this.view = view;
     this.present = view.epoch();
     this.wanted = wanted;
@@ -104,7 +106,9 @@ final class RollCall {
         .isPresent();
   }
 
-  /** {@code self}: the replica that asks. */
+  /**
+   * Returns whether all replicas have answered, and the states of new voters are known to match.
+   */
   boolean isComplete(ReplicaId self) {
     return disks.size() == addresses.size() && whyNotEqual(self).isEmpty();
   }
@@ -120,7 +124,7 @@ final class RollCall {
   // ---------------------------------------------------------------- judging
 
   /**
-   * Why the change must not be made; nothing if it may.
+   * Why the change must not be made; empty if it may.
    *
    * @param applied the last slot that is applied at {@code self}, the replica that asks
    */
@@ -150,7 +154,10 @@ final class RollCall {
     return whyNoQuorum(ready, misplaced).or(() -> whyNotHere(self)).or(() -> whyNotEqual(self));
   }
 
-  /** A member that differs may still leave, or give up its vote. */
+  /**
+   * Returns a refusal if a new voter's state is not known to equal that of another replica. A
+   * member whose state differs may still leave, or give up its vote.
+   */
   private Optional<NotDone> whyNotEqual(ReplicaId self) {
     List<ReplicaId> others = disks.keySet().stream().filter(id -> !id.equals(self)).toList();
     for (ReplicaId id : wanted.voters().replicas()) {
@@ -173,7 +180,7 @@ final class RollCall {
     return Optional.empty();
   }
 
-  /** Whether the replica has a state that can be compared, and votes on it from now on. */
+  /** Returns whether the change gives a new vote to a replica whose state can be compared. */
   private boolean getsAVote(ReplicaId id) {
     DiskIs disk = disks.get(id);
     return view.level() >= Level.COMPARED_STATES
@@ -182,7 +189,9 @@ final class RollCall {
         && (needed.contains(id) || !present.isVoter(id, disk.incarnation()));
   }
 
-  /** Whether the member was named, comes, or comes back with another disk. */
+  /**
+   * Returns whether the member must be ready: the operator named it, it is new, or its disk is new.
+   */
   private boolean isRequired(ReplicaId id) {
     Optional<Epoch.Member> before = present.member(id);
     Optional<Long> directory = before.flatMap(Epoch.Member::disk).map(Incarnation::directory);
@@ -199,7 +208,7 @@ final class RollCall {
         && view.announced(id).stream().anyMatch(other -> !isKnownAt(id, other));
   }
 
-  /** Nothing if the replica listens at this address, or has announced none. */
+  /** Returns a refusal if the replica has announced only other addresses than this one. */
   private Optional<NotDone> whyNotAt(ReplicaId id, Address address) {
     List<Address> announced = view.announced(id);
     boolean isOld = isKnownAt(id, address);
@@ -218,7 +227,7 @@ final class RollCall {
         Cause.WRONG_ADDRESS, "replica %s listens at %s, not at %s: %s", id, real, address, advice);
   }
 
-  /** No replica uses the client port of another one. */
+  /** Compares two addresses without their client ports, which peers do not use. */
   private static boolean isSameForPeers(Address one, Address other) {
     return one.hasSameLink(other) && one.arteryPort() == other.arteryPort();
   }
@@ -259,7 +268,10 @@ final class RollCall {
         misplaced.stream().map(why -> "; " + why).collect(Collectors.joining()));
   }
 
-  /** A replica that moves away from where it listens would never hear that the change is done. */
+  /**
+   * Refuses to move this replica away from its listen address, because it would never learn that
+   * the change is done.
+   */
   private Optional<NotDone> whyNotHere(ReplicaId self) {
     return wanted
         .member(self)
@@ -279,7 +291,10 @@ final class RollCall {
 
   // ---------------------------------------------------------------- the result
 
-  /** The wanted epoch with the disks that have answered. A silent member keeps its disk. */
+  /**
+   * Returns the requested epoch with the disk that each member has reported. A member that has not
+   * answered keeps its last known disk.
+   */
   Epoch withDisks() {
     List<Epoch.Member> members =
         wanted.members().stream().map(member -> member.withDisk(disk(member.id()))).toList();
