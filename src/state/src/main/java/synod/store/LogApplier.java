@@ -14,6 +14,7 @@ import synod.store.keys.ParsedUsers;
 import synod.store.keys.ReadView;
 import synod.store.keys.SlotEvents;
 import synod.store.keys.StagedSlot;
+import synod.store.keys.TemporaryScripts;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.members.StoredCapacities;
@@ -202,6 +203,7 @@ final class LogApplier {
   }
 
   private Keyspace.Helpers helpers(Cursors ofScans) {
-    return new Keyspace.Helpers(expiry, compiled, users, ofScans, hooks.ofReads);
+    return new Keyspace.Helpers(
+        expiry, compiled, new TemporaryScripts(), users, ofScans, hooks.ofReads);
   }
 }

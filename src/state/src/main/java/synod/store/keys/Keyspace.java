@@ -64,11 +64,12 @@ public final class Keyspace extends CommandContext {
   public record Helpers(
       ExpiryIndex expiry,
       CompiledScripts compiled,
+      TemporaryScripts temporaryScripts,
       ParsedUsers users,
       Cursors cursors,
       Consumer<CalledCommands> ofReads) {
     public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
-      this(expiry, compiled, new ParsedUsers(), cursors, called -> {});
+      this(expiry, compiled, new TemporaryScripts(), new ParsedUsers(), cursors, called -> {});
     }
   }
 
@@ -87,7 +88,7 @@ public final class Keyspace extends CommandContext {
     super(tables, before, rules, time);
     this.helpers = helpers;
     this.databases = new StagedDatabases(this, before.digest(), before.keys());
-    this.side = new SideTables(this, helpers.compiled());
+    this.side = new SideTables(this, helpers);
     this.random = before.chain();
   }
 
@@ -125,7 +126,7 @@ public final class Keyspace extends CommandContext {
     }
     databases.unloadAll();
     budget().releaseAll();
-    side = new SideTables(this, helpers.compiled());
+    side = new SideTables(this, helpers);
     work = 0;
     return true;
   }

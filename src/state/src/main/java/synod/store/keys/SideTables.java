@@ -3,7 +3,6 @@ package synod.store.keys;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.commands.CalledCommands;
-import synod.commands.CompiledScripts;
 import synod.commands.Database.Cursors;
 import synod.commands.Refusal;
 import synod.store.held.StoredPops;
@@ -22,7 +21,7 @@ import synod.store.tables.VersionOffset;
  */
 final class SideTables {
   private final Keyspace keys;
-  private final CompiledScripts compiled;
+  private final Keyspace.Helpers helpers;
   private @Nullable StoredScripts scripts;
   private @Nullable LoggedTable users;
   private @Nullable LoggedTable settings;
@@ -49,14 +48,14 @@ final class SideTables {
   /** The stored tables are known to have no waiter for a lock. The end of each command asks. */
   private boolean isWithoutWaiters;
 
-  SideTables(Keyspace keys, CompiledScripts compiled) {
+  SideTables(Keyspace keys, Keyspace.Helpers helpers) {
     this.keys = keys;
-    this.compiled = compiled;
+    this.helpers = helpers;
   }
 
   StoredScripts scripts() {
     if (scripts == null) {
-      scripts = new StoredScripts(keys, keys.tables(), compiled);
+      scripts = new StoredScripts(keys, helpers.compiled(), helpers.temporaryScripts());
     }
     return scripts;
   }

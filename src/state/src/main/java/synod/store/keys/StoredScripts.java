@@ -23,7 +23,6 @@ import synod.store.encoding.ByteWriter;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
-import synod.store.tables.Tables;
 
 /**
  * The scripts that clients can call by their hash, in {@link Table#SCRIPTS}.
@@ -46,7 +45,11 @@ public final class StoredScripts implements Database.Scripts {
   private final Keyspace keys;
   private final LoggedTable table;
   private final CompiledScripts compiled;
+  private final TemporaryScripts index;
   private @Nullable StoredLibraries libraries;
+
+  /** Whether this slot has added or deleted a script, even if that was undone. */
+  private boolean hasChanged;
 
   /** The scripts that are not there for ever, the oldest first; null if they must be read. */
   private @Nullable NavigableMap<Age, Integer> temporary;
@@ -78,10 +81,12 @@ public final class StoredScripts implements Database.Scripts {
     }
   }
 
-  StoredScripts(Keyspace keys, Tables tables, CompiledScripts compiled) {
+  StoredScripts(Keyspace keys, CompiledScripts compiled, TemporaryScripts index) {
     this.keys = keys;
-    this.table = new LoggedTable(tables, Table.SCRIPTS, keys.undo());
+    this.table = new LoggedTable(keys.tables(), Table.SCRIPTS, keys.undo());
     this.compiled = compiled;
+    // Reads may run on other threads and on older states, so they must not share an index.
+    this.index = keys.isReadOnly() ? new TemporaryScripts() : index;
     this.room = keys.isReadOnly() ? 0 : MAX_FOUND_BYTES;
   }
 
@@ -117,6 +122,10 @@ public final class StoredScripts implements Database.Scripts {
   private void beforeChange() {
     found.clear();
     room = 0;
+    if (!hasChanged) {
+      index.beforeFirstChange(table);
+      hasChanged = true;
+    }
   }
 
   private static Bytes record(long since, Bytes text) {
@@ -125,6 +134,10 @@ public final class StoredScripts implements Database.Scripts {
 
   private static long since(Bytes record) {
     return ByteReader.longAt(record, 0);
+  }
+
+  static boolean isTemporary(Bytes record) {
+    return since(record) != FOR_EVER;
   }
 
   private static Bytes text(Bytes record) {
@@ -142,6 +155,7 @@ public final class StoredScripts implements Database.Scripts {
       forget();
     } else {
       makeRoom(new Age(since, hash), record.size());
+      index.add(hash);
     }
     table.put(hash, record);
   }
@@ -179,15 +193,11 @@ public final class StoredScripts implements Database.Scripts {
   private NavigableMap<Age, Integer> read() {
     NavigableMap<Age, Integer> all = new TreeMap<>();
     temporaryBytes = 0;
-    table.scan(
-        Bytes.EMPTY,
+    index.forEach(
+        table,
         (hash, record) -> {
-          long since = Math.abs(since(record));
-          if (since != FOR_EVER) {
-            all.put(new Age(since, hash), record.size());
-            temporaryBytes += record.size();
-          }
-          return true;
+          all.put(new Age(Math.abs(since(record)), hash), record.size());
+          temporaryBytes += record.size();
         });
     return all;
   }
