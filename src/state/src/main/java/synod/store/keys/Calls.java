@@ -1,14 +1,11 @@
 package synod.store.keys;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
-import synod.base.Prices;
 import synod.base.StoreException;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -18,16 +15,13 @@ import synod.commands.Reply;
 import synod.commands.legacy.ByLevel;
 import synod.commands.table.ImportCommands;
 import synod.commands.usage.RedisCommand;
-import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.store.encoding.ByteSink;
 import synod.store.encoding.MalformedException;
 import synod.store.legacy.OldAnswer;
-import synod.store.legacy.OldCommands;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction;
 import synod.store.log.ReplyCodec;
 import synod.store.tables.ChangeInRead;
@@ -35,7 +29,10 @@ import synod.store.tables.LimitExceeded;
 import synod.store.tables.ReadNeedsSlot;
 import synod.store.tables.TooLongForLock;
 
-/** Runs commands that come as arguments: single ones, transactions, and those that scripts call. */
+/**
+ * Dispatches the commands of the log, and runs single calls and reads. {@link Transactions} and
+ * {@link NestedCalls} build on it.
+ */
 public final class Calls {
 
   private Calls() {}
@@ -71,7 +68,7 @@ public final class Calls {
     }
     return command instanceof Command.ChangeUser change
         ? changeUser(change, keys)
-        : transaction((Transaction) command, keys);
+        : Transactions.apply((Transaction) command, keys);
   }
 
   private static Bytes subscribers(Command.Subscribers report, Keyspace keys) {
@@ -110,7 +107,7 @@ public final class Calls {
    * Redis refuses a script for memory only before its first change. Here a later call can be
    * refused, too, and a script that moves a job would lose it.
    */
-  private static Reply unlessRefused(Reply reply, Keyspace keys) {
+  static Reply unlessRefused(Reply reply, Keyspace keys) {
     if (reply instanceof Reply.Failure error
         && keys.rules().undoesRefusedScripts()
         && error.text().startsWith(RefusalCode.NO_ROOM.beginning())) {
@@ -160,12 +157,7 @@ public final class Calls {
         .collect(Collectors.joining(" at "));
   }
 
-  private static Reply paidFor(Reply reply, Keyspace keys) {
-    keys.memory().take(sizeOf(reply));
-    return reply;
-  }
-
-  private static long sizeOf(Reply reply) {
+  static long sizeOf(Reply reply) {
     ByteSink.Counter size = new ByteSink.Counter();
     ReplyCodec.encode(reply, size);
     return size.size();
@@ -227,7 +219,7 @@ public final class Calls {
     return Reply.error("a fault of Synod, please report it: " + describe(fault));
   }
 
-  private static RedisCommand find(Arguments arguments, Keyspace keys) {
+  static RedisCommand find(Arguments arguments, Keyspace keys) {
     Optional<RedisCommand> command = ByLevel.command(arguments, keys.rules());
     if (command.isEmpty()) {
       throw unknown(arguments);
@@ -249,7 +241,7 @@ public final class Calls {
     return run(command, arguments, keys);
   }
 
-  private static Reply run(RedisCommand command, Arguments arguments, Keyspace keys) {
+  static Reply run(RedisCommand command, Arguments arguments, Keyspace keys) {
     if (command.usage().kind().isWrite() && keys.side().hasImports()) {
       ImportCommands.checkWrite(command, arguments, keys);
     }
@@ -262,7 +254,7 @@ public final class Calls {
   }
 
   /** Only a full store takes the time to look at the request. */
-  private static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
+  static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
     return command.usage().kind() == Kind.ADD
         && (keys.rights().room() == Command.SpacePressure.FREE
             || !command.addsNothing().test(arguments, keys));
@@ -270,151 +262,5 @@ public final class Calls {
 
   private static CommandError unknown(Arguments arguments) {
     return CommandError.of("unknown command '" + Arguments.quoted(arguments.get(0)) + "'");
-  }
-
-  private static Bytes transaction(Transaction transaction, Keyspace keys) {
-    boolean isUnchanged = transaction.watched().stream().allMatch(each -> isUnchanged(each, keys));
-    if (!isUnchanged) {
-      return AnswerCodec.encode(Reply.NIL);
-    }
-    keys.begin(transaction.limits());
-    return attempt(() -> runAll(transaction.calls(), keys), keys);
-  }
-
-  /** The version 0 stands for a missing key of which only the absence counts. */
-  private static boolean isUnchanged(Transaction.Watched watched, Keyspace keys) {
-    long version = keys.versionOf(watched.database(), watched.key());
-    if (version == 0 && watched.version() != 0 && keys.side().watchesMissingKeys()) {
-      version = keys.side().missingKeys().version(watched.database(), watched.key());
-    }
-    return version == watched.version();
-  }
-
-  private static Reply runAll(List<List<Bytes>> calls, Keyspace keys) {
-    keys.rights().checkUser();
-    List<Reply> replies = new ArrayList<>(calls.size());
-    long bytes = 0;
-    long maxWork = keys.work() + keys.limits().maxSteps();
-    long maxBytes = keys.limits().maxReply();
-    int allowed = keys.prices().steps().freePerArgument();
-    boolean isOfImport =
-        keys.rules().hasImports()
-            && !calls.isEmpty()
-            && ImportCommands.isStep(new Arguments(calls.get(0)));
-    for (List<Bytes> call : calls) {
-      keys.side().forgetScript();
-      maxWork += workOf(call, keys.prices()) + (long) allowed * call.size();
-      Reply reply =
-          keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
-      // As in Redis. Otherwise a move of a job could remove it without having added it.
-      if (keys.rules().abortsWithoutRoom() && isNoRoom(reply, keys)) {
-        throw RefusalCode.NO_ROOM.error();
-      }
-      if (isOfImport && reply instanceof Reply.Failure failure) {
-        throw CommandError.of(failure);
-      }
-      if (isOfImport && replies.isEmpty() && reply.equals(Reply.NIL)) {
-        return Reply.NIL;
-      }
-      bytes += sizeOf(reply);
-      Credit credit = keys.side().usedCredit();
-      if (bytes > maxBytes + (credit == null ? 0 : credit.lentForReplies())) {
-        throw RefusalCode.TRANSACTION_REPLIES.error(maxBytes);
-      }
-      if (keys.work() > maxWork + (credit == null ? 0 : credit.extraSteps())) {
-        throw RefusalCode.TRANSACTION_STEPS.error();
-      }
-      replies.add(unlessRefused(reply, keys));
-    }
-    return new Reply.Array(replies);
-  }
-
-  private static boolean isNoRoom(Reply reply, Keyspace keys) {
-    return reply instanceof Reply.Failure error
-        && keys.dialect().isReply(error, RefusalCode.NO_ROOM.with());
-  }
-
-  /** Runs any command of the store within another one. An error is a reply too. */
-  static Reply nested(List<Bytes> arguments, boolean readOnly, Keyspace keys) {
-    keys.addWork(workOf(arguments, keys.prices()));
-    try {
-      return keys.atomically(() -> runNested(arguments, readOnly, keys));
-    } catch (CommandError error) {
-      Optional<Refusal> beyondGrant =
-          withTrueLimit(error, keys).refusal().filter(keys.side()::exceedsGrant);
-      if (beyondGrant.isPresent()) {
-        throw new LimitExceeded(beyondGrant.get());
-      }
-      error.refusal().ifPresent(keys.side()::refused);
-      return error.reply(keys.dialect());
-    } finally {
-      Credit credit = keys.side().usedCredit();
-      if (credit != null) {
-        credit.endCall();
-      }
-    }
-  }
-
-  /** In steps of a script, besides the records that the command visits. */
-  private static long workOf(List<Bytes> arguments, Prices prices) {
-    Prices.Steps steps = prices.steps();
-    int count = arguments.size();
-    int bytesPerStep = steps.argumentBytesPerStep();
-    long work = steps.call() + (long) steps.argument() * count;
-    for (int i = 0; i < count; i++) {
-      work += arguments.get(i).size() / bytesPerStep;
-    }
-    return work;
-  }
-
-  private static Reply runNested(List<Bytes> arguments, boolean readOnly, Keyspace keys) {
-    Arguments parsed = new Arguments(arguments);
-    RedisCommand command = find(parsed, keys);
-    Usage usage = command.usage();
-    check(command, parsed, readOnly, keys);
-    keys.rights().check(usage, parsed);
-    Reply reply =
-        usage.has(Trait.RUNS_SCRIPT)
-            ? runScript(command, parsed, keys)
-            : run(command, parsed, keys);
-    keys.rights().called(usage, keys.rules());
-    Credit credit = keys.side().usedCredit();
-    boolean isFree =
-        usage.kind() == Kind.READ
-            || (credit != null && credit.isInScript()) // it pays for the reply as a value
-            || (!keys.rules().logsArguments() && OldCommands.NAMES.contains(usage.name()));
-    return isFree ? reply : paidFor(reply, keys);
-  }
-
-  /** The {@code SELECT} of a script does not reach the rest of its transaction. */
-  private static Reply runScript(RedisCommand command, Arguments arguments, Keyspace keys) {
-    int selected = keys.databases().selected();
-    try {
-      return run(command, arguments, keys);
-    } finally {
-      keys.databases().select(selected);
-    }
-  }
-
-  private static void check(
-      RedisCommand command, Arguments arguments, boolean readOnly, Keyspace keys) {
-    Usage usage = command.usage();
-    CallRights rights = keys.rights();
-    CallLimits limits = rights.limits();
-    usage.check(arguments, limits.maxKeyBytes());
-    if (readOnly && usage.kind() != Kind.READ) {
-      throw CommandError.of("Write commands are not allowed from read-only scripts.");
-    }
-    if (!rights.mayGrow() && addsData(command, arguments, keys)) {
-      throw RefusalCode.NO_ROOM.error();
-    }
-    if (usage.has(Trait.TAKES_PAYLOAD) && keys.rules().takesLargeCommands()) {
-      return;
-    }
-    for (Bytes argument : arguments.all()) {
-      if (argument.size() > limits.maxValueBytes()) {
-        throw RefusalCode.LONG_ARGUMENT.error(argument.size(), limits.maxValueBytes());
-      }
-    }
   }
 }

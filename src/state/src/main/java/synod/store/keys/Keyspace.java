@@ -467,7 +467,7 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public Reply call(List<Bytes> arguments, boolean readOnly) {
-    return Calls.nested(arguments, readOnly, this);
+    return NestedCalls.run(arguments, readOnly, this);
   }
 
   @Override
