@@ -8,7 +8,7 @@ import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.gateway.Confirmation;
 import synod.gateway.Gateway;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Outcome;
 
 /**

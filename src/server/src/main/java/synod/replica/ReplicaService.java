@@ -46,7 +46,7 @@ import synod.storage.Backups;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
-import synod.store.keys.ChangeHistory;
+import synod.store.events.ChangeHistory;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;

@@ -10,8 +10,8 @@ import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.KvStateMachine.ApplyListener;
 import synod.store.KvStateMachine.Meter;
+import synod.store.events.SlotEvents;
 import synod.store.keys.CallTrace;
-import synod.store.keys.SlotEvents;
 import synod.store.log.Command;
 
 /**

@@ -19,7 +19,7 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.CommandLimits;
 import synod.paxos.ReplicaId;
-import synod.store.keys.ChangeHistory.Place;
+import synod.store.events.ChangeHistory.Place;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;

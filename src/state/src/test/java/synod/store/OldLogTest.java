@@ -13,7 +13,7 @@ import synod.base.Bytes;
 import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 

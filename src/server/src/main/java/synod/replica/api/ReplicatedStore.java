@@ -9,7 +9,7 @@ import synod.heap.Accounts;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
-import synod.store.keys.ChangeHistory;
+import synod.store.events.ChangeHistory;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;

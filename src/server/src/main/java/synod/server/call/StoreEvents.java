@@ -13,7 +13,7 @@ import synod.commands.CalledCommands;
 import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.store.KvStateMachine;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.transport.EventLoop;

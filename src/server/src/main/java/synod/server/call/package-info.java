@@ -14,7 +14,7 @@
  *   <li>Events of applied slots, until the event loop delivers them ({@code StoreEvents}). Bound: 4
  *       MiB with values, then the account {@code results} without. At the bound: subscribers are
  *       disconnected, client caches are invalidated, and watchers read {@code
- *       store.keys.ChangeHistory}.
+ *       store.events.ChangeHistory}.
  *   <li>Scripts that exceeded a limit ({@code ScriptLimits}). Bound: 32 pairs of script and
  *       setting. At the bound: the others count as the script {@code other}.
  * </ul>

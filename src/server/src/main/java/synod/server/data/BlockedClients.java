@@ -14,7 +14,7 @@ import synod.server.call.Call;
 import synod.server.call.Outcomes;
 import synod.server.call.StoreEvents;
 import synod.store.StoreReader;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.transport.EventLoop;

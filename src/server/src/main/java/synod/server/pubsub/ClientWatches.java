@@ -9,8 +9,8 @@ import synod.commands.CommandError;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Watch;
-import synod.store.keys.InterimDeletions;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.InterimDeletions;
+import synod.store.events.SlotEvents.KeyChange;
 
 /**
  * The watches of one client, each with the first version that it still wants. To add or remove one

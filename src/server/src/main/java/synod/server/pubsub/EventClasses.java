@@ -3,7 +3,7 @@ package synod.server.pubsub;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import synod.store.keys.SlotEvents.Notification;
+import synod.store.events.SlotEvents.Notification;
 
 /**
  * A value of {@code notify-keyspace-events}: which keyspace notifications subscribers get.

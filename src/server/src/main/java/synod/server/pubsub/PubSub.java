@@ -18,11 +18,11 @@ import synod.server.call.Call;
 import synod.server.call.StoreEvents;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
-import synod.store.keys.ChangeHistory;
-import synod.store.keys.InterimDeletions;
-import synod.store.keys.SlotEvents;
-import synod.store.keys.SlotEvents.KeyChange;
-import synod.store.keys.SlotEvents.Notification;
+import synod.store.events.ChangeHistory;
+import synod.store.events.InterimDeletions;
+import synod.store.events.SlotEvents;
+import synod.store.events.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.Notification;
 import synod.store.tables.StoredValue;
 
 /**

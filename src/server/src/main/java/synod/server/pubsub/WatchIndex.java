@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.server.call.Watch;
-import synod.store.keys.InterimDeletions;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.InterimDeletions;
+import synod.store.events.SlotEvents.KeyChange;
 
 /**
  * Watches, each with a value. Those that cover a change are found without a visit to the others.

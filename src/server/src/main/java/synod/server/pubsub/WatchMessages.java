@@ -4,7 +4,7 @@ import java.util.List;
 import synod.commands.Reply;
 import synod.heap.SharedBytes;
 import synod.server.pubsub.MessageQueue.Message;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 
 /** The messages of {@code SYNOD WATCH}. */
 final class WatchMessages {

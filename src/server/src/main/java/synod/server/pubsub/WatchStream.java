@@ -13,11 +13,11 @@ import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
-import synod.store.keys.ChangeHistory;
-import synod.store.keys.ChangeHistory.Page;
-import synod.store.keys.ChangeHistory.Place;
-import synod.store.keys.InterimDeletions;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.ChangeHistory;
+import synod.store.events.ChangeHistory.Page;
+import synod.store.events.ChangeHistory.Place;
+import synod.store.events.InterimDeletions;
+import synod.store.events.SlotEvents.KeyChange;
 
 /**
  * The changes of all keys that one client watches, in the order of their versions. The keys are in

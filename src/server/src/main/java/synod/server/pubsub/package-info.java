@@ -9,7 +9,7 @@
  *   <li>Messages to a subscriber ({@code Subscriptions}). Bound: 48 MiB each ({@code
  *       clients.max-memory}). At the bound: the subscriber is disconnected.
  *   <li>Changes to a client that watches keys ({@code WatchStream}). Bound: 256 KiB, or one change.
- *       At the bound: the client reads the rest from {@code store.keys.ChangeHistory}.
+ *       At the bound: the client reads the rest from {@code store.events.ChangeHistory}.
  * </ul>
  */
 @NullMarked

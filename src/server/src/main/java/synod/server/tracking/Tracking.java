@@ -21,7 +21,7 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Client;
 import synod.server.call.Connection;
 import synod.server.call.StoreEvents;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Command;
 import synod.transport.Clock;
 

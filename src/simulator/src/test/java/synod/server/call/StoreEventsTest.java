@@ -12,7 +12,7 @@ import synod.heap.Accounts;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.StateMachineFixture;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Command;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;

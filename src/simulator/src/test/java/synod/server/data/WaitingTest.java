@@ -15,7 +15,7 @@ import synod.base.Bytes;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.KvStateMachine;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 

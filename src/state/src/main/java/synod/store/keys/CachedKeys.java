@@ -17,7 +17,7 @@ import synod.store.caches.Caches;
 import synod.store.caches.EvictionView;
 import synod.store.caches.StagedCaches;
 import synod.store.elements.ElementTables;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.SpaceDirectory;

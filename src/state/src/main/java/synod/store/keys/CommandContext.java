@@ -48,7 +48,7 @@ public abstract sealed class CommandContext implements Database permits Keyspace
   private long version;
 
   /** Null until it is asked for. Most reads have no events. */
-  private SlotEvents.@Nullable Collector events;
+  private @Nullable EventCollector events;
 
   private @Nullable OutputMemory memory;
   private @Nullable CallTrace trace;
@@ -130,9 +130,9 @@ public abstract sealed class CommandContext implements Database permits Keyspace
     return undo;
   }
 
-  public SlotEvents.Collector events() {
+  public EventCollector events() {
     if (events == null) {
-      events = new SlotEvents.Collector(undo, memory());
+      events = new EventCollector(undo, memory());
     }
     return events;
   }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import synod.base.DatabaseKey;
 import synod.commands.LockQueues.Waiter;
 import synod.commands.types.LockCommands;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.locks.DeferredLocks;
 import synod.store.locks.StoredLockQueues;
 

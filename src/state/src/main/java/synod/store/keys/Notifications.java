@@ -10,7 +10,7 @@ import synod.commands.Database;
 import synod.commands.HashFields;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
-import synod.store.keys.SlotEvents.Notification;
+import synod.store.events.SlotEvents.Notification;
 
 /**
  * Collects the keyspace notifications of one slot. {@link Database.Key#emit} has the rules.
@@ -26,7 +26,7 @@ final class Notifications {
   /** Redis sends it only on request, so a pattern does not get it. */
   private static final String CREATED = "new";
 
-  private final SlotEvents.Collector events;
+  private final EventCollector events;
   private List<Notification> all = Collections.emptyList();
 
   /** The keys of the present command. */
@@ -47,7 +47,7 @@ final class Notifications {
     }
   }
 
-  Notifications(SlotEvents.Collector events) {
+  Notifications(EventCollector events) {
     this.events = events;
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Databases;
 import synod.store.elements.ElementTables;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.Space;
 import synod.store.tables.SpaceDirectory;
 import synod.store.tables.SpaceDirectory.Owner;

@@ -21,6 +21,7 @@ import synod.store.elements.ElementCopy;
 import synod.store.elements.StoredElements;
 import synod.store.elements.StoredHash;
 import synod.store.elements.StoredList;
+import synod.store.events.SlotEvents;
 import synod.store.tables.KeyRecord;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;

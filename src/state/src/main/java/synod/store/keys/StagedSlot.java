@@ -10,6 +10,7 @@ import synod.commands.RefusalCode;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.store.caches.Caches;
+import synod.store.events.SlotEvents;
 import synod.store.locks.DeferredLocks;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -135,7 +136,7 @@ public final class StagedSlot {
   }
 
   private void expire(long version, int commandsInSlot) {
-    SlotEvents.Collector events = keys.events();
+    EventCollector events = keys.events();
     ExpiredKeys ofKeys = new ExpiredKeys(keys, commandsInSlot);
     ExpiredFields ofFields = new ExpiredFields(keys, commandsInSlot);
     expiry.removeExpired(keys.now(), ofKeys);

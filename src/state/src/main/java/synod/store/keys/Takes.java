@@ -15,6 +15,7 @@ import synod.commands.Popped;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
+import synod.store.events.SlotEvents;
 import synod.store.held.Holder;
 import synod.store.held.StoredPops;
 import synod.store.log.AnswerCodec;

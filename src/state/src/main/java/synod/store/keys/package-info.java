@@ -25,8 +25,8 @@
  *   <li>Undo log and keys of a command with very many arguments ({@code Checkpoints}). Bound: 512
  *       KiB. At the bound: the slot writes the keys and drops the log; frozen trees undo the
  *       command if it fails.
- *   <li>Changed values that a slot reports ({@code SlotEvents}). Bound: 16 MiB. At the bound: only
- *       the last value of each key is reported.
+ *   <li>Changed values that a slot reports ({@code EventCollector}). Bound: 16 MiB. At the bound:
+ *       only the last value of each key is reported.
  * </ul>
  */
 @NullMarked

@@ -18,7 +18,7 @@ import synod.paxos.CommandResult;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
-import synod.store.keys.SlotEvents;
+import synod.store.events.SlotEvents;
 import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;

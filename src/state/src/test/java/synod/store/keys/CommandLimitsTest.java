@@ -18,6 +18,7 @@ import synod.base.Rules;
 import synod.commands.Reply;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
+import synod.store.events.SlotEvents;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.tables.Table;

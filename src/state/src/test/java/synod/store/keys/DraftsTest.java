@@ -22,7 +22,9 @@ import synod.paxos.ReplicaId;
 import synod.store.FrozenState;
 import synod.store.InterimState;
 import synod.store.StateMachineFixture;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.ChangeHistory;
+import synod.store.events.InterimDeletions;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -244,7 +246,10 @@ final class DraftsTest {
     List<KeyChange> all = new ArrayList<>();
     ChangeHistory.Page page =
         new ChangeHistory.Page(
-            all, new InterimDeletions(), ChangeHistory.Place.of(from), ChangeHistory.Page.End.SLOT);
+            all,
+            InterimDeletions.of(List.of()),
+            ChangeHistory.Place.of(from),
+            ChangeHistory.Page.End.SLOT);
     while (!page.isLast()) {
       page = of.machine().changes().read(page.next(), key -> true).orElseThrow();
       all.addAll(page.changes());

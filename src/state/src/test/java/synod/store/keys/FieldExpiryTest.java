@@ -26,6 +26,7 @@ import synod.commands.HashFields;
 import synod.commands.Reply;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
+import synod.store.events.SlotEvents;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.tables.Table;

@@ -22,7 +22,7 @@ import synod.base.Level;
 import synod.commands.CommandLimits;
 import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
-import synod.store.keys.ChangeHistory;
+import synod.store.events.ChangeHistory;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;

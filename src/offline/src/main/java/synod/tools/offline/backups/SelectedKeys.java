@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.store.StoreReader;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.SpaceDirectory;
 import synod.tools.console.keys.KeySelection;
 import synod.tools.offline.backups.Match.Effect;

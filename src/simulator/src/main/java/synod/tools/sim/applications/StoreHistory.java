@@ -11,8 +11,8 @@ import synod.base.Invariant;
 import synod.commands.Database;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.store.keys.ChangeHistory;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.ChangeHistory;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 

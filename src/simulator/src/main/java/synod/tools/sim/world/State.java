@@ -18,7 +18,7 @@ import synod.store.KvStateMachine;
 import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
 import synod.store.StoreReader;
-import synod.store.keys.ChangeHistory;
+import synod.store.events.ChangeHistory;
 import synod.store.members.StoredCapacities;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;

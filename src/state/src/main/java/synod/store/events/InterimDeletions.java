@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.events;
 
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.base.DatabaseKey;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 
 /**
  * Deletions after which the same slot has changed the key again, such as the end of a lock that is

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
-import synod.store.keys.ChangeHistory.Page;
-import synod.store.keys.ChangeHistory.Place;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.ChangeHistory.Page;
+import synod.store.events.ChangeHistory.Place;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.log.Command;
 
 /** What clients can learn about the changes of keys. */

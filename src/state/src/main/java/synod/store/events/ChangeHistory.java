@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.events;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
 
 /**

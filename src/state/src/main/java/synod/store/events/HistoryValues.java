@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.events;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import synod.base.DatabaseKey;
-import synod.store.keys.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.LongValue;
 
 /**

@@ -1,0 +1,272 @@
+package synod.store.keys;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
+import synod.base.Clearing;
+import synod.base.DatabaseKey;
+import synod.commands.Topic;
+import synod.store.events.SlotEvents;
+import synod.store.events.SlotEvents.KeyChange;
+import synod.store.events.SlotEvents.Miss;
+import synod.store.events.SlotEvents.Orphaned;
+import synod.store.events.SlotEvents.Publication;
+import synod.store.tables.KeyRecord;
+import synod.store.tables.Undo;
+
+/** Collects the events while the commands of a slot run. */
+public final class EventCollector {
+  /** Past this, only the last record of each key stays. */
+  private static final long MAX_RECORD_BYTES = 16L << 20;
+
+  /** Lines of a log are cut there, as in Redis. */
+  private static final int MAX_LINE = 1024;
+
+  /** Of one command. */
+  private static final int MAX_CLEARINGS = 64;
+
+  private final Undo undo;
+  private final OutputMemory memory;
+  private final List<KeyChange> changes = new ArrayList<>(4);
+  private final Notifications notifications = new Notifications(this);
+  private List<Publication> messages = List.of();
+  private List<Miss> misses = List.of();
+  private List<String> log = List.of();
+  private List<Orphaned> orphaned = List.of();
+
+  /** The last key that the present command has changed. Most commands change one. */
+  private @Nullable StagedKey lastTouched;
+
+  /** The keys before {@link #lastTouched}. */
+  private List<StagedKey> touched = List.of();
+
+  /** The changes that were added without their records. */
+  private List<Drafted> drafted = List.of();
+
+  /** So many of them belong to commands that have ended. */
+  private int passedDrafts;
+
+  /** Of all records in {@link #changes}. */
+  private long recordBytes;
+
+  private boolean changeUsers;
+  private int evicted;
+
+  /** No change before this place is a clearing that has not been taken. */
+  private int firstClearing = Integer.MAX_VALUE;
+
+  private record Drafted(StagedKey key, int place, KeyChange change) {}
+
+  EventCollector(Undo undo, OutputMemory memory) {
+    this.undo = undo;
+    this.memory = memory;
+  }
+
+  public SlotEvents all() {
+    return new SlotEvents(
+        changes, notifications.all(), messages, misses, log, changeUsers, evicted, orphaned);
+  }
+
+  /** Without this call the slot has no notifications. */
+  public void collectNotifications() {
+    notifications.collect();
+  }
+
+  List<KeyChange> changes() {
+    return changes;
+  }
+
+  Notifications notifications() {
+    return notifications;
+  }
+
+  int publications() {
+    return messages.size();
+  }
+
+  /** Returns how to take back all changes of keys from now on. */
+  Runnable mark() {
+    int count = changes.size();
+    long bytes = recordBytes;
+    return () -> {
+      changes.subList(count, changes.size()).clear();
+      recordBytes = bytes;
+    };
+  }
+
+  void userChanged() {
+    changeUsers = true;
+  }
+
+  /** Like {@link #end}, after the deletion of one key. */
+  void endEviction(long version) {
+    evicted++;
+    end(version, KeyChange.EVICTED);
+  }
+
+  void touched(StagedKey key) {
+    if (lastTouched != null && lastTouched != key) {
+      touched = growing(touched);
+      touched.add(lastTouched);
+    }
+    lastTouched = key;
+  }
+
+  /** The present command ends here. */
+  void end(long version, String event) {
+    StagedKey last = lastTouched;
+    if (last != null) {
+      for (int i = 0; i < touched.size(); i++) {
+        addChange(touched.get(i), version, event);
+      }
+      addChange(last, version, event);
+      forgetTouched();
+    }
+  }
+
+  private void addChange(StagedKey key, long version, String event) {
+    String what = key.header().isPresent() || isOfStore(event) ? event : "del";
+    KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
+    if (key.draftBytes() == 0 && (!undo.isNested() || key.bulkyBytes() == 0)) {
+      add(change, key);
+    } else {
+      add(change.superseded(), key);
+      drafted = growing(drafted);
+      drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
+    }
+  }
+
+  private static boolean isOfStore(String event) {
+    return event.equals(KeyChange.EXPIRED) || event.equals(KeyChange.EVICTED);
+  }
+
+  /**
+   * Gives the last change of each draft or large string its record. No command may be running.
+   *
+   * @param isLast whether the slot ends. Until then, records are copied only while there is room
+   */
+  void copyDrafts(boolean isLast) {
+    if (drafted.isEmpty()) {
+      return;
+    }
+    List<Drafted> due = drafted.subList(isLast ? 0 : passedDrafts, drafted.size());
+    due.removeIf(each -> !isOpen(each));
+    for (int i = 0; i < due.size(); i++) {
+      Drafted each = due.get(i);
+      if (isLast || recordBytes + each.key().bulkyBytes() <= MAX_RECORD_BYTES) {
+        KeyChange change = each.change().with(each.key().record(), each.key().sharesPages());
+        changes.set(each.place(), change);
+        recordBytes += change.size();
+        if (change.sharesPages()) {
+          // A later command may copy pages and fail. The history needs those of the tables.
+          due.set(i, new Drafted(each.key(), each.place(), change));
+        }
+      }
+    }
+    passedDrafts = drafted.size();
+  }
+
+  /** Whether the change is the last of its key, was not undone, and has no final record. */
+  @SuppressWarnings("ReferenceEquality") // an equal one may have taken its place
+  private boolean isOpen(Drafted some) {
+    return some.key().lastChange() == some.place()
+        && some.place() < changes.size()
+        && changes.get(some.place()) == some.change();
+  }
+
+  /** The changes of the present command were added, or undone. */
+  void forgetTouched() {
+    lastTouched = null;
+    touched = List.of();
+  }
+
+  private void add(KeyChange change, StagedKey key) {
+    int last = key.lastChange();
+    if (recordBytes > MAX_RECORD_BYTES && last >= 0) {
+      supersede(last);
+    }
+    add(changes, change, change.key().size());
+    recordBytes += change.size();
+    key.setLastChange(changes.size() - 1);
+    if (undo.isActive()) {
+      undo.addCharged(
+          undo.prices().heap().changedKey(),
+          0,
+          () -> {
+            recordBytes -= change.size();
+            key.setLastChange(last);
+          });
+    }
+  }
+
+  private void supersede(int place) {
+    KeyChange change = changes.get(place);
+    changes.set(place, change.superseded());
+    recordBytes -= change.size();
+    if (undo.isActive()) {
+      undo.add(
+          change.size(),
+          () -> {
+            changes.set(place, change);
+            recordBytes += change.size();
+          });
+    }
+  }
+
+  void allChanged(long version, String event, int database) {
+    forgetTouched();
+    firstClearing = Math.min(firstClearing, changes.size());
+    add(changes, new KeyChange(version, event, database, Bytes.EMPTY, KeyRecord.NONE), 0);
+  }
+
+  /** The distinct clearings since the last call, without those that were taken back. */
+  public List<Clearing> takeClearings() {
+    int first = firstClearing;
+    firstClearing = Integer.MAX_VALUE;
+    return first >= changes.size()
+        ? List.of()
+        : changes.subList(first, changes.size()).stream()
+            .filter(KeyChange::isOfAllKeys)
+            .map(KeyChange::clearing)
+            .distinct()
+            .limit(MAX_CLEARINGS)
+            .toList();
+  }
+
+  void publish(Topic channel, Bytes message) {
+    messages = growing(messages);
+    add(messages, new Publication(channel, message), (long) channel.name().size() + message.size());
+  }
+
+  void missed(long replica, DatabaseKey key) {
+    misses = growing(misses);
+    add(misses, new Miss(replica, key), key.name().size());
+  }
+
+  void orphaned(Orphaned elements) {
+    orphaned = growing(orphaned);
+    orphaned.add(elements);
+  }
+
+  void log(String line) {
+    String text = line.length() > MAX_LINE ? line.substring(0, MAX_LINE) : line;
+    log = growing(log);
+    // A fault is described with lines of the JVM, which may differ between replicas. The cost
+    // must not.
+    add(log, text, 2L * MAX_LINE);
+  }
+
+  /** Most slots leave most lists empty, so each is made for its first item. */
+  private static <T> List<T> growing(List<T> list) {
+    return list instanceof ArrayList<T> ? list : new ArrayList<>();
+  }
+
+  private <T> void add(List<T> events, T event, long size) {
+    memory.take(undo.prices().heap().event() + size);
+    events.add(event);
+    if (undo.isActive()) {
+      undo.add(0, () -> events.remove(events.size() - 1));
+    }
+  }
+}
