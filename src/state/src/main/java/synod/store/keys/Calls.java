@@ -136,7 +136,7 @@ public final class Calls {
       return keys.undoable(
           () -> {
             Bytes answer = AnswerCodec.encode(effect.get());
-            keys.side().endCredit();
+            keys.accounting().endCredit();
             keys.limit().check(used, keys.rights().adds());
             keys.memory().takeAnswer(answer);
             return answer;
@@ -147,7 +147,7 @@ public final class Calls {
       keys.log("a fault of Synod, please report it: " + describe(fault));
       throw CommandError.of("a fault of Synod, see its log file; nothing has changed");
     } finally {
-      keys.side().endCredit();
+      keys.accounting().endCredit();
     }
   }
 
@@ -196,10 +196,10 @@ public final class Calls {
   }
 
   private static void refuseRead(Refusal refusal, Keyspace keys) {
-    if (keys.side().exceedsGrant(refusal)) {
+    if (keys.accounting().exceedsGrant(refusal)) {
       throw new TooLongForLock();
     }
-    keys.side().refused(refusal);
+    keys.accounting().refused(refusal);
   }
 
   /** Whether the heap has ended a script before its limit of memory could. */

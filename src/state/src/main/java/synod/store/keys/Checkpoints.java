@@ -1,6 +1,7 @@
 package synod.store.keys;
 
 import synod.commands.Database;
+import synod.store.scripts.Credit;
 import synod.store.tables.MemoryBudget;
 import synod.store.tables.Undo;
 
@@ -29,7 +30,7 @@ final class Checkpoints {
   }
 
   static long run(Keyspace slot, int count, int step, Database.Part part) {
-    Credit credit = slot.side().usedCredit();
+    Credit credit = slot.accounting().usedCredit();
     boolean mayFreeze =
         count > step
             && (credit == null || !credit.isInLongScript())

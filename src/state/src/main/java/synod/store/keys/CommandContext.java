@@ -9,7 +9,6 @@ import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.Arguments;
 import synod.commands.CommandLimits;
-import synod.commands.Database;
 import synod.commands.Dialect;
 import synod.commands.Reply;
 import synod.commands.Topic;
@@ -18,6 +17,7 @@ import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 import synod.paxos.time.TimeOfDay;
 import synod.store.legacy.StagingCharges;
+import synod.store.scripts.ScriptHost;
 import synod.store.tables.CommandClock;
 import synod.store.tables.LastTime;
 import synod.store.tables.LimitExceeded;
@@ -31,7 +31,7 @@ import synod.store.tables.Undo;
  * The part of a {@link Keyspace} that knows no key: the time, rules and limits of a slot, its undo
  * log, and the events of its calls. It is a superclass so that a slot or a read makes one object.
  */
-public abstract sealed class CommandContext implements Database permits Keyspace {
+public abstract sealed class CommandContext implements ScriptHost permits Keyspace {
   /** More do not fit into the ids of one slot. */
   private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
 
@@ -118,15 +118,18 @@ public abstract sealed class CommandContext implements Database permits Keyspace
     return time.last();
   }
 
+  @Override
   public Tables tables() {
     return tables;
   }
 
-  boolean isReadOnly() {
+  @Override
+  public boolean isReadOnly() {
     return isReadOnly;
   }
 
-  Undo undo() {
+  @Override
+  public Undo undo() {
     return undo;
   }
 
@@ -160,7 +163,7 @@ public abstract sealed class CommandContext implements Database permits Keyspace
     return limit;
   }
 
-  /** All that the slot holds in memory. */
+  @Override
   public MemoryBudget budget() {
     return budget;
   }

@@ -11,6 +11,7 @@ import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.ScriptGrant;
+import synod.store.scripts.ScriptBarriers;
 
 /** The answers that a slot gives because of the {@link ScriptGrant} of a command. */
 final class Grants {

@@ -22,6 +22,7 @@ import synod.commands.Reply;
 import synod.commands.ScriptCredit;
 import synod.commands.StringParts;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Usage;
 import synod.paxos.Batch;
 import synod.store.caches.Caches;
 import synod.store.caches.StagedCaches;
@@ -30,7 +31,11 @@ import synod.store.held.StoredPops;
 import synod.store.locks.StoredLockQueues;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.ScriptGrant;
 import synod.store.members.StoredSubscribers;
+import synod.store.scripts.Credit;
+import synod.store.scripts.ScriptAccounting;
+import synod.store.scripts.TemporaryScripts;
 import synod.store.tables.CommandClock;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.Hash64;
@@ -53,9 +58,10 @@ public final class Keyspace extends CommandContext {
   private StagedDatabases databases;
   private SideTables side;
   private final CallRights rights = new CallRights(this);
+  private final ScriptAccounting accounting = new ScriptAccounting(this);
 
   /** For a read between two commands: the memory that their slot holds. */
-  long takenBySlot;
+  private long takenBySlot;
 
   private long random;
   private long work;
@@ -121,12 +127,13 @@ public final class Keyspace extends CommandContext {
    * that no further read may use this object.
    */
   boolean recycle() {
-    if (hasOutput() || side.usedCredit() != null) {
+    if (hasOutput() || accounting.usedCredit() != null) {
       return false;
     }
     databases.unloadAll();
     budget().releaseAll();
     side = new SideTables(this, helpers);
+    accounting.reset();
     work = 0;
     return true;
   }
@@ -176,6 +183,7 @@ public final class Keyspace extends CommandContext {
     random = seed == 0 ? random : seed;
     rights.use(limits, limit.room());
     beginOutput();
+    accounting.beginCommand();
     side.beginCommand();
     databases.select(limits.database());
   }
@@ -190,12 +198,12 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public ScriptCredit credit() {
-    return side.credit();
+    return accounting.credit();
   }
 
   @Override
   public long maxSteps() {
-    Credit credit = side.usedCredit();
+    Credit credit = accounting.usedCredit();
     return credit == null ? limits().maxSteps() : credit.stepsOfCall();
   }
 
@@ -415,7 +423,7 @@ public final class Keyspace extends CommandContext {
 
   /** The commands that scripts have called since the last time, or null. */
   public @Nullable CalledCommands takeCalled() {
-    return side.takeCalled();
+    return accounting.takeCalled();
   }
 
   /** A read has its reply, and will not run again. */
@@ -484,8 +492,45 @@ public final class Keyspace extends CommandContext {
     events().missed(replica, new DatabaseKey(databases.selected(), key));
   }
 
+  // ---------------------------------------------------------------- scripts
+
   @Override
   public Scripts scripts() {
     return side.scripts();
+  }
+
+  @Override
+  public ScriptAccounting accounting() {
+    return accounting;
+  }
+
+  @Override
+  public Optional<ScriptGrant> grant() {
+    return rights.limits().grant();
+  }
+
+  @Override
+  public boolean mayGrow() {
+    return rights.mayGrow();
+  }
+
+  @Override
+  public void checkRights(Usage usage, Arguments arguments) {
+    rights.check(usage, arguments);
+  }
+
+  @Override
+  public long usedMemory() {
+    return limit.used();
+  }
+
+  @Override
+  public boolean isHeapKnown() {
+    return limit.isHeapKnown();
+  }
+
+  @Override
+  public long takenBySlot() {
+    return takenBySlot;
   }
 }

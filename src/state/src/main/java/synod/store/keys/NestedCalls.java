@@ -15,6 +15,7 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.store.legacy.OldCommands;
 import synod.store.log.Command.CallLimits;
+import synod.store.scripts.Credit;
 import synod.store.tables.LimitExceeded;
 
 /** Checks, runs and charges the calls within a script or a transaction. */
@@ -28,14 +29,14 @@ final class NestedCalls {
       return keys.atomically(() -> checkAndRun(arguments, readOnly, keys));
     } catch (CommandError error) {
       Optional<Refusal> beyondGrant =
-          Calls.withTrueLimit(error, keys).refusal().filter(keys.side()::exceedsGrant);
+          Calls.withTrueLimit(error, keys).refusal().filter(keys.accounting()::exceedsGrant);
       if (beyondGrant.isPresent()) {
         throw new LimitExceeded(beyondGrant.get());
       }
-      error.refusal().ifPresent(keys.side()::refused);
+      error.refusal().ifPresent(keys.accounting()::refused);
       return error.reply(keys.dialect());
     } finally {
-      Credit credit = keys.side().usedCredit();
+      Credit credit = keys.accounting().usedCredit();
       if (credit != null) {
         credit.endCall();
       }
@@ -65,7 +66,7 @@ final class NestedCalls {
             ? runScript(command, parsed, keys)
             : Calls.run(command, parsed, keys);
     keys.rights().called(usage, keys.rules());
-    Credit credit = keys.side().usedCredit();
+    Credit credit = keys.accounting().usedCredit();
     boolean isFree =
         usage.kind() == Kind.READ
             || (credit != null && credit.isInScript()) // it pays for the reply as a value

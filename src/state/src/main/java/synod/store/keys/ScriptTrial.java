@@ -16,6 +16,7 @@ import synod.store.log.Answer;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
 import synod.store.log.ScriptGrant;
+import synod.store.scripts.GrantedCredit;
 import synod.store.tables.LimitExceeded;
 import synod.store.tables.MemoryBudget;
 import synod.store.tables.ReadNeedsSlot;
@@ -153,20 +154,21 @@ public final class ScriptTrial {
   }
 
   private Result failure(Refusal refusal) {
-    keys.side().refused(refusal);
+    keys.accounting().refused(refusal);
     return result(End.FAILED, new Answer.Refused(refusal.sentence()));
   }
 
   private Result result(End end, Answer answer) {
-    long steps = keys.side().granted().map(GrantedCredit::extraSteps).orElse(0L);
+    long steps = keys.accounting().granted().map(GrantedCredit::extraSteps).orElse(0L);
     long needed = Math.max(memoryOfValues(), keys.budget().maxNeeded());
-    return new Result(end, answer, steps, keys.work(), needed, keys.side().called());
+    return new Result(end, answer, steps, keys.work(), needed, keys.accounting().called());
   }
 
   /** Without loans, which the slot counts. */
   private long memoryOfValues() {
     return Math.min(
-        keys.workingMemory(), keys.side().granted().map(GrantedCredit::peakMemory).orElse(0L));
+        keys.workingMemory(),
+        keys.accounting().granted().map(GrantedCredit::peakMemory).orElse(0L));
   }
 
   private void check(BooleanSupplier isKilled) {

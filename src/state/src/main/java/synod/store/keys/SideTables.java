@@ -1,15 +1,13 @@
 package synod.store.keys;
 
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import synod.commands.CalledCommands;
 import synod.commands.Database.Cursors;
-import synod.commands.Refusal;
 import synod.store.held.StoredPops;
 import synod.store.imports.StoredImports;
 import synod.store.locks.StoredLockQueues;
-import synod.store.log.ScriptGrant;
 import synod.store.members.StoredSubscribers;
+import synod.store.scripts.ScriptBarriers;
+import synod.store.scripts.StoredScripts;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredCursors;
 import synod.store.tables.Table;
@@ -32,12 +30,7 @@ final class SideTables {
   private @Nullable StoredCursors cursors;
   private @Nullable StoredPops pops;
   private @Nullable StoredLockQueues lockQueues;
-  private @Nullable CalledCommands called;
-  private @Nullable Credit credit;
   private @Nullable ScriptBarriers barriers;
-
-  /** Unlike {@link #credit}, it stays until the slot has decided about its request. */
-  private @Nullable GrantedCredit granted;
 
   /** The stored tables are known to have no import. Each write asks. */
   private boolean isWithoutImports;
@@ -60,71 +53,11 @@ final class SideTables {
     return scripts;
   }
 
-  CalledCommands called() {
-    if (called == null) {
-      called = new CalledCommands();
-    }
-    return called;
-  }
-
-  /** See {@link CalledCommands#refused}. */
-  void refused(Refusal refusal) {
-    if (called != null) {
-      called.refused(refusal);
-    }
-  }
-
-  /** See {@link CalledCommands#forgetScript}. */
-  void forgetScript() {
-    if (called != null) {
-      called.forgetScript();
-    }
-  }
-
-  /** Null if no script has run since the last time. */
-  @Nullable CalledCommands takeCalled() {
-    CalledCommands taken = called;
-    called = null;
-    return taken;
-  }
-
-  Credit credit() {
-    if (credit == null) {
-      Optional<ScriptGrant> grant = keys.rights().limits().grant();
-      granted = grant.isPresent() ? new GrantedCredit(keys, grant.get()) : null;
-      credit = granted == null ? new EarnedCredit(keys) : granted;
-    }
-    return credit;
-  }
-
-  /** Empty unless the last request had a grant, and has used its credit. */
-  Optional<GrantedCredit> granted() {
-    return Optional.ofNullable(granted);
-  }
-
-  /** See {@link GrantedCredit#isExceeded}. */
-  boolean exceedsGrant(Refusal refusal) {
-    return granted != null && granted.isExceeded(refusal.code());
-  }
-
   ScriptBarriers barriers() {
     if (barriers == null) {
       barriers = new ScriptBarriers(keys.tables(), keys.undo());
     }
     return barriers;
-  }
-
-  /** Null unless the present request has run a script, or has reached a limit. */
-  @Nullable Credit usedCredit() {
-    return credit;
-  }
-
-  /** See {@link Credit#repay}. */
-  void endCredit() {
-    if (credit != null) {
-      credit.repay();
-      credit = null;
-    }
   }
 
   LoggedTable users() {
@@ -215,7 +148,6 @@ final class SideTables {
   }
 
   void beginCommand() {
-    granted = null;
     if (imports != null) {
       imports.beginCommand();
     }

@@ -260,10 +260,10 @@ public final class StagedSlot {
     } catch (CommandError thrown) {
       wasCrowdedOut = Calls.lacksHeap(thrown, keys) && cachesGiveWay(RefusalCode.SMALL_HEAP);
       CommandError error = Calls.withTrueLimit(thrown, keys);
-      error.refusal().ifPresent(keys.side()::refused);
+      error.refusal().ifPresent(keys.accounting()::refused);
       return AnswerCodec.refused(error.reply(keys.dialect()));
     } catch (LimitExceeded limit) {
-      keys.side().refused(limit.refusal());
+      keys.accounting().refused(limit.refusal());
       wasCrowdedOut =
           (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
               || cachesGiveWay(limit.refusal().code());
@@ -283,11 +283,14 @@ public final class StagedSlot {
     try {
       return Calls.apply(session, command, keys);
     } catch (CommandError error) {
-      if (Calls.withTrueLimit(error, keys).refusal().filter(keys.side()::exceedsGrant).isEmpty()) {
+      if (Calls.withTrueLimit(error, keys)
+          .refusal()
+          .filter(keys.accounting()::exceedsGrant)
+          .isEmpty()) {
         throw error;
       }
     } catch (LimitExceeded limit) {
-      if (!keys.side().exceedsGrant(limit.refusal())) {
+      if (!keys.accounting().exceedsGrant(limit.refusal())) {
         throw limit;
       }
     }

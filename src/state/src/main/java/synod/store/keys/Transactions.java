@@ -10,6 +10,7 @@ import synod.commands.Reply;
 import synod.commands.table.ImportCommands;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command.Transaction;
+import synod.store.scripts.Credit;
 
 /** Applies a transaction: checks its watched keys, then runs its calls within shared limits. */
 final class Transactions {
@@ -46,7 +47,7 @@ final class Transactions {
             && !calls.isEmpty()
             && ImportCommands.isStep(new Arguments(calls.get(0)));
     for (List<Bytes> call : calls) {
-      keys.side().forgetScript();
+      keys.accounting().forgetScript();
       maxWork += NestedCalls.workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
@@ -61,7 +62,7 @@ final class Transactions {
         return Reply.NIL;
       }
       bytes += Calls.sizeOf(reply);
-      Credit credit = keys.side().usedCredit();
+      Credit credit = keys.accounting().usedCredit();
       if (bytes > maxBytes + (credit == null ? 0 : credit.lentForReplies())) {
         throw RefusalCode.TRANSACTION_REPLIES.error(maxBytes);
       }

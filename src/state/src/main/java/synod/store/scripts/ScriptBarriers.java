@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
@@ -19,15 +19,15 @@ import synod.store.tables.Undo;
  *   value   generation (8 bytes)
  * </pre>
  */
-final class ScriptBarriers {
+public final class ScriptBarriers {
   private final LoggedTable table;
 
-  ScriptBarriers(Tables tables, Undo undo) {
+  public ScriptBarriers(Tables tables, Undo undo) {
     this.table = new LoggedTable(tables, Table.SCRIPT_BARRIERS, undo);
   }
 
   /** For the replica of a gateway's session; 0 if none is closed. */
-  static long closed(long session, Tables tables) {
+  public static long closed(long session, Tables tables) {
     if (tables.size(Table.SCRIPT_BARRIERS) == 0) {
       return 0;
     }
@@ -37,7 +37,7 @@ final class ScriptBarriers {
         .orElse(0L);
   }
 
-  void close(long session, ScriptGrant exceeded) {
+  public void close(long session, ScriptGrant exceeded) {
     if (exceeded.generation() > 0) {
       table.put(keyOf(session), bytesOf(exceeded.generation()));
     }
@@ -51,7 +51,7 @@ final class ScriptBarriers {
     return new ByteWriter(Long.BYTES).putLong(number).done();
   }
 
-  long digestChange() {
+  public long digestChange() {
     return table.digestChange();
   }
 }

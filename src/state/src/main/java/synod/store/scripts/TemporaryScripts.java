@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import java.util.Set;
 import java.util.TreeSet;

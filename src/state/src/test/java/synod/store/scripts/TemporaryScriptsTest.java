@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Rules;
 import synod.commands.Reply;
 import synod.store.StateMachineFixture;
+import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.ScriptGrant;

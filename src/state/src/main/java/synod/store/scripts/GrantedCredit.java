@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import java.util.function.LongSupplier;
 import synod.commands.CommandLimits;
@@ -8,7 +8,7 @@ import synod.store.log.ScriptGrant;
 /**
  * The credit of a request with a {@link ScriptGrant}. Its scripts share a fixed number of steps.
  */
-final class GrantedCredit extends Credit {
+public final class GrantedCredit extends Credit {
   /** About 10 ms, but many times as long in a JVM that has not compiled the interpreter yet. */
   private static final long INITIAL_STEPS = 500_000;
 
@@ -30,8 +30,8 @@ final class GrantedCredit extends Credit {
   private long peakMemory;
   private LongSupplier memoryOfScript = () -> 0;
 
-  GrantedCredit(Keyspace keys, ScriptGrant grant) {
-    super(keys);
+  GrantedCredit(ScriptHost host, ScriptGrant grant) {
+    super(host);
     this.grant = grant;
   }
 
@@ -39,7 +39,7 @@ final class GrantedCredit extends Credit {
   public long begin(long steps, LongSupplier memory) {
     hasRun = true;
     memoryOfScript = memory;
-    if (keys.limit().isHeapKnown()) {
+    if (host.isHeapKnown()) {
       open(grant.isInitial() ? 0 : beyond(limits.maxMemory()));
     }
     return Math.max(0, allSteps() - usedSteps);
@@ -53,7 +53,7 @@ final class GrantedCredit extends Credit {
 
   private long initialSteps() {
     return Math.max(
-        grant.terms().initialSteps(), keys.isReadOnly() ? INITIAL_STEPS_OF_READ : INITIAL_STEPS);
+        grant.terms().initialSteps(), host.isReadOnly() ? INITIAL_STEPS_OF_READ : INITIAL_STEPS);
   }
 
   @Override
@@ -75,17 +75,17 @@ final class GrantedCredit extends Credit {
   }
 
   @Override
-  long stepsOfCall() {
+  public long stepsOfCall() {
     return grant.isInitial() ? limits.maxSteps() : super.stepsOfCall();
   }
 
   @Override
-  long extraSteps() {
+  public long extraSteps() {
     return usedSteps;
   }
 
   /** The most bytes that the values of one script have taken. */
-  long peakMemory() {
+  public long peakMemory() {
     return Math.max(peakMemory, memoryOfScript.getAsLong());
   }
 

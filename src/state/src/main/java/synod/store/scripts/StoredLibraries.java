@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -38,13 +38,13 @@ final class StoredLibraries implements Libraries {
   private static final Bytes MEMORY = key('m', Bytes.EMPTY);
   private static final List<ScriptFlag> FLAGS = List.of(ScriptFlag.values());
 
-  private final Keyspace keys;
+  private final ScriptHost host;
   private final LoggedTable table;
   private final CompiledLibraries compiled;
 
-  StoredLibraries(Keyspace keys, Tables tables, CompiledLibraries compiled) {
-    this.keys = keys;
-    this.table = new LoggedTable(tables, Table.LIBRARIES, keys.undo());
+  StoredLibraries(ScriptHost host, Tables tables, CompiledLibraries compiled) {
+    this.host = host;
+    this.table = new LoggedTable(tables, Table.LIBRARIES, host.undo());
     this.compiled = compiled;
   }
 
@@ -60,7 +60,7 @@ final class StoredLibraries implements Libraries {
   private <T> T paid(Supplier<T> access) {
     long before = table.work();
     T result = access.get();
-    keys.addWork(table.work() - before);
+    host.addWork(table.work() - before);
     return result;
   }
 
@@ -112,19 +112,19 @@ final class StoredLibraries implements Libraries {
 
   /** The table counts bytes, so even an unpaid read shifts the rounding of later charges. */
   private LoggedTable uncounted() {
-    return new LoggedTable(keys.tables(), Table.LIBRARIES, new Undo());
+    return new LoggedTable(host.tables(), Table.LIBRARIES, new Undo());
   }
 
   private Bytes textToCompile(Bytes library) {
-    LoggedTable source = keys.rules().hidesCaches() ? uncounted() : table;
+    LoggedTable source = host.rules().hidesCaches() ? uncounted() : table;
     Bytes text = source.get(key(TEXT, library)).orElseThrow();
-    keys.budget().worked((long) keys.prices().scripts().token() * text.size());
+    host.budget().worked((long) host.prices().scripts().token() * text.size());
     return text;
   }
 
   /** The libraries exceed the limit if it was lowered after they were loaded. */
   private long room() {
-    return Math.max(keys.limits().maxCode(), memoryIn(uncounted().get(MEMORY)));
+    return Math.max(host.limits().maxCode(), memoryIn(uncounted().get(MEMORY)));
   }
 
   private static long memoryIn(Optional<Bytes> record) {
@@ -170,14 +170,14 @@ final class StoredLibraries implements Libraries {
   }
 
   private void put(Bytes key, Bytes record) {
-    keys.addWork(
-        keys.prices().steps().function()
-            + (key.size() + record.size()) / keys.prices().steps().copiedBytesPerStep());
+    host.addWork(
+        host.prices().steps().function()
+            + (key.size() + record.size()) / host.prices().steps().copiedBytesPerStep());
     table.put(key, record);
   }
 
   private void delete(Bytes key) {
-    keys.addWork(keys.prices().steps().function());
+    host.addWork(host.prices().steps().function());
     table.delete(key);
   }
 
@@ -215,7 +215,7 @@ final class StoredLibraries implements Libraries {
   }
 
   private Function readFunction(ByteReader from) {
-    keys.addWork(keys.prices().steps().function());
+    host.addWork(host.prices().steps().function());
     Bytes name = from.readBytes();
     int place = (int) from.readVarint();
     Optional<Bytes> description =

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import java.util.Comparator;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class StoredScripts implements Database.Scripts {
   private static final long FOR_EVER = 0;
   private static final int MAX_FOUND_BYTES = 256 << 10;
 
-  private final Keyspace keys;
+  private final ScriptHost host;
   private final LoggedTable table;
   private final CompiledScripts compiled;
   private final TemporaryScripts index;
@@ -81,21 +81,21 @@ public final class StoredScripts implements Database.Scripts {
     }
   }
 
-  StoredScripts(Keyspace keys, CompiledScripts compiled, TemporaryScripts index) {
-    this.keys = keys;
-    this.table = new LoggedTable(keys.tables(), Table.SCRIPTS, keys.undo());
+  public StoredScripts(ScriptHost host, CompiledScripts compiled, TemporaryScripts index) {
+    this.host = host;
+    this.table = new LoggedTable(host.tables(), Table.SCRIPTS, host.undo());
     this.compiled = compiled;
     // Reads may run on other threads and on older states, so they must not share an index.
-    this.index = keys.isReadOnly() ? new TemporaryScripts() : index;
-    this.room = keys.isReadOnly() ? 0 : MAX_FOUND_BYTES;
+    this.index = host.isReadOnly() ? new TemporaryScripts() : index;
+    this.room = host.isReadOnly() ? 0 : MAX_FOUND_BYTES;
   }
 
   @Override
   public Optional<Bytes> find(Bytes hash) {
     Bytes known = found.get(hash);
     Optional<Bytes> text = known == null ? load(hash) : Optional.of(known);
-    if (text.isPresent() && keys.rules().chargesForCopies()) {
-      keys.addWork((Long.BYTES + text.get().size()) / keys.prices().steps().copiedBytesPerStep());
+    if (text.isPresent() && host.rules().chargesForCopies()) {
+      host.addWork((Long.BYTES + text.get().size()) / host.prices().steps().copiedBytesPerStep());
     }
     return text;
   }
@@ -107,10 +107,10 @@ public final class StoredScripts implements Database.Scripts {
     }
     Bytes text = text(record);
     long since = since(record);
-    if (since > 0 && !keys.isReadOnly() && keys.rules().keepsUsedScripts()) {
+    if (since > 0 && !host.isReadOnly() && host.rules().keepsUsedScripts()) {
       table.put(hash, record(-since, text));
     }
-    long bytes = (long) keys.prices().heap().record() + hash.size() + text.size();
+    long bytes = (long) host.prices().heap().record() + hash.size() + text.size();
     if (bytes <= room) {
       found.put(hash, text);
       room -= bytes;
@@ -149,7 +149,7 @@ public final class StoredScripts implements Database.Scripts {
   @Override
   public void add(Bytes hash, Bytes text, boolean forEver) {
     beforeChange();
-    long since = forEver ? FOR_EVER : keys.nextVersion();
+    long since = forEver ? FOR_EVER : host.nextVersion();
     Bytes record = record(since, text);
     if (forEver) {
       forget();
@@ -163,16 +163,16 @@ public final class StoredScripts implements Database.Scripts {
   /** Deletes the oldest scripts that were not loaded for ever. */
   private void makeRoom(Age added, int size) {
     NavigableMap<Age, Integer> all = temporary == null ? read() : temporary;
-    if (keys.undo().isActive()) {
-      keys.undo().add(0, this::forget);
+    if (host.undo().isActive()) {
+      host.undo().add(0, this::forget);
     }
-    long code = keys.limits().maxCode();
-    long most = keys.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
+    long code = host.limits().maxCode();
+    long most = host.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
     while (!all.isEmpty()
-        && (all.size() >= most || temporaryBytes + size > keys.limits().maxScripts())) {
+        && (all.size() >= most || temporaryBytes + size > host.limits().maxScripts())) {
       Map.Entry<Age, Integer> oldest = all.pollFirstEntry();
       Bytes hash = oldest.getKey().hash();
-      if (keys.rules().keepsUsedScripts() && renewIfUsed(hash, added.since())) {
+      if (host.rules().keepsUsedScripts() && renewIfUsed(hash, added.since())) {
         all.put(new Age(added.since(), hash), oldest.getValue());
       } else {
         temporaryBytes -= oldest.getValue();
@@ -216,7 +216,7 @@ public final class StoredScripts implements Database.Scripts {
   @Override
   public Libraries libraries() {
     if (libraries == null) {
-      libraries = new StoredLibraries(keys, keys.tables(), compiled.libraries());
+      libraries = new StoredLibraries(host, host.tables(), compiled.libraries());
     }
     return libraries;
   }
@@ -231,46 +231,46 @@ public final class StoredScripts implements Database.Scripts {
 
   @Override
   public CalledCommands called() {
-    return keys.side().called();
+    return host.accounting().called();
   }
 
   @Override
   public boolean hasRoom() {
-    return keys.rights().mayGrow();
+    return host.mayGrow();
   }
 
   @Override
   public RuntimeException cannotBegin(boolean lacksMemory) {
-    if (!keys.rules().refusesScriptsAtStart() && !keys.isReadOnly()) {
+    if (!host.rules().refusesScriptsAtStart() && !host.isReadOnly()) {
       // A slot of an older level answers with a fault.
       return new IllegalStateException("the limits are too small for a script to begin");
     }
     if (!lacksMemory) {
-      return RefusalCode.COMMAND_STEPS.error(keys.limits().maxSteps());
+      return RefusalCode.COMMAND_STEPS.error(host.limits().maxSteps());
     }
-    return keys.workingMemory() < keys.limits().maxMemory()
-        ? LimitExceeded.ofHeap(keys.budget().room())
-        : keys.undo().tooLarge();
+    return host.workingMemory() < host.limits().maxMemory()
+        ? LimitExceeded.ofHeap(host.budget().room())
+        : host.undo().tooLarge();
   }
 
   @Override
   public long usedMemory() {
-    return keys.limit().used();
+    return host.usedMemory();
   }
 
   @Override
   public Optional<Boolean> hasArity(Arguments arguments) {
-    return ByLevel.command(arguments, keys.rules())
+    return ByLevel.command(arguments, host.rules())
         .map(command -> command.usage().accepts(arguments.size()));
   }
 
   @Override
   public void checkRights(Arguments arguments) {
-    keys.rights().check(ServerInScripts.find(arguments).orElseThrow().usage(), arguments);
+    host.checkRights(ServerInScripts.find(arguments).orElseThrow().usage(), arguments);
   }
 
   /** What the changes so far add to the digest. */
-  long digestChange() {
+  public long digestChange() {
     return table.digestChange() + (libraries == null ? 0 : libraries.digestChange());
   }
 
@@ -280,19 +280,19 @@ public final class StoredScripts implements Database.Scripts {
    */
   @Override
   public CompiledScripts.Script compile(Bytes text) {
-    if (!keys.rules().chargesForCopies()) {
+    if (!host.rules().chargesForCopies()) {
       return compiled.get(text);
     }
     CompiledScripts.Script known = paid.get(text);
     if (known != null) {
       return known;
     }
-    keys.expectWork((long) keys.prices().scripts().token() * text.size());
-    compiled.limitTo(keys.limits().maxScripts());
-    CompiledScripts.Script script = compiled.get(text, keys::addWork);
+    host.expectWork((long) host.prices().scripts().token() * text.size());
+    compiled.limitTo(host.limits().maxScripts());
+    CompiledScripts.Script script = compiled.get(text, host::addWork);
     script.shebang().check();
     paidBytes += script.memory();
-    if (paidBytes > keys.prices().quotas().compiledBytes()) {
+    if (paidBytes > host.prices().quotas().compiledBytes()) {
       paid.clear();
       paidBytes = script.memory();
     }

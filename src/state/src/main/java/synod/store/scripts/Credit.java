@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import synod.base.Prices;
 import synod.commands.CommandLimits;
@@ -9,8 +9,8 @@ import synod.commands.ScriptCredit;
  * borrowed byte counts for the memory of the slot. So there is no loan before the members have
  * announced their heaps.
  */
-abstract sealed class Credit implements ScriptCredit permits EarnedCredit, GrantedCredit {
-  final Keyspace keys;
+public abstract sealed class Credit implements ScriptCredit permits EarnedCredit, GrantedCredit {
+  final ScriptHost host;
   final Prices.Credit prices;
   final CommandLimits limits;
 
@@ -23,18 +23,18 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
   private long forValues;
   private long forCall;
 
-  Credit(Keyspace keys) {
-    this.keys = keys;
-    this.prices = keys.prices().credit();
-    this.limits = keys.limits();
-    this.workBefore = keys.work();
+  Credit(ScriptHost host) {
+    this.host = host;
+    this.prices = host.prices().credit();
+    this.limits = host.limits();
+    this.workBefore = host.work();
   }
 
   /** A script begins that may exceed the limits of a command, and borrow so many bytes. */
   final void open(long bytes) {
     isInScript = true;
     unspentBytes = bytes;
-    keys.undo().limitTo(prices.times() * limits.maxMemory());
+    host.undo().limitTo(prices.times() * limits.maxMemory());
   }
 
   /** The most that a script can get beyond a limit. */
@@ -43,28 +43,28 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
   }
 
   final long work() {
-    return keys.work() - workBefore;
+    return host.work() - workBefore;
   }
 
-  boolean isInScript() {
+  public boolean isInScript() {
     return isInScript;
   }
 
   /** Whether a script runs that no longer fits into the limit of a command. */
-  boolean isInLongScript() {
+  public boolean isInLongScript() {
     return isInScript && work() > limits.maxSteps();
   }
 
   /** The limit of steps for a command that begins now. */
-  long stepsOfCall() {
+  public long stepsOfCall() {
     return limits.maxSteps() + (isInScript ? Math.max(0, beyond(limits.maxSteps()) - work()) : 0);
   }
 
   /** By so much the scripts raise the limit of steps of their transaction. */
-  abstract long extraSteps();
+  public abstract long extraSteps();
 
   /** The same for its replies. */
-  long lentForReplies() {
+  public long lentForReplies() {
     return forReplies;
   }
 
@@ -104,7 +104,7 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
   private long lend(long loan) {
     if (loan > 0) {
       tellBudget();
-      keys.undo().checkBudget();
+      host.undo().checkBudget();
     }
     return loan;
   }
@@ -112,11 +112,11 @@ abstract sealed class Credit implements ScriptCredit permits EarnedCredit, Grant
   /** The items of a reply share their strings with the values of the script. */
   private void tellBudget() {
     long lent = prices.heapPerByte() * (forValues + forCall) + forReplies;
-    keys.budget().setLent(lent == 0 ? 0 : lent + keys.takenBySlot);
+    host.budget().setLent(lent == 0 ? 0 : lent + host.takenBySlot());
   }
 
   /** A command has returned its reply to the script, which pays for it from now on. */
-  void endCall() {
+  public void endCall() {
     forCall = 0;
     tellBudget();
   }

@@ -1,4 +1,4 @@
-package synod.store.keys;
+package synod.store.scripts;
 
 import java.util.function.LongSupplier;
 
@@ -17,9 +17,9 @@ final class EarnedCredit extends Credit {
   /** Of all scripts of the request. */
   private long earnedSteps;
 
-  EarnedCredit(Keyspace keys) {
-    super(keys);
-    this.earns = keys.rules().givesScriptsCredit() && keys.limit().isHeapKnown();
+  EarnedCredit(ScriptHost host) {
+    super(host);
+    this.earns = host.rules().givesScriptsCredit() && host.isHeapKnown();
   }
 
   @Override
@@ -44,7 +44,7 @@ final class EarnedCredit extends Credit {
   }
 
   @Override
-  long extraSteps() {
+  public long extraSteps() {
     return earnedSteps;
   }
 }

@@ -1,0 +1,95 @@
+package synod.store.scripts;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import synod.commands.CalledCommands;
+import synod.commands.Refusal;
+import synod.store.log.ScriptGrant;
+
+/**
+ * The budget and the statistics of the scripts in the current request. Most requests run no script,
+ * so both are created on first use.
+ */
+public final class ScriptAccounting {
+  private final ScriptHost host;
+  private @Nullable CalledCommands called;
+  private @Nullable Credit credit;
+
+  /** Unlike {@link #credit}, it stays until the slot has decided about its request. */
+  private @Nullable GrantedCredit granted;
+
+  public ScriptAccounting(ScriptHost host) {
+    this.host = host;
+  }
+
+  /** Forgets the grant of the previous request. */
+  public void beginCommand() {
+    granted = null;
+  }
+
+  /** Forgets a finished read, so that the next one can reuse this object. */
+  public void reset() {
+    called = null;
+    granted = null;
+  }
+
+  public CalledCommands called() {
+    if (called == null) {
+      called = new CalledCommands();
+    }
+    return called;
+  }
+
+  /** See {@link CalledCommands#refused}. */
+  public void refused(Refusal refusal) {
+    if (called != null) {
+      called.refused(refusal);
+    }
+  }
+
+  /** See {@link CalledCommands#forgetScript}. */
+  public void forgetScript() {
+    if (called != null) {
+      called.forgetScript();
+    }
+  }
+
+  /** Null if no script has run since the last time. */
+  public @Nullable CalledCommands takeCalled() {
+    CalledCommands taken = called;
+    called = null;
+    return taken;
+  }
+
+  public Credit credit() {
+    if (credit == null) {
+      Optional<ScriptGrant> grant = host.grant();
+      granted = grant.isPresent() ? new GrantedCredit(host, grant.get()) : null;
+      credit = granted == null ? new EarnedCredit(host) : granted;
+    }
+    return credit;
+  }
+
+  /** Empty unless the last request had a grant, and has used its credit. */
+  public Optional<GrantedCredit> granted() {
+    return Optional.ofNullable(granted);
+  }
+
+  /** See {@link GrantedCredit#isExceeded}. */
+  public boolean exceedsGrant(Refusal refusal) {
+    return granted != null && granted.isExceeded(refusal.code());
+  }
+
+  /** Null unless the present request has run a script, or has reached a limit. */
+  public @Nullable Credit usedCredit() {
+    return credit;
+  }
+
+  /** See {@link Credit#repay}. */
+  public void endCredit() {
+    if (credit != null) {
+      credit.repay();
+      credit = null;
+    }
+  }
+}
