@@ -214,9 +214,9 @@ public interface Database {
     /**
      * Keeps a script.
      *
-     * @param forEver until {@link #clear}; else until many others have come
+     * @param isPermanent until {@link #clear}; else until many others have come
      */
-    void add(Bytes hash, Bytes text, boolean forEver);
+    void add(Bytes hash, Bytes text, boolean isPermanent);
 
     void clear();
 
@@ -231,8 +231,8 @@ public interface Database {
     /** The commands that the scripts of the present request have called. */
     CalledCommands called();
 
-    /** Whether the store has room for a script that adds data. */
-    boolean hasRoom();
+    /** Whether the store has free space for a script that adds data. */
+    boolean mayGrow();
 
     /** Ends a script that lacks the memory, or else the steps, for its global variables. */
     RuntimeException cannotBegin(boolean lacksMemory);

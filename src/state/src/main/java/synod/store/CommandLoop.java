@@ -35,10 +35,10 @@ final class CommandLoop {
   }
 
   /** Ends a command that is deferred. It is an exception, so that no session saves an answer. */
-  private static final class CrowdedOut extends RuntimeException {
+  private static final class Deferred extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    CrowdedOut() {
+    Deferred() {
       super(null, null, false, false);
     }
   }
@@ -67,7 +67,7 @@ final class CommandLoop {
     CommandResult result;
     try {
       result = sessions.apply(command, effect -> run(id, effect));
-    } catch (CrowdedOut later) {
+    } catch (Deferred later) {
       work.add(session, keys.work() - workBefore);
       return false;
     }
@@ -90,8 +90,8 @@ final class CommandLoop {
     hooks.observer.before(id, interim);
     Bytes answer = slot.apply(id.session(), command);
     CalledCommands called = keys.takeCalled();
-    if (slot.wasCrowdedOut()) {
-      throw new CrowdedOut();
+    if (slot.isDeferred()) {
+      throw new Deferred();
     }
     boolean isFinal = !AnswerCodec.isPostponed(answer);
     if (called != null && isFinal) {
@@ -100,7 +100,7 @@ final class CommandLoop {
     if (tellsCommands && isFinal) {
       hooks.ran(ScriptGrant.removeFrom(command), keys.nextVersion());
     }
-    slot.makeRoom();
+    slot.evictAsNeeded();
     slot.handOverLocks();
     return answer;
   }

@@ -66,7 +66,7 @@ final class HeapEstimate {
 
   private static boolean fits(Command command, StagedSlot slot) {
     try {
-      slot.tryOut(command);
+      slot.dryRun(command);
       return true;
     } catch (NoRoom full) {
       return false;

@@ -137,7 +137,7 @@ public final class FunctionCommands {
     if (mustOnlyRead && !isReadOnly) {
       throw CommandError.of("Can not execute a script with write flag using *_ro command.");
     }
-    if (!isReadOnly && !flags.contains(ScriptFlag.ALLOW_OOM) && !database.scripts().hasRoom()) {
+    if (!isReadOnly && !flags.contains(ScriptFlag.ALLOW_OOM) && !database.scripts().mayGrow()) {
       throw RefusalCode.NO_ROOM.error();
     }
     return database.atomically(

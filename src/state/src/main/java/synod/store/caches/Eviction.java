@@ -50,7 +50,7 @@ final class Eviction {
   void afterCommand() {
     long growth = Math.max(0, used() - lastUsed);
     quota.add(KEYS_PER_COMMAND, growth);
-    if (growth > keys.room() / 4 && keys.rules().hasCachePolicies()) {
+    if (growth > keys.slotMemory() / 4 && keys.rules().hasCachePolicies()) {
       caches.lowerUntil = 0;
     }
   }
@@ -91,15 +91,15 @@ final class Eviction {
    */
   boolean freeHeap() {
     long fits = Math.max(0, keys.used() - caches.spareBytes);
-    long most = keys.roomBeside(fits);
-    if (caches.spareBytes == 0 || most <= keys.room() + keys.room() / 16) {
+    long most = keys.slotMemoryBeside(fits);
+    if (caches.spareBytes == 0 || most <= keys.slotMemory() + keys.slotMemory() / 16) {
       return false;
     }
-    long wanted = Math.min(most, keys.room() + keys.room() / 2);
+    long wanted = Math.min(most, keys.slotMemory() + keys.slotMemory() / 2);
     long tooLarge = keys.used() + 1;
     while (tooLarge - fits > 1) {
       long middle = (fits + tooLarge) / 2;
-      if (keys.roomBeside(middle) >= wanted) {
+      if (keys.slotMemoryBeside(middle) >= wanted) {
         fits = middle;
       } else {
         tooLarge = middle;

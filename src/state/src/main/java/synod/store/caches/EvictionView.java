@@ -55,10 +55,10 @@ public interface EvictionView {
   long waste();
 
   /** The bytes of the heap that this slot may take while it runs. */
-  long room();
+  long slotMemory();
 
   /** The same for a slot that begins with a state of so many bytes. */
-  long roomBeside(long state);
+  long slotMemoryBeside(long state);
 
   Optional<Key> find(int database, Bytes name);
 

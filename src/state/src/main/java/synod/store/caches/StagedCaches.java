@@ -15,7 +15,8 @@ import synod.store.tables.LoggedTable;
 
 /**
  * The caches as one slot sees and changes them. While a command runs they only hear of its reads,
- * so nothing here has to be undone. After it they hear of its changes, and then {@link #makeRoom}.
+ * so nothing here has to be undone. After it they hear of its changes, and then {@link
+ * #evictAsNeeded}.
  */
 public final class StagedCaches {
   /**
@@ -184,7 +185,7 @@ public final class StagedCaches {
   }
 
   /** Ends a command, and evicts for what it has added. */
-  public void makeRoom() {
+  public void evictAsNeeded() {
     for (DatabaseKey key : reads) {
       Cache cache = caches.of(key.database(), key.name());
       if (cache != null && cache.policy().countsReads() && !entered.contains(key)) {

@@ -134,8 +134,8 @@ public final class ChangeHistory {
   }
 
   /** From now on it keeps so many bytes, or the last change if that is larger. */
-  public synchronized void limitTo(long most) {
-    maxBytes = most;
+  public synchronized void limitTo(long limit) {
+    maxBytes = limit;
   }
 
   /** Forgets all changes, because slots were skipped. */
@@ -169,7 +169,7 @@ public final class ChangeHistory {
   private void add(KeyChange change, Bytes event, int flags) {
     lastTail = values.add(change);
     int size = sizeOf(change, event) + ByteWriter.varintSize(lastTail);
-    Segment segment = withRoom(size);
+    Segment segment = segmentFor(size);
     segment.indexNextChange();
     ByteWriter to = new ByteWriter(segment.array, segment.end);
     encode(change, event, to.putLong(change.version()).varint(flags));
@@ -196,7 +196,7 @@ public final class ChangeHistory {
     values.forgetBefore(knownFrom);
   }
 
-  private Segment withRoom(int size) {
+  private Segment segmentFor(int size) {
     Segment last = segments.peekLast();
     if (last != null && last.array.length - last.end >= size) {
       return last;

@@ -42,7 +42,7 @@ public final class AgreedLimit {
   private StoredCapacities capacities = StoredCapacities.NONE;
   private Capacity agreed = capacities.agreed();
   private boolean hasChanged;
-  private long spare;
+  private long evictable;
 
   /** What deletions of all keys have freed. The budget does not see them. */
   private long flushed;
@@ -120,25 +120,25 @@ public final class AgreedLimit {
    * Whether the heap holds a copy of so many bytes of the state, or of all of it. A snapshot that
    * is being written shares these copies, so its room counts too.
    */
-  boolean hasRoomForCopies(long bytes) {
+  boolean hasHeapForCopies(long bytes) {
     long ofSnapshot = rules.prices().heap().ofSnapshot(agreed.heap(), usedBefore);
-    return Math.min(bytes, used()) - ofSnapshot <= budget.room() - budget.needed();
+    return Math.min(bytes, used()) - ofSnapshot <= budget.maxBytes() - budget.needed();
   }
 
   /** Eviction can free so many of the {@link #used} bytes, so they refuse no command. */
   void countAsFree(long bytes) {
-    spare = bytes;
+    evictable = bytes;
   }
 
   /** The spare bytes are an estimate, and may exceed the state. */
-  private long fixed() {
+  private long unevictable() {
     long used = used();
-    return spare == 0 ? used : used - Math.min(spare, Math.max(0, used));
+    return evictable == 0 ? used : used - Math.min(evictable, Math.max(0, used));
   }
 
   /** The room for a command that begins now. */
-  SpacePressure room() {
-    return SpacePressure.of(fixed(), agreed.maxMemory());
+  SpacePressure pressure() {
+    return SpacePressure.of(unevictable(), agreed.maxMemory());
   }
 
   /**
@@ -152,7 +152,7 @@ public final class AgreedLimit {
       return;
     }
     long limit = agreed.maxMemory();
-    long beyond = fixed() - limit;
+    long beyond = unevictable() - limit;
     boolean isTooFar = adds ? beyond > limit / 6 : beyond > limit / 3 && used() > halfTheHeap();
     if (isTooFar || endangersLargeHeap(beyond)) {
       throw LimitExceeded.ofState();

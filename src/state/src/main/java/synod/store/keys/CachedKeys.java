@@ -34,7 +34,7 @@ final class CachedKeys implements EvictionView {
   private final StagedCaches caches;
 
   /** The caches have heard of so many changes of the slot. */
-  private int told;
+  private int reportedChanges;
 
   /** The number of changes after the last call. */
   private int changesAtCall;
@@ -48,8 +48,8 @@ final class CachedKeys implements EvictionView {
 
   CachedKeys(Keyspace keys, Caches before, long seed) {
     this.keys = keys;
-    this.told = keys.events().changes().size();
-    this.changesAtCall = told;
+    this.reportedChanges = keys.events().changes().size();
+    this.changesAtCall = reportedChanges;
     var table = new LoggedTable(keys.tables(), Table.CACHES, keys.undo());
     this.caches = new StagedCaches(before, table, this, seed);
   }
@@ -98,20 +98,20 @@ final class CachedKeys implements EvictionView {
    * @param isFirst whether no command has run yet
    * @return whether a key was evicted
    */
-  boolean makeRoom(long garbage, boolean isFirst) {
+  boolean evictAsNeeded(long garbage, boolean isFirst) {
     List<KeyChange> changes = keys.events().changes();
-    while (told < changes.size()) {
-      tell(changes.get(told++));
+    while (reportedChanges < changes.size()) {
+      report(changes.get(reportedChanges++));
     }
     caches.deletedGarbage(garbage);
     hasEvicted = false;
     if (isFirst) {
       caches.catchUp();
     } else {
-      caches.makeRoom();
+      caches.evictAsNeeded();
     }
-    told = changes.size();
-    changesAtCall = told;
+    reportedChanges = changes.size();
+    changesAtCall = reportedChanges;
     // The caches have counted the elements of evicted and flushed keys themselves.
     discarded.clear();
     unmeasured = 0;
@@ -120,7 +120,7 @@ final class CachedKeys implements EvictionView {
   }
 
   /** A command has reached a limit. Returns whether it may fit once the caches have shrunk. */
-  boolean givesWay(RefusalCode limit) {
+  boolean shrinkFor(RefusalCode limit) {
     if (limit == RefusalCode.FULL_SLOT) {
       return hasEvicted; // the slot holds the keys that it evicted
     }
@@ -131,7 +131,7 @@ final class CachedKeys implements EvictionView {
     return limit == RefusalCode.SMALL_HEAP && caches.freeHeap();
   }
 
-  private void tell(KeyChange change) {
+  private void report(KeyChange change) {
     if (change.event().equals(KeyChange.SWAPPED)) {
       caches.swapped(change.database());
     } else if (change.isOfAllKeys()) {
@@ -170,12 +170,12 @@ final class CachedKeys implements EvictionView {
   }
 
   @Override
-  public long room() {
-    return keys.budget().room();
+  public long slotMemory() {
+    return keys.budget().maxBytes();
   }
 
   @Override
-  public long roomBeside(long state) {
+  public long slotMemoryBeside(long state) {
     return keys.prices().heap().roomOfSlot(keys.limit().capacities().agreed().heap(), state);
   }
 

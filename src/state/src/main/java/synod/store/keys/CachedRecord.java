@@ -184,7 +184,7 @@ abstract sealed class CachedRecord permits StagedKey {
   }
 
   /** Gives the tables the record before the slot. */
-  void takeBack() {
+  void revert() {
     write(recordBefore);
   }
 

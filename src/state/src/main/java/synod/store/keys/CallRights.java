@@ -31,7 +31,7 @@ final class CallRights {
 
   private final Keyspace keys;
   private CallLimits limits = NO_CALLS;
-  private SpacePressure room = NO_CALLS.room();
+  private SpacePressure pressure = NO_CALLS.room();
   private boolean usesReserve;
   private boolean adds;
   private boolean writes;
@@ -52,7 +52,7 @@ final class CallRights {
   /** The next command begins. It has the room of its replica or of the state, whichever is less. */
   void use(CallLimits ofCommand, SpacePressure ofState) {
     limits = ofCommand;
-    room = ofCommand.room().tighter(ofState);
+    pressure = ofCommand.room().tighter(ofState);
     adds = false;
     writes = false;
     user = null;
@@ -74,18 +74,18 @@ final class CallRights {
    */
   void called(Usage usage, Rules rules) {
     usesReserve |=
-        room == SpacePressure.RESERVE
+        pressure == SpacePressure.RESERVE
             && rules.removalsUseReserve()
             && usage.kind() == Usage.Kind.REMOVE
             && !usage.isIn(Category.SCRIPTING);
   }
 
   boolean mayGrow() {
-    return room == SpacePressure.FREE || usesReserve;
+    return pressure == SpacePressure.FREE || usesReserve;
   }
 
-  SpacePressure room() {
-    return room;
+  SpacePressure pressure() {
+    return pressure;
   }
 
   /** The command, or a call within it, begins to run. */

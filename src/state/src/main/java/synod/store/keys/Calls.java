@@ -176,7 +176,7 @@ public final class Calls {
       keys.endRead();
       return reply;
     } catch (CommandError thrown) {
-      CommandError error = withTrueLimit(thrown, keys);
+      CommandError error = withEffectiveLimit(thrown, keys);
       error.refusal().ifPresent(refusal -> refuseRead(refusal, keys));
       keys.endRead();
       return new Reply.Failure(error.reply(keys.dialect()).text());
@@ -208,9 +208,9 @@ public final class Calls {
   }
 
   /** A higher setting would not help such a script. */
-  static CommandError withTrueLimit(CommandError error, Keyspace keys) {
+  static CommandError withEffectiveLimit(CommandError error, Keyspace keys) {
     return lacksHeap(error, keys) && keys.rules().trustsCountedMemory()
-        ? RefusalCode.SMALL_HEAP.error(keys.budget().room() >> 20)
+        ? RefusalCode.SMALL_HEAP.error(keys.budget().maxBytes() >> 20)
         : error;
   }
 
@@ -234,7 +234,7 @@ public final class Calls {
       throw usage.wrongArity();
     }
     if (usage.kind() == Kind.ADD
-        && keys.limit().room() != Command.SpacePressure.FREE
+        && keys.limit().pressure() != Command.SpacePressure.FREE
         && addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
@@ -256,7 +256,7 @@ public final class Calls {
   /** Only a full store takes the time to look at the request. */
   static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
     return command.usage().kind() == Kind.ADD
-        && (keys.rights().room() == Command.SpacePressure.FREE
+        && (keys.rights().pressure() == Command.SpacePressure.FREE
             || !command.addsNothing().test(arguments, keys));
   }
 

@@ -35,7 +35,7 @@ final class Checkpoints {
         count > step
             && (credit == null || !credit.isInLongScript())
             && slot.rules().takesLargeCommands()
-            && slot.limit().hasRoomForCopies(count * slot.prices().heap().copiedPerItem());
+            && slot.limit().hasHeapForCopies(count * slot.prices().heap().copiedPerItem());
     return mayFreeze ? new Checkpoints(slot).run(count, step, part) : part.run(0, count);
   }
 

@@ -177,7 +177,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
 
   @Override
   public long workingMemory() {
-    return Math.min(limits().maxMemory(), budget().room());
+    return Math.min(limits().maxMemory(), budget().maxBytes());
   }
 
   @Override

@@ -48,10 +48,10 @@ final class Draft {
   }
 
   /** A value that grows gets the capacity to double, up to {@code most} bytes. */
-  static Draft of(KeyRecord string, int minLength, int most) {
+  static Draft of(KeyRecord string, int minLength, int maxCapacity) {
     int before = string.valueLength();
     int length = Math.max(before, minLength);
-    int capacity = (int) Math.max(length, length > before ? Math.min(2L * before, most) : 0);
+    int capacity = (int) Math.max(length, length > before ? Math.min(2L * before, maxCapacity) : 0);
     return new Draft(string.edit(), length, capacity, capacity);
   }
 

@@ -107,7 +107,7 @@ public final class EventCollector {
 
   void touched(StagedKey key) {
     if (lastTouched != null && lastTouched != key) {
-      touched = growing(touched);
+      touched = mutable(touched);
       touched.add(lastTouched);
     }
     lastTouched = key;
@@ -132,7 +132,7 @@ public final class EventCollector {
       add(change, key);
     } else {
       add(change.superseded(), key);
-      drafted = growing(drafted);
+      drafted = mutable(drafted);
       drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
     }
   }
@@ -235,30 +235,30 @@ public final class EventCollector {
   }
 
   void publish(Topic channel, Bytes message) {
-    messages = growing(messages);
+    messages = mutable(messages);
     add(messages, new Publication(channel, message), (long) channel.name().size() + message.size());
   }
 
   void missed(long replica, DatabaseKey key) {
-    misses = growing(misses);
+    misses = mutable(misses);
     add(misses, new Miss(replica, key), key.name().size());
   }
 
   void orphaned(Orphaned elements) {
-    orphaned = growing(orphaned);
+    orphaned = mutable(orphaned);
     orphaned.add(elements);
   }
 
   void log(String line) {
     String text = line.length() > MAX_LINE ? line.substring(0, MAX_LINE) : line;
-    log = growing(log);
+    log = mutable(log);
     // A fault is described with lines of the JVM, which may differ between replicas. The cost
     // must not.
     add(log, text, 2L * MAX_LINE);
   }
 
   /** Most slots leave most lists empty, so each is made for its first item. */
-  private static <T> List<T> growing(List<T> list) {
+  private static <T> List<T> mutable(List<T> list) {
     return list instanceof ArrayList<T> ? list : new ArrayList<>();
   }
 

@@ -181,7 +181,7 @@ public final class Keyspace extends CommandContext {
   void begin(CallLimits limits) {
     long seed = limits.grant().isPresent() ? limits.grant().get().terms().seed() : 0;
     random = seed == 0 ? random : seed;
-    rights.use(limits, limit.room());
+    rights.use(limits, limit.pressure());
     beginOutput();
     accounting.beginCommand();
     side.beginCommand();
@@ -455,7 +455,7 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public boolean isOverfull() {
-    return rights.room() == Command.SpacePressure.OVERFULL;
+    return rights.pressure() == Command.SpacePressure.OVERFULL;
   }
 
   @Override

@@ -101,7 +101,7 @@ final class LockHandOver {
   /** A quarter stays for the next commands of the slot. */
   private boolean hasMemory() {
     return keys.rules().handsOverAllLocks()
-        && keys.budget().needed() < keys.budget().room() / 4 * 3;
+        && keys.budget().needed() < keys.budget().maxBytes() / 4 * 3;
   }
 
   /** The slot ends. */

@@ -29,7 +29,7 @@ final class NestedCalls {
       return keys.atomically(() -> checkAndRun(arguments, readOnly, keys));
     } catch (CommandError error) {
       Optional<Refusal> beyondGrant =
-          Calls.withTrueLimit(error, keys).refusal().filter(keys.accounting()::exceedsGrant);
+          Calls.withEffectiveLimit(error, keys).refusal().filter(keys.accounting()::exceedsGrant);
       if (beyondGrant.isPresent()) {
         throw new LimitExceeded(beyondGrant.get());
       }
@@ -71,7 +71,7 @@ final class NestedCalls {
         usage.kind() == Kind.READ
             || (credit != null && credit.isInScript()) // it pays for the reply as a value
             || (!keys.rules().logsArguments() && OldCommands.NAMES.contains(usage.name()));
-    return isFree ? reply : paidFor(reply, keys);
+    return isFree ? reply : chargeFor(reply, keys);
   }
 
   /** The {@code SELECT} of a script does not reach the rest of its transaction. */
@@ -106,7 +106,7 @@ final class NestedCalls {
     }
   }
 
-  private static Reply paidFor(Reply reply, Keyspace keys) {
+  private static Reply chargeFor(Reply reply, Keyspace keys) {
     keys.memory().take(Calls.sizeOf(reply));
     return reply;
   }

@@ -39,7 +39,7 @@ public final class ScriptTrial {
   private final Keyspace keys;
   private final Supplier<Answer> request;
   private final Heap heap;
-  private long nextLook;
+  private long nextHeapCheck;
 
   /** Set when the run is stopped from outside. The copy may then be torn. */
   private @Nullable Result stop;
@@ -109,8 +109,8 @@ public final class ScriptTrial {
    */
   public Result run(int divisor, BooleanSupplier isKilled) {
     MemoryBudget budget = keys.budget();
-    nextLook = budget.room() / 4;
-    budget.limitTo(Math.max(budget.room(), memoryWithoutCaches()) / divisor);
+    nextHeapCheck = budget.maxBytes() / 4;
+    budget.limitTo(Math.max(budget.maxBytes(), memoryWithoutCaches()) / divisor);
     budget.watchWith(
         new MemoryBudget.Watcher() {
           @Override
@@ -140,7 +140,7 @@ public final class ScriptTrial {
       Answer answer = request.get();
       return result(keys.rights().writes() ? End.WROTE : End.ANSWERED, answer);
     } catch (CommandError error) {
-      return Calls.withTrueLimit(error, keys)
+      return Calls.withEffectiveLimit(error, keys)
           .refusal()
           .map(this::failure)
           .orElseGet(() -> result(End.ANSWERED, new Answer.Refused(error.text())));
@@ -175,7 +175,7 @@ public final class ScriptTrial {
     if (stop == null && isKilled.getAsBoolean()) {
       stop = KILLED;
     } else if (stop == null && lacksHeap()) {
-      stop = failure(LimitExceeded.ofHeap(keys.budget().room()).refusal());
+      stop = failure(LimitExceeded.ofHeap(keys.budget().maxBytes()).refusal());
     }
     if (stop != null) {
       throw LimitExceeded.ofSlot(); // no script can catch it
@@ -188,10 +188,10 @@ public final class ScriptTrial {
     long copied = Math.min(copy.memory(), copy.edits() * keys.prices().heap().copiedPerItem());
     long values = keys.prices().credit().heapPerByte() * memoryOfValues();
     long estimate = heap.frozenBytes().getAsLong() + copied + values + keys.budget().maxNeeded();
-    if (estimate < nextLook) {
+    if (estimate < nextHeapCheck) {
       return false;
     }
-    nextLook = estimate + STEP_BYTES;
+    nextHeapCheck = estimate + STEP_BYTES;
     return !heap.hasFree().test(keys.prices().heap().minRoom());
   }
 }

@@ -281,7 +281,7 @@ final class StagedDatabases implements Databases {
       return tables();
     }
     if (content.before == null) {
-      content.spaces.forEach(StagedSpace::takeKeysBack);
+      content.spaces.forEach(StagedSpace::revertKeys);
       content.before = tables().freeze(table -> table == Table.DATA || table == Table.OTHER_DATA);
       writeKeys();
     }

@@ -44,7 +44,7 @@ public final class StagedSlot {
   private final boolean hasDeferredLocks;
   private @Nullable LockHandOver locks;
   private int commands;
-  private boolean wasCrowdedOut;
+  private boolean isDeferred;
 
   /** Whether the last round of expiries, or of flushed keys, has ended at its quota. */
   private boolean hasExpiredLeft;
@@ -99,7 +99,7 @@ public final class StagedSlot {
     }
     CachedKeys cached = keys.cached();
     if (cached != null) {
-      cached.makeRoom(used - keys.limit().used(), true);
+      cached.evictAsNeeded(used - keys.limit().used(), true);
     }
     growthBeforeCommands = keys.budget().growth();
   }
@@ -123,7 +123,7 @@ public final class StagedSlot {
     for (long goal = budget.growth() - 2 * added;
         (hasExpiredLeft || hasDroppedLeft)
             && budget.growth() > goal
-            && budget.needed() < budget.room(); ) {
+            && budget.needed() < budget.maxBytes(); ) {
       keys.writeKeys();
       if (hasExpiredLeft) {
         expire(version, 0);
@@ -131,7 +131,7 @@ public final class StagedSlot {
       hasDroppedLeft = hasDroppedLeft && DroppedKeys.deleteSome(keys.databases(), keys.prices());
     }
     endCommand();
-    makeRoom();
+    evictAsNeeded();
     handOverLocks();
   }
 
@@ -178,7 +178,7 @@ public final class StagedSlot {
         // The orphan is still held, and a later slot has ids of its own.
       }
       endCommand();
-      makeRoom();
+      evictAsNeeded();
     }
   }
 
@@ -192,7 +192,7 @@ public final class StagedSlot {
       keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
       locks().giveFrom(due.get());
       endCommand();
-      makeRoom();
+      evictAsNeeded();
     }
   }
 
@@ -224,7 +224,7 @@ public final class StagedSlot {
   }
 
   /** Evicts for the last command. A client must not take that for a change of its own. */
-  public void makeRoom() {
+  public void evictAsNeeded() {
     CachedKeys cached = keys.cached();
     if (cached == null) {
       return;
@@ -233,7 +233,7 @@ public final class StagedSlot {
     if (hasOwnVersion) {
       keys.useVersion(StoredValue.version(slotOfVersions(), commands));
     }
-    if (cached.makeRoom(deletedGarbage, false) && hasOwnVersion) {
+    if (cached.evictAsNeeded(deletedGarbage, false) && hasOwnVersion) {
       commands++;
     }
   }
@@ -251,22 +251,22 @@ public final class StagedSlot {
   }
 
   private Bytes answer(long session, Command command) {
-    wasCrowdedOut = false;
+    isDeferred = false;
     try {
       Optional<ScriptGrant> grant = ScriptGrant.in(command);
       return grant.isPresent()
           ? runWithin(grant.get(), session, command)
           : Calls.apply(session, command, keys);
     } catch (CommandError thrown) {
-      wasCrowdedOut = Calls.lacksHeap(thrown, keys) && cachesGiveWay(RefusalCode.SMALL_HEAP);
-      CommandError error = Calls.withTrueLimit(thrown, keys);
+      isDeferred = Calls.lacksHeap(thrown, keys) && shrinkCachesFor(RefusalCode.SMALL_HEAP);
+      CommandError error = Calls.withEffectiveLimit(thrown, keys);
       error.refusal().ifPresent(keys.accounting()::refused);
       return AnswerCodec.refused(error.reply(keys.dialect()));
     } catch (LimitExceeded limit) {
       keys.accounting().refused(limit.refusal());
-      wasCrowdedOut =
+      isDeferred =
           (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
-              || cachesGiveWay(limit.refusal().code());
+              || shrinkCachesFor(limit.refusal().code());
       return AnswerCodec.refused(keys.dialect().reply(limit.refusal()));
     }
   }
@@ -276,14 +276,14 @@ public final class StagedSlot {
     if (grant.isAnswered()) {
       return Grants.answer(command, grant, keys);
     }
-    if (grant.heap() > keys.budget().room() && cachesGiveWay(RefusalCode.SMALL_HEAP)) {
-      wasCrowdedOut = true;
+    if (grant.heap() > keys.budget().maxBytes() && shrinkCachesFor(RefusalCode.SMALL_HEAP)) {
+      isDeferred = true;
       return Bytes.EMPTY;
     }
     try {
       return Calls.apply(session, command, keys);
     } catch (CommandError error) {
-      if (Calls.withTrueLimit(error, keys)
+      if (Calls.withEffectiveLimit(error, keys)
           .refusal()
           .filter(keys.accounting()::exceedsGrant)
           .isEmpty()) {
@@ -297,18 +297,18 @@ public final class StagedSlot {
     return Grants.postpone(session, grant, keys);
   }
 
-  private boolean cachesGiveWay(RefusalCode limit) {
+  private boolean shrinkCachesFor(RefusalCode limit) {
     CachedKeys cached = keys.cached();
-    return cached != null && cached.givesWay(limit);
+    return cached != null && cached.shrinkFor(limit);
   }
 
   /** Whether the last command has changed nothing, and may fit into a later slot. */
-  public boolean wasCrowdedOut() {
-    return wasCrowdedOut;
+  public boolean isDeferred() {
+    return isDeferred;
   }
 
   /** Applies a command, and takes its changes out of the tables. The slot cannot go on then. */
-  public Bytes tryOut(Command command) {
+  public Bytes dryRun(Command command) {
     Runnable restore = keys.tables().mark(table -> true);
     try {
       return apply(0, command);

@@ -273,13 +273,13 @@ final class StagedSpace {
   }
 
   /** Gives the tables the records that the slot has found in them. */
-  void takeKeysBack() {
-    keys.forEach(this::takeBack);
+  void revertKeys() {
+    keys.forEach(this::revert);
   }
 
-  private void takeBack(StagedKey key) {
+  private void revert(StagedKey key) {
     added -= key.addedToTables();
-    key.takeBack();
+    key.revert();
     added += key.addedToTables();
     markUnwritten(key);
   }

@@ -52,7 +52,7 @@ final class Transactions {
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
       // As in Redis. Otherwise a move of a job could remove it without having added it.
-      if (keys.rules().abortsWithoutRoom() && isNoRoom(reply, keys)) {
+      if (keys.rules().abortsWithoutRoom() && isOutOfSpace(reply, keys)) {
         throw RefusalCode.NO_ROOM.error();
       }
       if (isOfImport && reply instanceof Reply.Failure failure) {
@@ -74,7 +74,7 @@ final class Transactions {
     return new Reply.Array(replies);
   }
 
-  private static boolean isNoRoom(Reply reply, Keyspace keys) {
+  private static boolean isOutOfSpace(Reply reply, Keyspace keys) {
     return reply instanceof Reply.Failure error
         && keys.dialect().isReply(error, RefusalCode.NO_ROOM.with());
   }

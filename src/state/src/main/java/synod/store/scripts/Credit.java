@@ -97,20 +97,22 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     return prices.maxReplyBytes() - limits.maxReply();
   }
 
-  private long loan(long wanted, long most) {
-    return isInScript && wanted <= most ? Math.min(most, Math.max(wanted, prices.minLoan())) : 0;
+  private long loan(long wanted, long available) {
+    return isInScript && wanted <= available
+        ? Math.min(available, Math.max(wanted, prices.minLoan()))
+        : 0;
   }
 
   private long lend(long loan) {
     if (loan > 0) {
-      tellBudget();
+      updateBudget();
       host.undo().checkBudget();
     }
     return loan;
   }
 
   /** The items of a reply share their strings with the values of the script. */
-  private void tellBudget() {
+  private void updateBudget() {
     long lent = prices.heapPerByte() * (forValues + forCall) + forReplies;
     host.budget().setLent(lent == 0 ? 0 : lent + host.takenBySlot());
   }
@@ -118,7 +120,7 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
   /** A command has returned its reply to the script, which pays for it from now on. */
   public void endCall() {
     forCall = 0;
-    tellBudget();
+    updateBudget();
   }
 
   @Override

@@ -57,7 +57,7 @@ final class StoredLibraries implements Libraries {
   }
 
   /** Counts the work of an access to the table. */
-  private <T> T paid(Supplier<T> access) {
+  private <T> T charged(Supplier<T> access) {
     long before = table.work();
     T result = access.get();
     host.addWork(table.work() - before);
@@ -65,14 +65,14 @@ final class StoredLibraries implements Libraries {
   }
 
   private Optional<Bytes> get(Bytes key) {
-    return paid(() -> table.get(key));
+    return charged(() -> table.get(key));
   }
 
   // ---------------------------------------------------------------- reads
 
   @Override
   public List<Library> all() {
-    return paid(
+    return charged(
         () -> {
           List<Library> all = new ArrayList<>();
           Bytes prefix = key(LIBRARY, Bytes.EMPTY);
@@ -106,7 +106,8 @@ final class StoredLibraries implements Libraries {
     ByteReader from = ByteReader.of(record);
     Bytes library = from.readBytes();
     Bytes checksum = from.readBytes();
-    LuaScript code = compiled.get(library, checksum, () -> textToCompile(library), this::room);
+    LuaScript code =
+        compiled.get(library, checksum, () -> textToCompile(library), this::maxCompiledBytes);
     return new Callable(readFunction(from), code);
   }
 
@@ -123,7 +124,7 @@ final class StoredLibraries implements Libraries {
   }
 
   /** The libraries exceed the limit if it was lowered after they were loaded. */
-  private long room() {
+  private long maxCompiledBytes() {
     return Math.max(host.limits().maxCode(), memoryIn(uncounted().get(MEMORY)));
   }
 

@@ -39,7 +39,7 @@ import synod.store.tables.Table;
  * the record only once for each such chance.
  */
 public final class StoredScripts implements Database.Scripts {
-  private static final long FOR_EVER = 0;
+  private static final long PERMANENT = 0;
   private static final int MAX_FOUND_BYTES = 256 << 10;
 
   private final ScriptHost host;
@@ -57,18 +57,18 @@ public final class StoredScripts implements Database.Scripts {
   private long temporaryBytes;
 
   /** The scripts for whose compilation the commands of this slot have paid. */
-  private final Map<Bytes, CompiledScripts.Script> paid = new TreeMap<>();
+  private final Map<Bytes, CompiledScripts.Script> charged = new TreeMap<>();
 
-  private long paidBytes;
+  private long chargedBytes;
 
   /**
    * The texts that this slot has read, by their hash. A job library calls the same long scripts for
    * each job, and to copy and compare them would slow each job down.
    */
-  private final Map<Bytes, Bytes> found = new TreeMap<>();
+  private final Map<Bytes, Bytes> cachedTexts = new TreeMap<>();
 
-  /** The bytes that {@link #found} may still take. */
-  private long room;
+  /** The bytes that {@link #cachedTexts} may still take. */
+  private long freeTextBytes;
 
   /** All scripts of one transaction have the same version. */
   private record Age(long since, Bytes hash) implements Comparable<Age> {
@@ -87,12 +87,12 @@ public final class StoredScripts implements Database.Scripts {
     this.compiled = compiled;
     // Reads may run on other threads and on older states, so they must not share an index.
     this.index = host.isReadOnly() ? new TemporaryScripts() : index;
-    this.room = host.isReadOnly() ? 0 : MAX_FOUND_BYTES;
+    this.freeTextBytes = host.isReadOnly() ? 0 : MAX_FOUND_BYTES;
   }
 
   @Override
   public Optional<Bytes> find(Bytes hash) {
-    Bytes known = found.get(hash);
+    Bytes known = cachedTexts.get(hash);
     Optional<Bytes> text = known == null ? load(hash) : Optional.of(known);
     if (text.isPresent() && host.rules().chargesForCopies()) {
       host.addWork((Long.BYTES + text.get().size()) / host.prices().steps().copiedBytesPerStep());
@@ -111,17 +111,17 @@ public final class StoredScripts implements Database.Scripts {
       table.put(hash, record(-since, text));
     }
     long bytes = (long) host.prices().heap().record() + hash.size() + text.size();
-    if (bytes <= room) {
-      found.put(hash, text);
-      room -= bytes;
+    if (bytes <= freeTextBytes) {
+      cachedTexts.put(hash, text);
+      freeTextBytes -= bytes;
     }
     return Optional.of(text);
   }
 
   /** The change may be undone later, so the rest of the slot reads each text from the table. */
   private void beforeChange() {
-    found.clear();
-    room = 0;
+    cachedTexts.clear();
+    freeTextBytes = 0;
     if (!hasChanged) {
       index.beforeFirstChange(table);
       hasChanged = true;
@@ -137,7 +137,7 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   static boolean isTemporary(Bytes record) {
-    return since(record) != FOR_EVER;
+    return since(record) != PERMANENT;
   }
 
   private static Bytes text(Bytes record) {
@@ -147,29 +147,29 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   @Override
-  public void add(Bytes hash, Bytes text, boolean forEver) {
+  public void add(Bytes hash, Bytes text, boolean isPermanent) {
     beforeChange();
-    long since = forEver ? FOR_EVER : host.nextVersion();
+    long since = isPermanent ? PERMANENT : host.nextVersion();
     Bytes record = record(since, text);
-    if (forEver) {
-      forget();
+    if (isPermanent) {
+      invalidateTemporary();
     } else {
-      makeRoom(new Age(since, hash), record.size());
+      evictFor(new Age(since, hash), record.size());
       index.add(hash);
     }
     table.put(hash, record);
   }
 
   /** Deletes the oldest scripts that were not loaded for ever. */
-  private void makeRoom(Age added, int size) {
-    NavigableMap<Age, Integer> all = temporary == null ? read() : temporary;
+  private void evictFor(Age added, int size) {
+    NavigableMap<Age, Integer> all = temporary == null ? readTemporary() : temporary;
     if (host.undo().isActive()) {
-      host.undo().add(0, this::forget);
+      host.undo().add(0, this::invalidateTemporary);
     }
     long code = host.limits().maxCode();
-    long most = host.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
+    long maxCount = host.prices().quotas().scripts() * code / CommandLimits.DEFAULTS.maxCode();
     while (!all.isEmpty()
-        && (all.size() >= most || temporaryBytes + size > host.limits().maxScripts())) {
+        && (all.size() >= maxCount || temporaryBytes + size > host.limits().maxScripts())) {
       Map.Entry<Age, Integer> oldest = all.pollFirstEntry();
       Bytes hash = oldest.getKey().hash();
       if (host.rules().keepsUsedScripts() && renewIfUsed(hash, added.since())) {
@@ -190,7 +190,7 @@ public final class StoredScripts implements Database.Scripts {
     return used.isPresent();
   }
 
-  private NavigableMap<Age, Integer> read() {
+  private NavigableMap<Age, Integer> readTemporary() {
     NavigableMap<Age, Integer> all = new TreeMap<>();
     temporaryBytes = 0;
     index.forEach(
@@ -202,7 +202,7 @@ public final class StoredScripts implements Database.Scripts {
     return all;
   }
 
-  private void forget() {
+  private void invalidateTemporary() {
     temporary = null;
   }
 
@@ -210,7 +210,7 @@ public final class StoredScripts implements Database.Scripts {
   public void clear() {
     beforeChange();
     table.deleteAll();
-    forget();
+    invalidateTemporary();
   }
 
   @Override
@@ -235,7 +235,7 @@ public final class StoredScripts implements Database.Scripts {
   }
 
   @Override
-  public boolean hasRoom() {
+  public boolean mayGrow() {
     return host.mayGrow();
   }
 
@@ -249,7 +249,7 @@ public final class StoredScripts implements Database.Scripts {
       return RefusalCode.COMMAND_STEPS.error(host.limits().maxSteps());
     }
     return host.workingMemory() < host.limits().maxMemory()
-        ? LimitExceeded.ofHeap(host.budget().room())
+        ? LimitExceeded.ofHeap(host.budget().maxBytes())
         : host.undo().tooLarge();
   }
 
@@ -283,7 +283,7 @@ public final class StoredScripts implements Database.Scripts {
     if (!host.rules().chargesForCopies()) {
       return compiled.get(text);
     }
-    CompiledScripts.Script known = paid.get(text);
+    CompiledScripts.Script known = charged.get(text);
     if (known != null) {
       return known;
     }
@@ -291,12 +291,12 @@ public final class StoredScripts implements Database.Scripts {
     compiled.limitTo(host.limits().maxScripts());
     CompiledScripts.Script script = compiled.get(text, host::addWork);
     script.shebang().check();
-    paidBytes += script.memory();
-    if (paidBytes > host.prices().quotas().compiledBytes()) {
-      paid.clear();
-      paidBytes = script.memory();
+    chargedBytes += script.memory();
+    if (chargedBytes > host.prices().quotas().compiledBytes()) {
+      charged.clear();
+      chargedBytes = script.memory();
     }
-    paid.put(text, script);
+    charged.put(text, script);
     return script;
   }
 }

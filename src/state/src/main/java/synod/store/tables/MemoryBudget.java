@@ -23,7 +23,7 @@ public final class MemoryBudget {
   private static final long SOME_WORK = Database.MAX_WORK / 100;
 
   private final Prices prices;
-  private long room = Long.MAX_VALUE;
+  private long maxBytes = Long.MAX_VALUE;
   private long reserve;
   private Watcher watcher = slot -> {};
   private long nextReport = STEP;
@@ -64,11 +64,11 @@ public final class MemoryBudget {
 
   /** From now on a command is refused if the slot needs more bytes. */
   public void limitTo(long bytes) {
-    room = bytes;
+    maxBytes = bytes;
   }
 
   /**
-   * A slot that removes data may need up to so many bytes beyond its room. Otherwise a large value
+   * A slot that removes data may need up to so many bytes beyond its limit. Otherwise a large value
    * that has filled the store could not leave it.
    */
   public void reserveForRemovals(long bytes) {
@@ -142,8 +142,8 @@ public final class MemoryBudget {
   }
 
   /** The bytes that one command may need, if it is alone in its slot. */
-  public long room() {
-    return room;
+  public long maxBytes() {
+    return maxBytes;
   }
 
   // ---------------------------------------------------------------- counting
@@ -240,7 +240,7 @@ public final class MemoryBudget {
     if (all > maxNeeded) {
       maxNeeded = all;
     }
-    if (all > room) {
+    if (all > maxBytes) {
       checkExcess(all);
     }
     if (all >= nextReport) {
@@ -253,9 +253,9 @@ public final class MemoryBudget {
   private void checkExcess(long all) {
     long own = all - beforeCommand;
     long beyond =
-        all - room - Math.min(reserve, prices.heap().creditPerRemoved() * Math.max(0, -growth));
-    if (beyond > 0 && (own > prices.heap().smallCommand() || beyond > room / 8)) {
-      throw own > room - room / 8 ? LimitExceeded.ofHeap(room) : LimitExceeded.ofSlot();
+        all - maxBytes - Math.min(reserve, prices.heap().creditPerRemoved() * Math.max(0, -growth));
+    if (beyond > 0 && (own > prices.heap().smallCommand() || beyond > maxBytes / 8)) {
+      throw own > maxBytes - maxBytes / 8 ? LimitExceeded.ofHeap(maxBytes) : LimitExceeded.ofSlot();
     }
   }
 }

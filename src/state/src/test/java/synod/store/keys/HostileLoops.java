@@ -84,7 +84,7 @@ final class HostileLoops {
         new Keyspace.Helpers(new ExpiryIndex(tables), new CompiledScripts(), Database.Cursors.NONE);
     StateSummary before = StateSummary.read(tables);
     StagedSlot slot = new StagedSlot(tables, helpers, before, Batch.noOp(before.time()));
-    Bytes answer = slot.tryOut(call("eval", loop.script(rounds), "0"));
+    Bytes answer = slot.dryRun(call("eval", loop.script(rounds), "0"));
     return new Run(slot.keys().work(), AnswerCodec.decode(answer));
   }
 
