@@ -21,11 +21,11 @@ import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
 
 /**
- * The last changes of keys, so that a client that was away can go on where it stopped. Safe for use
- * by several threads.
+ * The recent changes of keys, so that a client can resume a watch after a disconnection. Safe for
+ * use by several threads.
  *
  * <p>The changes are packed into a few large arrays: as objects, each of them would be copied
- * several times by the garbage collector before it goes.
+ * several times by the garbage collector before it is dropped.
  *
  * <pre>
  *   version (8 bytes), flags (1 byte), event, database plus 1 (varint), key,
@@ -36,10 +36,13 @@ import synod.store.tables.KeyRecord;
 public final class ChangeHistory {
   private static final int SEGMENT_BYTES = 256 << 10;
 
-  /** One read goes through about so many bytes, and thus holds up the writer only for a moment. */
+  /**
+   * The approximate number of bytes that one read scans. It bounds how long a read blocks the
+   * writer.
+   */
   private static final int PAGE_BYTES = 256 << 10;
 
-  /** A read finds its first change after at most about so many bytes of a segment. */
+  /** The approximate distance in bytes between two indexed changes of a segment. */
   private static final int INDEX_STEP = 2 << 10;
 
   private static final int BEGINS_SLOT = 1;
@@ -48,24 +51,24 @@ public final class ChangeHistory {
   private final Deque<Segment> segments = new ArrayDeque<>();
   private final HistoryValues values = new HistoryValues();
 
-  /** The number of the tail of the last change, or 0. */
+  /** The number that {@link #values} gave to the last change's long string, or 0 if it has none. */
   private long lastTail;
 
-  /** Of the segments. */
+  /** The total size of the segments. */
   private long bytes;
 
   private long maxBytes = 16 << 20;
 
-  /** So many segments were forgotten before the oldest one that is left. */
+  /** The number of dropped segments, which is also the number of the oldest remaining one. */
   private long forgotten;
 
   /** All changes with this version and later ones are known. */
   private long knownFrom;
 
-  /** A later change has this version at least. */
+  /** The lowest version that a future change can have. */
   private long next;
 
-  /** The encoded names of the events so far. The commands have some dozens. */
+  /** A cache of encoded event names. There are only a few dozen different ones. */
   private final Map<String, Bytes> events = new LinkedHashMap<>();
 
   private static final class Segment {
@@ -87,7 +90,7 @@ public final class ChangeHistory {
       }
     }
 
-    /** No change before this offset has the version or a later one. */
+    /** Returns an offset before which all changes are older than this version. */
     int offsetBefore(long version) {
       int i = lastIndexed;
       while (i > 0 && ByteReader.of(array, index[i], end).readLong() >= version) {
@@ -98,10 +101,11 @@ public final class ChangeHistory {
   }
 
   /**
-   * Where to read on.
+   * The position at which a reader continues.
    *
    * @param version all changes before it were read
-   * @param segment the number of a segment, if the place is known so exactly, and the offset there
+   * @param segment the number of the segment that {@code offset} refers to, or -1 if only the
+   *     version is known
    */
   public record Place(long version, long segment, int offset) {
     public static Place of(long version) {
@@ -110,12 +114,12 @@ public final class ChangeHistory {
   }
 
   /**
-   * Some changes.
+   * The changes that one read returns.
    *
    * @param interim those of the changes that are interim deletions
    */
   public record Page(List<KeyChange> changes, InterimDeletions interim, Place next, End end) {
-    /** What ends with a page. The end of the history is also that of a slot. */
+    /** The boundary at which a page ends. The end of the history is also the end of a slot. */
     public enum End {
       COMMAND,
       SLOT,
@@ -133,7 +137,7 @@ public final class ChangeHistory {
     restart(next);
   }
 
-  /** From now on it keeps so many bytes, or the last change if that is larger. */
+  /** Limits the history to this many bytes. The last change is kept even if it is larger. */
   public synchronized void limitTo(long limit) {
     maxBytes = limit;
   }
@@ -178,7 +182,10 @@ public final class ChangeHistory {
     segment.lastVersion = change.version();
   }
 
-  /** Long strings go one by one, since a single segment may refer to any amount of them. */
+  /**
+   * Drops the oldest changes until the history is within its limit. Long strings are dropped one by
+   * one, since a single segment may refer to any amount of them.
+   */
   private void trim() {
     while (bytes + values.bytes() > maxBytes && !segments.isEmpty()) {
       if (values.oldestVersion() <= segments.element().lastVersion && !values.hasOnly(lastTail)) {
@@ -247,7 +254,7 @@ public final class ChangeHistory {
     return readPage(from, isWanted).filter(this::isWithinLimit);
   }
 
-  /** Only the last command of a page can be large. */
+  /** Checks the size of the page's last command, which is the only one that can be large. */
   private boolean isWithinLimit(Page page) {
     List<KeyChange> all = page.changes();
     IntSummaryStatistics lengths =

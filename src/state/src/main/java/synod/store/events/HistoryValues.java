@@ -14,13 +14,13 @@ import synod.store.tables.LongValue;
 /**
  * The long strings of a {@link ChangeHistory}, and the memory that they keep. A string that was
  * written whole counts in full. One that {@linkplain KeyChange#sharesPages shares its pages} counts
- * only for those that the state has replaced or deleted since.
+ * only for the pages that the state has replaced or deleted since.
  *
  * <p>After each slot, each page of a value is counted for it, or belongs to the state or to a later
  * value. Values are forgotten in their order, so {@link #bytes} bounds what only the history keeps.
  */
 final class HistoryValues {
-  /** The objects of a value, and its entries in the maps. */
+  /** The bytes that a value's objects and map entries take. */
   private static final int OVERHEAD = 320;
 
   private final NavigableMap<Long, Kept> byNumber = new TreeMap<>();
@@ -28,7 +28,7 @@ final class HistoryValues {
   /** The values that the state still has, and whose pages are not counted. */
   private final Map<DatabaseKey, Kept> current = new LinkedHashMap<>();
 
-  /** Those that have left their keys in this slot. They may have been renamed. */
+  /** The values that this slot has removed from their keys. A renamed one is still in the state. */
   private final List<Kept> left = new ArrayList<>();
 
   /** The last value of this slot for each {@link LongValue#origin}. */
@@ -60,7 +60,10 @@ final class HistoryValues {
     return Objects.requireNonNull(byNumber.get(number)).value;
   }
 
-  /** Follows each change. Returns the number of its long string, or 0 if it has none. */
+  /**
+   * Records a change, and must be called for each one. Returns the number of its long string, or 0
+   * if it has none.
+   */
   long add(KeyChange change) {
     if (!current.isEmpty()) {
       replaceCurrent(change);

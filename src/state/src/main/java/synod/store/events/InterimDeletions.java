@@ -17,14 +17,14 @@ public final class InterimDeletions {
   private static final Comparator<KeyChange> ORDER =
       Comparator.comparingLong(KeyChange::version).thenComparing(KeyChange::databaseKey);
 
-  /** Nothing is added to it. */
+  /** The shared empty instance, which is never modified. */
   private static final InterimDeletions NONE = new InterimDeletions();
 
   private final Set<KeyChange> deletions = new TreeSet<>(ORDER);
 
   InterimDeletions() {}
 
-  /** Finds them among all changes of one slot. */
+  /** Finds the interim deletions among all changes of one slot. */
   public static InterimDeletions of(List<KeyChange> changes) {
     if (!hasDeletionBeforeLast(changes)) {
       return NONE;

@@ -13,11 +13,12 @@ import synod.store.tables.KeyRecord;
 import synod.store.tables.StoredValue;
 
 /**
- * What the commands of one slot have changed and said, in order. It is the same at every replica.
+ * The changes and messages that the commands of one slot have produced, in order. Apart from the
+ * notifications, they are the same at every replica.
  *
  * @param notifications empty unless a subscriber at this replica wants them
  * @param messages of {@code PUBLISH}
- * @param misses of clients that wait
+ * @param misses the attempts of blocked clients that found nothing to take
  * @param log lines that scripts have written
  * @param changeUsers whether a user has changed
  * @param evicted how many of the changes are evictions
@@ -44,16 +45,19 @@ public record SlotEvents(
    *
    * @param isStandard Redis sends it with the setting {@code KEA}. The others go only to clients
    *     that have subscribed to the channel of the event by its name
-   * @param messagesBefore so many of the slot's messages were published before it
+   * @param messagesBefore the number of the slot's messages that were published before it
    */
   public record Notification(
       String event, int database, Bytes key, boolean isStandard, int messagesBefore) {}
 
-  /** A client of a replica waits for a key, and another one was faster. */
+  /**
+   * A blocked client of this replica found nothing in the key, because another client was faster.
+   */
   public record Miss(long replica, DatabaseKey key) {}
 
   /**
-   * So many elements that pops of a replica had removed went back to their keys, or were dropped.
+   * The numbers of elements from a replica's orphaned pops that were returned to their keys or
+   * dropped.
    */
   public record Orphaned(ReplicaId replica, long returned, long dropped) {}
 
@@ -82,7 +86,7 @@ public record SlotEvents(
     /** The event of a change that has deleted all keys. It names none of them. */
     public static final String ALL_DELETED = "flushdb";
 
-    /** The same for a change that has given a database the keys of another one. */
+    /** The event of a change that has given a database the keys of another one. */
     public static final String SWAPPED = "swapdb";
 
     /** The database of {@code FLUSHALL}. */

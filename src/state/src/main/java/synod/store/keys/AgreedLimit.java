@@ -23,10 +23,10 @@ import synod.store.tables.Undo;
  * <ol>
  *   <li>A command that adds data begins only while the state is within the limit, and ends at most
  *       a sixth above it.
- *   <li>Other commands empty a full store, but some add a little on the way. They are refused only
- *       if they make a state grow that endangers the heap.
- *   <li>The slot itself fits into what the state leaves of the smallest heap. For what it removes
- *       it may take a tenth of that heap more.
+ *   <li>Other commands are needed to empty a full store, although some add a little data. They are
+ *       refused only if they grow a state that is large enough to endanger the heap.
+ *   <li>The slot's working memory fits beside the state in the smallest member's heap. A slot that
+ *       removes data may use a further tenth of that heap.
  * </ol>
  *
  * <p>Nothing is limited before the first announcement, and so below {@link
@@ -44,7 +44,7 @@ public final class AgreedLimit {
   private boolean hasChanged;
   private long evictable;
 
-  /** What deletions of all keys have freed. The budget does not see them. */
+  /** The bytes that flushes of all keys have freed. The memory budget does not count them. */
   private long flushed;
 
   private boolean hasFlushed;
@@ -58,7 +58,7 @@ public final class AgreedLimit {
     this.wasteBefore = tables.regionWaste();
   }
 
-  /** The capacities in the state before the slot. */
+  /** Sets the slot's limits from the capacities that the members have announced. */
   public void begin(StoredCapacities stored) {
     capacities = stored;
     agreed = stored.agreed();
@@ -68,14 +68,14 @@ public final class AgreedLimit {
     limitUndo();
   }
 
-  /** A script may have raised the limit for its request. */
+  /** Resets the limit of the undo log, which a script may have raised for its request. */
   private void limitUndo() {
     if (rules.takesLargeCommands()) {
       undo.limitTo(commands().maxMemory());
     }
   }
 
-  /** Whether a member has announced its heap. Until then a slot has unlimited room. */
+  /** Whether a member has announced its heap. Until then a slot has unlimited memory. */
   boolean isHeapKnown() {
     return agreed.heap() != Capacity.UNLIMITED.heap();
   }
@@ -101,12 +101,12 @@ public final class AgreedLimit {
     return mayHaveRegions && !rules.trustsCountedMemory() ? wasteBefore : 0;
   }
 
-  /** The present command deletes all keys. The undo log keeps them until it ends. */
+  /** Records that the current command deletes all keys. The undo log keeps them until it ends. */
   void flushes() {
     hasFlushed = rules.freesFlushedKeysAtOnce();
   }
 
-  /** A command has ended. After one that has deleted all keys, it counts the state anew. */
+  /** Ends a command. If it has deleted all keys, the size of the state is counted again. */
   void endCommand(Keyspace keys) {
     limitUndo();
     if (hasFlushed) {
@@ -117,26 +117,31 @@ public final class AgreedLimit {
   }
 
   /**
-   * Whether the heap holds a copy of so many bytes of the state, or of all of it. A snapshot that
-   * is being written shares these copies, so its room counts too.
+   * Whether the heap can hold a copy of this many bytes of the state, or of the whole state if that
+   * is smaller. A snapshot in progress shares these copies, so its reserve counts as available.
    */
   boolean hasHeapForCopies(long bytes) {
     long ofSnapshot = rules.prices().heap().ofSnapshot(agreed.heap(), usedBefore);
     return Math.min(bytes, used()) - ofSnapshot <= budget.maxBytes() - budget.needed();
   }
 
-  /** Eviction can free so many of the {@link #used} bytes, so they refuse no command. */
+  /**
+   * Sets how many of the {@link #used} bytes are evictable. They do not count against the limit.
+   */
   void countAsFree(long bytes) {
     evictable = bytes;
   }
 
-  /** The spare bytes are an estimate, and may exceed the state. */
+  /**
+   * Returns the bytes that eviction cannot free. The evictable bytes are an estimate, and may
+   * exceed the size of the state.
+   */
   private long unevictable() {
     long used = used();
     return evictable == 0 ? used : used - Math.min(evictable, Math.max(0, used));
   }
 
-  /** The room for a command that begins now. */
+  /** Returns how full the state is for a command that begins now. */
   SpacePressure pressure() {
     return SpacePressure.of(unevictable(), agreed.maxMemory());
   }
@@ -159,7 +164,10 @@ public final class AgreedLimit {
     }
   }
 
-  /** The limit may be so large a part of such a heap that a third more would not fit. */
+  /**
+   * Whether an excess over the limit endangers a large heap. There the limit may be so close to the
+   * heap's size that the usual excess of a third would not fit.
+   */
   private boolean endangersLargeHeap(long beyond) {
     long heap = agreed.heap();
     return heap > rules.prices().heap().smallHeap()
@@ -172,7 +180,10 @@ public final class AgreedLimit {
 
   // ---------------------------------------------------------------- changes
 
-  /** An announcement may arrive after its replica has left, and must not bind the others then. */
+  /**
+   * Stores a replica's capacity. An announcement that arrives after its replica has left the
+   * cluster must not limit the remaining members.
+   */
   void announce(Command.Announce announce) {
     StoredCapacities more = capacities.with(announce.replica(), announce.capacity());
     Optional<Epoch> epoch = StoredEpoch.read(tables);

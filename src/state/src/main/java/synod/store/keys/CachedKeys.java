@@ -24,16 +24,20 @@ import synod.store.tables.SpaceDirectory;
 import synod.store.tables.Table;
 
 /**
- * Connects a slot with its {@link StagedCaches}: it shows them the keys, and tells them changes.
+ * Connects a slot with its {@link StagedCaches}. It gives them access to the keys, and reports
+ * reads and changes to them.
  */
 final class CachedKeys implements EvictionView {
-  /** So many of the values that one command discards are measured, and stand for all. */
+  /**
+   * The maximum number of discarded values that are measured for one command. The size of the
+   * others is extrapolated.
+   */
   private static final int MAX_MEASURED = 4096;
 
   private final Keyspace keys;
   private final StagedCaches caches;
 
-  /** The caches have heard of so many changes of the slot. */
+  /** The number of the slot's changes that have been reported to the caches. */
   private int reportedChanges;
 
   /** The number of changes after the last call. */
@@ -41,7 +45,10 @@ final class CachedKeys implements EvictionView {
 
   private boolean hasEvicted;
 
-  /** The first ids whose elements the present command has discarded, and how many followed. */
+  /**
+   * The ids of the first collections that the current command has discarded. {@link #unmeasured}
+   * counts the others.
+   */
   private final Set<Long> discarded = new TreeSet<>();
 
   private long unmeasured;
@@ -58,7 +65,7 @@ final class CachedKeys implements EvictionView {
     return caches;
   }
 
-  /** A call has run. The caches hear anyway of the keys that it has changed. */
+  /** Reports the keys of a finished call as read. Changed keys are reported separately. */
   void called(Usage usage, Arguments arguments) {
     int changes = keys.events().changes().size();
     if (!usage.has(Trait.LEAVES_IDLE) && !usage.has(Trait.RUNS_SCRIPT)) {
@@ -78,7 +85,7 @@ final class CachedKeys implements EvictionView {
     }
   }
 
-  /** Counts the discarded elements as free. It precedes the deletion of any of them. */
+  /** Counts the discarded elements as free memory. It must run before any of them is deleted. */
   void countGarbage() {
     if (discarded.isEmpty()) {
       return;
@@ -94,7 +101,8 @@ final class CachedKeys implements EvictionView {
   /**
    * Tells the caches what has changed, and lets them evict.
    *
-   * @param garbage the bytes that the slot has freed since the last time, of keys that were gone
+   * @param garbage the bytes of deleted collections and flushed keys that the slot has freed since
+   *     the last call
    * @param isFirst whether no command has run yet
    * @return whether a key was evicted
    */
@@ -119,13 +127,16 @@ final class CachedKeys implements EvictionView {
     return hasEvicted;
   }
 
-  /** A command has reached a limit. Returns whether it may fit once the caches have shrunk. */
+  /**
+   * Returns whether a command that exceeded this limit may succeed in a later slot, after eviction.
+   * If the command lacked heap, the caches are asked to shrink.
+   */
   boolean shrinkFor(RefusalCode limit) {
     if (limit == RefusalCode.FULL_SLOT) {
       return hasEvicted; // the slot holds the keys that it evicted
     }
     if (limit == RefusalCode.MUCH_GROWTH) {
-      // What the keys that are not counted yet can give is only an estimate.
+      // While a cache is still counting its keys, its evictable bytes are only an estimate.
       return caches.caches().all().stream().anyMatch(Cache::isCounting);
     }
     return limit == RefusalCode.SMALL_HEAP && caches.freeHeap();

@@ -27,24 +27,26 @@ abstract sealed class CachedRecord permits StagedKey {
   /** The record before the slot. */
   private final KeyRecord recordBefore;
 
-  /** Of that record in the tables, if it is known. */
+  /** The position of {@link #recordBefore} in the tables, if it is known. */
   private final @Nullable Place place;
 
-  /** Of that record, if it is a long string that the slot was not charged for. */
+  /**
+   * The pages of {@link #recordBefore}, if it is a long string that was loaded without a charge.
+   */
   private @Nullable StoredPages pagesBefore;
 
-  /** Only the header while there is a draft. */
+  /** The current record. While there is a draft, this is only the header. */
   KeyRecord record;
 
   @Nullable Draft draft;
 
-  /** The header and the draft in one, once somebody has needed that. */
+  /** The header and the draft combined into one record, which is built on first use. */
   private @Nullable KeyRecord joined;
 
   /** The record that the tables have. */
   private KeyRecord written;
 
-  /** Whether its space has it on the list of keys to write. */
+  /** Whether this key is on its space's list of unwritten keys. */
   private boolean isListed;
 
   CachedRecord(StagedSpace space, Bytes name, KeyRecord record, @Nullable Place place) {
@@ -57,7 +59,7 @@ abstract sealed class CachedRecord permits StagedKey {
     this.written = record;
   }
 
-  /** The record with the present value of the draft. */
+  /** The record with the current value of the draft. */
   KeyRecord record() {
     if (draft == null) {
       return record;
@@ -68,7 +70,7 @@ abstract sealed class CachedRecord permits StagedKey {
     return joined;
   }
 
-  /** The record, which lacks the value of a draft. */
+  /** Returns the current record. If there is a draft, the result does not contain the value. */
   KeyRecord header() {
     return record;
   }
@@ -90,7 +92,7 @@ abstract sealed class CachedRecord permits StagedKey {
 
   // ---------------------------------------------------------------- memory
 
-  /** The slot keeps this key. Returns the bytes that it is charged for that. */
+  /** Charges the slot for keeping this key in memory, and returns the bytes charged. */
   long load() {
     if (record.longBytes() > 0 && keys.rules().chargesForPages()) {
       pagesBefore = new StoredPages(keys, record.longBytes());
@@ -99,7 +101,10 @@ abstract sealed class CachedRecord permits StagedKey {
     return keys.budget().load(name, record.size());
   }
 
-  /** The pages of the tables that the present value was made from, perhaps under another name. */
+  /**
+   * Returns the stored pages that the current value shares, or null. After a rename, they come from
+   * another key.
+   */
   @SuppressWarnings("ReferenceEquality")
   @Nullable StoredPages storedPages() {
     if (draft != null) {
@@ -112,7 +117,10 @@ abstract sealed class CachedRecord permits StagedKey {
     return storedPages() != null;
   }
 
-  /** The record as it is stored: a long string is {@linkplain StoredValue#summed summed}. */
+  /**
+   * Returns the record in its stored form, in which a long string is marked as {@linkplain
+   * StoredValue#summed summed}.
+   */
   KeyRecord marked(KeyRecord next, @Nullable Draft nextDraft) {
     int length = nextDraft == null ? next.longBytes() : nextDraft.length();
     return length > LongValue.PAGE && keys.rules().chargesForPages()
@@ -120,7 +128,10 @@ abstract sealed class CachedRecord permits StagedKey {
         : next;
   }
 
-  /** Counts a draft that comes (1) or goes (-1), and the record that it will become. */
+  /**
+   * Counts the memory of a draft and of the record that it will become. The sign is 1 for a new
+   * draft and -1 for a dropped one.
+   */
   void countMemory(KeyRecord header, @Nullable Draft some, int sign) {
     if (some != null) {
       int start = header.size();
@@ -147,7 +158,7 @@ abstract sealed class CachedRecord permits StagedKey {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // it asks for the copy, not the value
+  @SuppressWarnings("ReferenceEquality") // an equal copy takes memory of its own
   int sizeIfNew(KeyRecord some) {
     return some == recordBefore ? 0 : some.size();
   }
@@ -166,7 +177,7 @@ abstract sealed class CachedRecord permits StagedKey {
 
   // ---------------------------------------------------------------- the tables
 
-  /** Returns whether that is a change. */
+  /** Sets whether this key is listed as unwritten, and returns whether the flag has changed. */
   boolean markListed(boolean listed) {
     boolean isChange = isListed != listed;
     isListed = listed;
@@ -183,7 +194,7 @@ abstract sealed class CachedRecord permits StagedKey {
     write(record());
   }
 
-  /** Gives the tables the record before the slot. */
+  /** Restores in the tables the record that the key had before the slot. */
   void revert() {
     write(recordBefore);
   }
@@ -221,7 +232,8 @@ abstract sealed class CachedRecord permits StagedKey {
   }
 
   /**
-   * 1 if the slot has given the key its entry in the {@link ExpiryIndex}, -1 if it has taken it.
+   * Returns 1 if the slot has added the key to the {@link ExpiryIndex}, -1 if it has removed it,
+   * and otherwise 0.
    */
   int addedToExpiryIndex() {
     return inExpiryIndex(record) - inExpiryIndex(recordBefore);

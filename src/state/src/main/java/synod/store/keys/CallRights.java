@@ -22,9 +22,8 @@ import synod.store.log.Command.SpacePressure;
 import synod.store.tables.Table;
 
 /**
- * What the present command of a slot may do: its limits, and the rights of its user. The user has
- * the rights that it has at this place in the log. The replica that has admitted the command may
- * have known older ones.
+ * The limits of the current command, and the rights of its user. The rights are those at the
+ * command's position in the log. The replica that admitted the command may have checked older ones.
  */
 final class CallRights {
   private static final CallLimits NO_CALLS = new CallLimits(0, 0, false);
@@ -39,7 +38,7 @@ final class CallRights {
   /** Whether the rights of a user limit the command. */
   private boolean hasUser;
 
-  /** The user that {@link #limits} name, once it was asked for. */
+  /** The user that {@link #limits} name. It is looked up on first use. */
   private @Nullable User user;
 
   /** The command, or its latest call. */
@@ -49,7 +48,10 @@ final class CallRights {
     this.keys = keys;
   }
 
-  /** The next command begins. It has the room of its replica or of the state, whichever is less. */
+  /**
+   * Begins the next command. The higher of two space pressures applies: that at the client's
+   * replica, and that of the state.
+   */
   void use(CallLimits ofCommand, SpacePressure ofState) {
     limits = ofCommand;
     pressure = ofCommand.room().tighter(ofState);
@@ -60,7 +62,10 @@ final class CallRights {
     usesReserve = false;
   }
 
-  /** A store without users skips the check. */
+  /**
+   * Whether this write of a client without a login must be checked against the default user. A
+   * store without users skips the check.
+   */
   private boolean isAnonymousWrite() {
     return limits.areOfClient()
         && !keys.isReadOnly()
@@ -69,8 +74,9 @@ final class CallRights {
   }
 
   /**
-   * The command has made this call. The script of a worker takes a job and then locks it. If the
-   * lock were refused, the job would stay taken, and a full queue would never shrink.
+   * Records a finished call. After a call that removes data, the command may use the reserve of a
+   * full store. The script of a worker takes a job and then locks it. If the lock were refused, the
+   * job would stay taken, and a full queue would never shrink.
    */
   void called(Usage usage, Rules rules) {
     usesReserve |=
@@ -88,14 +94,14 @@ final class CallRights {
     return pressure;
   }
 
-  /** The command, or a call within it, begins to run. */
+  /** Records that the command, or a call within it, begins to run. */
   void runs(Usage usage, boolean addsData) {
     running = usage;
     adds |= addsData;
     writes = writes || (usage.kind().isWrite() && !usage.has(Trait.RUNS_SCRIPT));
   }
 
-  /** Whether the command has run any write but a script. */
+  /** Whether the command has run a write. A script counts only if it has called one. */
   boolean writes() {
     return writes;
   }
@@ -109,14 +115,17 @@ final class CallRights {
     return limits;
   }
 
-  /** Refuses a whole request if its user is gone or off. */
+  /** Refuses a whole request if its user is deleted or disabled. */
   void checkUser() {
     if (hasUser && keys.rules().checksUsers()) {
       user = user();
     }
   }
 
-  /** Refuses a single command as the server does. A take needs the right to the command in it. */
+  /**
+   * Checks a single command as the server does. For an internal command that wraps a blocking pop,
+   * it checks the command that the client sent.
+   */
   void checkRequest(Arguments request) {
     if (!keys.rules().checksUsers() || isUnlimited()) {
       return;
@@ -148,21 +157,27 @@ final class CallRights {
         .map(denial -> new Reply.Failure("NOPERM " + denial.textInTransaction()));
   }
 
-  /** An unknown command, or one with a wrong number of arguments, fails for that reason. */
+  /**
+   * Checks the rights for a valid call. An unknown command or a wrong number of arguments gets its
+   * own error later.
+   */
   private Optional<Denial> denialIfValid(Arguments arguments, Rules rules) {
     return usage(arguments, rules)
         .filter(usage -> usage.accepts(arguments.size()))
         .flatMap(usage -> denial(usage, arguments));
   }
 
-  /** Empty if there is no such command at this level of the log. */
+  /**
+   * Returns whether the user may make this call, or empty if the command does not exist at this
+   * level.
+   */
   Optional<Boolean> mayCall(List<Bytes> arguments, Rules rules) {
     Arguments parsed = new Arguments(arguments);
     return usage(parsed, rules)
         .map(
             usage ->
                 !hasUser
-                    || !usage.accepts(arguments.size()) // it fails for that reason
+                    || !usage.accepts(arguments.size()) // the call gets an arity error instead
                     || denial(usage, parsed).isEmpty());
   }
 
@@ -206,7 +221,10 @@ final class CallRights {
     return user;
   }
 
-  /** A read is not in the log, so it follows the newest rule at every level. */
+  /**
+   * Looks up the user. A read is not in the log, so it uses the newest level's check at every
+   * level.
+   */
   private User findUser() {
     if (limits.user().size() == 0) {
       return keys.users()

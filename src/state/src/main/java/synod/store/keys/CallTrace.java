@@ -6,8 +6,8 @@ import synod.commands.Arguments;
 
 /**
  * The calls that a command of the log has run, with those of its scripts and its transaction. A
- * call that has failed or was undone is not among them. Only a search of backups has a trace, so it
- * counts as neither work nor memory of the slot.
+ * call that has failed or was undone is not among them. Only the tool that searches backups records
+ * a trace, so it counts as neither work nor memory of the slot.
  */
 public final class CallTrace {
   private final List<Call> calls = new ArrayList<>();

@@ -40,7 +40,7 @@ public final class Calls {
   /**
    * Returns the encoded answer, or throws {@link CommandError} or {@link LimitExceeded}.
    *
-   * @param session that of the gateway that has sent the command
+   * @param session the session of the gateway that sent the command
    */
   static Bytes apply(long session, Command command, Keyspace keys) {
     if (command instanceof Command.Call call) {
@@ -104,8 +104,9 @@ public final class Calls {
   }
 
   /**
-   * Redis refuses a script for memory only before its first change. Here a later call can be
-   * refused, too, and a script that moves a job would lose it.
+   * Throws if the reply is an out-of-space error, so that the whole request is undone. Redis
+   * refuses a script for memory only before its first change. Here a later call can be refused too,
+   * and a script that moves a job would otherwise lose it.
    */
   static Reply unlessRefused(Reply reply, Keyspace keys) {
     if (reply instanceof Reply.Failure error
@@ -116,7 +117,10 @@ public final class Calls {
     return reply;
   }
 
-  /** Such a command cannot fail half way, and pays for no reply: so it was when it was applied. */
+  /**
+   * Runs a command in an old log format. As in the version that wrote it, there is no undo and no
+   * charge for the reply.
+   */
   private static Bytes call(Command.OldCall old, Keyspace keys) {
     Arguments arguments = new Arguments(old.call().arguments());
     RedisCommand command = ByLevel.command(arguments, keys.rules()).orElseThrow();
@@ -125,10 +129,11 @@ public final class Calls {
   }
 
   /**
-   * Runs an effect, which changes nothing if it fails. A fault of our own is an error, too: as an
-   * exception it would end every replica, and again whenever that reads the log.
+   * Runs an effect, and undoes it if it fails. An internal fault becomes an error reply, since an
+   * exception would stop every replica, and do so again at each replay of the log.
    *
-   * <p>All answers of a slot are in memory at once, and for a while every replica keeps them.
+   * <p>The slot is charged for the answer, because all its answers are in memory at once and every
+   * replica keeps them for a while.
    */
   static Bytes attempt(Supplier<Reply> effect, Keyspace keys) {
     long used = keys.limit().used();
@@ -164,10 +169,10 @@ public final class Calls {
   }
 
   /**
-   * Runs a command that only reads. An error is a reply, too: nobody else waits for an exception,
-   * and the connection has other replies to send.
+   * Runs a read-only command. Errors are returned as replies, so that the connection can go on with
+   * its other replies.
    *
-   * <p>A blocking command is tried here for its errors. It ends with nil where it would change
+   * <p>A blocking command also runs here, to detect its errors. It returns nil if it would change
    * elements.
    */
   public static Reply read(Arguments arguments, Keyspace keys) {
@@ -202,12 +207,15 @@ public final class Calls {
     keys.accounting().refused(refusal);
   }
 
-  /** Whether the heap has ended a script before its limit of memory could. */
+  /** Whether a script ran out of heap before it reached the configured memory limit. */
   static boolean lacksHeap(CommandError error, Keyspace keys) {
     return error.is(RefusalCode.SCRIPT_MEMORY) && keys.workingMemory() < keys.limits().maxMemory();
   }
 
-  /** A higher setting would not help such a script. */
+  /**
+   * If a script ran out of heap, returns an error that names the heap, since a higher setting would
+   * not help. Other errors are returned unchanged.
+   */
   static CommandError withEffectiveLimit(CommandError error, Keyspace keys) {
     return lacksHeap(error, keys) && keys.rules().trustsCountedMemory()
         ? RefusalCode.SMALL_HEAP.error(keys.budget().maxBytes() >> 20)
@@ -253,7 +261,10 @@ public final class Calls {
     return reply;
   }
 
-  /** Only a full store takes the time to look at the request. */
+  /**
+   * Whether the call counts as adding data. To save time, its arguments are examined only if the
+   * store is full.
+   */
   static boolean addsData(RedisCommand command, Arguments arguments, Keyspace keys) {
     return command.usage().kind() == Kind.ADD
         && (keys.rights().pressure() == Command.SpacePressure.FREE

@@ -8,14 +8,16 @@ import synod.store.tables.Undo;
 /**
  * Runs one command {@linkplain Database#inParts in parts}. Each change leaves an entry in the undo
  * log and perhaps a key in the slot, and the garbage collector copies these again and again. So the
- * first checkpoint logs the keys as frozen trees, and each later one drops the entries since then.
+ * first checkpoint adds a frozen copy of the key tables to the undo log, and each later checkpoint
+ * drops the undo entries that follow it.
  *
  * <ol>
- *   <li>The command stays atomic: if it fails, the slot goes on with the frozen trees.
+ *   <li>The command stays atomic: if it fails, the frozen trees are restored.
  *   <li>The log of commands alone decides where the checkpoints are.
- *   <li>The frozen trees keep the leaves that change. Without room for that there is no checkpoint,
- *       and the command runs as any other.
- *   <li>A long script has none either: each of its commands would keep frozen trees of its own.
+ *   <li>The frozen trees retain the old version of each changed leaf. Without enough heap for that
+ *       there is no checkpoint, and the command runs as any other.
+ *   <li>A long script has no checkpoints either: each of its commands would keep frozen trees of
+ *       its own.
  * </ol>
  */
 final class Checkpoints {
@@ -61,7 +63,7 @@ final class Checkpoints {
     return budget.staged() + (slot.rules().chargesForUndoLog() ? undo.kept() : 0);
   }
 
-  /** Makes the first checkpoint, and returns how to make the next ones. */
+  /** Makes the first checkpoint, and returns an action that makes each later one. */
   private Runnable first() {
     budget.report();
     slot.checkpoint(true);

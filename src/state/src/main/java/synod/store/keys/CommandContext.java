@@ -28,11 +28,12 @@ import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
 /**
- * The part of a {@link Keyspace} that knows no key: the time, rules and limits of a slot, its undo
- * log, and the events of its calls. It is a superclass so that a slot or a read makes one object.
+ * The part of a {@link Keyspace} that is independent of keys: the time, rules and limits of a slot,
+ * its undo log, and the events of its calls. It is a superclass so that a slot or a read makes one
+ * object.
  */
 public abstract sealed class CommandContext implements ScriptHost permits Keyspace {
-  /** More do not fit into the ids of one slot. */
+  /** The maximum number of collections that one slot can create, limited by the bits of an id. */
   private static final int MAX_ELEMENT_IDS = 1 << StoredValue.POSITION_BITS;
 
   final Tables tables;
@@ -47,7 +48,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
   private int elementIds;
   private long version;
 
-  /** Null until it is asked for. Most reads have no events. */
+  /** The collector is created on first use, since most reads have no events. */
   private @Nullable EventCollector events;
 
   private @Nullable OutputMemory memory;
@@ -140,7 +141,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
     return events;
   }
 
-  /** The memory that the present slot may still take. */
+  /** Returns the counter of the memory that the slot's replies and events take. */
   OutputMemory memory() {
     if (memory == null) {
       memory = new OutputMemory(undo, rules);
@@ -207,7 +208,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
     version = next;
   }
 
-  /** A command begins, which may be a part of another one. */
+  /** Begins a call, which may be nested in a script or a transaction. */
   void beginCall(RedisCommand command) {
     running = command;
     notifiedBefore = notified();
@@ -229,7 +230,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
     }
   }
 
-  /** A command ends, which may be a part of another one. */
+  /** Ends a call, and records its changes and notifications. */
   void endCall(RedisCommand command) {
     if (events == null) {
       return;
@@ -241,7 +242,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
     }
   }
 
-  /** The same for a part of the present command. See {@link Checkpoints}. */
+  /** Records the events of one part of the current command. See {@link Checkpoints}. */
   void endPart() {
     isInParts = true;
     endCall(Objects.requireNonNull(running));

@@ -15,7 +15,7 @@ import synod.store.tables.Undo;
  * would copy a page of it, and keep the old one for an undo.
  *
  * <ol>
- *   <li>The drafts of one value share their buffer up to its capacity, also under another key. Only
+ *   <li>The drafts of one value share their buffer up to its capacity, even after a rename. Only
  *       the newest is valid, until an undo has made an older one valid again.
  *   <li>Zeros follow the value in the buffer.
  *   <li>The slot is charged for the capacity, although the buffer takes only the pages that change.
@@ -37,7 +37,7 @@ final class Draft {
     this.stored = null;
   }
 
-  /** The buffer begins with these pages, and may grow to any length. */
+  /** Creates a draft whose buffer shares these stored pages and may grow to any length. */
   Draft(PagedBuffer buffer, int length, StoredPages stored) {
     this.buffer = buffer;
     this.length = length;
@@ -47,7 +47,10 @@ final class Draft {
     this.stored = stored;
   }
 
-  /** A value that grows gets the capacity to double, up to {@code most} bytes. */
+  /**
+   * Creates a draft of a string. A growing value gets twice its old length as capacity, up to
+   * {@code maxCapacity}, but at least {@code minLength}.
+   */
   static Draft of(KeyRecord string, int minLength, int maxCapacity) {
     int before = string.valueLength();
     int length = Math.max(before, minLength);
@@ -55,12 +58,15 @@ final class Draft {
     return new Draft(string.edit(), length, capacity, capacity);
   }
 
-  /** For a record that the slot was charged for when it read it. */
+  /**
+   * Creates a draft without a charge for its buffer, since the slot was charged when it loaded the
+   * record.
+   */
   static Draft ofLoaded(KeyRecord string) {
     return new Draft(string.edit(), string.valueLength(), string.valueLength(), 0);
   }
 
-  /** The same value, with zeros up to a length. Empty if that is beyond its capacity. */
+  /** Returns this value padded with zeros to a length, or empty if that exceeds the capacity. */
   Optional<Draft> grownTo(int minLength) {
     if (stored != null) {
       return Optional.of(new Draft(buffer, Math.max(length, minLength), stored));
@@ -82,7 +88,7 @@ final class Draft {
     return chargedBytes;
   }
 
-  /** The same with the record that it will become. */
+  /** Returns the charged bytes plus the size of the record that the draft will become. */
   long heldBytes() {
     return (long) chargedBytes + (stored == null ? length : 0);
   }
@@ -108,12 +114,12 @@ final class Draft {
     buffer.write(offset, part);
   }
 
-  /** The present value in a record. */
+  /** The current value in a record. */
   KeyRecord record(Bytes header) {
     return KeyRecord.ofString(header, buffer, length);
   }
 
-  /** Reads the header or parts of the value, at the places that they have in a record. */
+  /** Returns a view that reads the header and the value as if they were one record. */
   StoredString.Source after(Bytes header) {
     int start = header.size();
     return (from, to) -> {

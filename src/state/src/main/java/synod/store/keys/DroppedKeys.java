@@ -6,7 +6,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Prices;
 
-/** Deletes as many keys of flushed databases as one slot may spend its time on. */
+/** Deletes the keys of flushed databases, up to the quota of one round of clean-up. */
 final class DroppedKeys {
   private final Prices prices;
   private long budget;
@@ -16,7 +16,7 @@ final class DroppedKeys {
     this.budget = prices.quotas().flushedBytes();
   }
 
-  /** Runs between commands. Returns whether it has used all of its budget. */
+  /** Runs one round between two commands, and returns whether it has used up its quota. */
   static boolean deleteSome(StagedDatabases databases, Prices prices) {
     DroppedKeys sweep = new DroppedKeys(prices);
     Optional<StagedSpace> next = databases.droppedAfter(-1);

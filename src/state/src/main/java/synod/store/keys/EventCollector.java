@@ -17,13 +17,15 @@ import synod.store.tables.Undo;
 
 /** Collects the events while the commands of a slot run. */
 public final class EventCollector {
-  /** Past this, only the last record of each key stays. */
+  /**
+   * Once the collected records exceed this size, a new change of a key drops its previous record.
+   */
   private static final long MAX_RECORD_BYTES = 16L << 20;
 
-  /** Lines of a log are cut there, as in Redis. */
+  /** Log lines are truncated to this length, as in Redis. */
   private static final int MAX_LINE = 1024;
 
-  /** Of one command. */
+  /** The maximum number of flushes and swaps that are reported for one command. */
   private static final int MAX_CLEARINGS = 64;
 
   private final Undo undo;
@@ -35,25 +37,25 @@ public final class EventCollector {
   private List<String> log = List.of();
   private List<Orphaned> orphaned = List.of();
 
-  /** The last key that the present command has changed. Most commands change one. */
+  /** The last key that the current command has changed. Most commands change one. */
   private @Nullable StagedKey lastTouched;
 
-  /** The keys before {@link #lastTouched}. */
+  /** The keys that the current command has changed before {@link #lastTouched}. */
   private List<StagedKey> touched = List.of();
 
   /** The changes that were added without their records. */
   private List<Drafted> drafted = List.of();
 
-  /** So many of them belong to commands that have ended. */
+  /** The number of entries in {@link #drafted} that belong to finished commands. */
   private int passedDrafts;
 
-  /** Of all records in {@link #changes}. */
+  /** The total size of the records in {@link #changes}. */
   private long recordBytes;
 
   private boolean changeUsers;
   private int evicted;
 
-  /** No change before this place is a clearing that has not been taken. */
+  /** The index in {@link #changes} at which {@link #takeClearings} starts to search. */
   private int firstClearing = Integer.MAX_VALUE;
 
   private record Drafted(StagedKey key, int place, KeyChange change) {}
@@ -68,7 +70,7 @@ public final class EventCollector {
         changes, notifications.all(), messages, misses, log, changeUsers, evicted, orphaned);
   }
 
-  /** Without this call the slot has no notifications. */
+  /** Turns on keyspace notifications for this slot. They are off by default. */
   public void collectNotifications() {
     notifications.collect();
   }
@@ -85,7 +87,7 @@ public final class EventCollector {
     return messages.size();
   }
 
-  /** Returns how to take back all changes of keys from now on. */
+  /** Returns an action that drops all changes of keys that are collected after this call. */
   Runnable mark() {
     int count = changes.size();
     long bytes = recordBytes;
@@ -99,7 +101,7 @@ public final class EventCollector {
     changeUsers = true;
   }
 
-  /** Like {@link #end}, after the deletion of one key. */
+  /** Records and counts the eviction of the key that was just deleted. */
   void endEviction(long version) {
     evicted++;
     end(version, KeyChange.EVICTED);
@@ -113,7 +115,7 @@ public final class EventCollector {
     lastTouched = key;
   }
 
-  /** The present command ends here. */
+  /** Ends the current command, and records a change for each key that it has touched. */
   void end(long version, String event) {
     StagedKey last = lastTouched;
     if (last != null) {
@@ -144,7 +146,8 @@ public final class EventCollector {
   /**
    * Gives the last change of each draft or large string its record. No command may be running.
    *
-   * @param isLast whether the slot ends. Until then, records are copied only while there is room
+   * @param isLast whether the slot ends. Until then, records are copied only up to {@link
+   *     #MAX_RECORD_BYTES}
    */
   void copyDrafts(boolean isLast) {
     if (drafted.isEmpty()) {
@@ -175,7 +178,7 @@ public final class EventCollector {
         && changes.get(some.place()) == some.change();
   }
 
-  /** The changes of the present command were added, or undone. */
+  /** Forgets the keys of the current command, after their changes were recorded or undone. */
   void forgetTouched() {
     lastTouched = null;
     touched = List.of();
@@ -220,7 +223,7 @@ public final class EventCollector {
     add(changes, new KeyChange(version, event, database, Bytes.EMPTY, KeyRecord.NONE), 0);
   }
 
-  /** The distinct clearings since the last call, without those that were taken back. */
+  /** Returns the distinct flushes and swaps since the last call, except those that were undone. */
   public List<Clearing> takeClearings() {
     int first = firstClearing;
     firstClearing = Integer.MAX_VALUE;
@@ -252,12 +255,13 @@ public final class EventCollector {
   void log(String line) {
     String text = line.length() > MAX_LINE ? line.substring(0, MAX_LINE) : line;
     log = mutable(log);
-    // A fault is described with lines of the JVM, which may differ between replicas. The cost
-    // must not.
+    // The charge is fixed, because the stack trace of a fault may differ between replicas.
     add(log, text, 2L * MAX_LINE);
   }
 
-  /** Most slots leave most lists empty, so each is made for its first item. */
+  /**
+   * Returns a list that can grow. Most lists stay empty, so each is allocated for its first item.
+   */
   private static <T> List<T> mutable(List<T> list) {
     return list instanceof ArrayList<T> ? list : new ArrayList<>();
   }

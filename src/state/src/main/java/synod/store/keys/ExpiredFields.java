@@ -5,11 +5,11 @@ import synod.base.Bytes;
 import synod.commands.HashFields;
 import synod.store.tables.Space;
 
-/** Removes as many expired fields of hashes as one slot may spend its time on. */
+/** Removes expired hash fields, up to the quota of one round of clean-up. */
 final class ExpiredFields implements BiPredicate<Space, Bytes> {
   private final Keyspace keys;
 
-  /** In bytes, as {@link HashFields#removeExpired} counts them. */
+  /** The remaining quota in bytes, as {@link HashFields#removeExpired} counts them. */
   private long budget;
 
   ExpiredFields(Keyspace keys, int commandsInSlot) {
@@ -23,7 +23,10 @@ final class ExpiredFields implements BiPredicate<Space, Bytes> {
     return budget <= 0;
   }
 
-  /** Returns false if the hash keeps expired fields, since the slot has removed enough. */
+  /**
+   * Removes the expired fields of a hash. Returns false if some remain because the quota is used
+   * up.
+   */
   @Override
   public boolean test(Space space, Bytes name) {
     if (keys.databases().isImporting(space)) {

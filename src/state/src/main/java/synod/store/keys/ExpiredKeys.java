@@ -4,7 +4,7 @@ import java.util.function.BiPredicate;
 import synod.base.Bytes;
 import synod.store.tables.Space;
 
-/** Removes as many expired keys as one slot may spend its time on. */
+/** Removes expired keys, up to the quota of one round of clean-up. */
 public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
   private final Keyspace keys;
   private long budget;
@@ -20,7 +20,7 @@ public final class ExpiredKeys implements BiPredicate<Space, Bytes> {
     return budget <= 0;
   }
 
-  /** Removes the key, or returns false if the slot has removed enough. */
+  /** Removes the key, or returns false if the quota is used up. */
   @Override
   public boolean test(Space space, Bytes name) {
     if (keys.databases().isImporting(space)) {

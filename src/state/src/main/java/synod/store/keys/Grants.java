@@ -17,7 +17,10 @@ import synod.store.scripts.ScriptBarriers;
 final class Grants {
   private Grants() {}
 
-  /** Present if the generation of the command is closed. */
+  /**
+   * Returns the answer that postpones a command whose generation is closed, or empty if the command
+   * may run.
+   */
   static Optional<Bytes> skip(long session, ScriptGrant grant, Keyspace keys) {
     long closed = ScriptBarriers.closed(session, keys.tables());
     return grant.generation() > 0 && grant.generation() <= closed
@@ -25,13 +28,16 @@ final class Grants {
         : Optional.empty();
   }
 
-  /** The command has exceeded its grant, and is undone. */
+  /** Postpones a command that exceeded its grant and was undone, and closes its generation. */
   static Bytes postpone(long session, ScriptGrant grant, Keyspace keys) {
     keys.side().barriers().close(session, grant);
     return AnswerCodec.encode(new Answer.Postponed(true, grant.generation()));
   }
 
-  /** Gives the answer of a trial. The only effect is that {@code EVALSHA} finds the scripts. */
+  /**
+   * Returns the answer that a trial has computed. The command does not run, but its scripts are
+   * stored for {@code EVALSHA}.
+   */
   static Bytes answer(Command command, ScriptGrant grant, Keyspace keys) {
     Command.Transaction all =
         command instanceof Command.Call call

@@ -16,9 +16,9 @@ import synod.store.tables.Tables.Visitor;
 import synod.store.tables.Undo;
 
 /**
- * The keys of a space in their order, which only the tables have. Each use first writes the keys
- * that have come or gone since the last one, and pays for all that have changed. It pays the same
- * if a read at this replica has written them already.
+ * Ordered access to the keys of a space. Only the tables are sorted, so each use first writes the
+ * keys that were created or deleted since the last use. The slot is charged for all changed keys,
+ * even if a read at this replica has written them already.
  */
 final class KeyOrder implements Names {
   private final Keyspace keys;
@@ -67,7 +67,8 @@ final class KeyOrder implements Names {
   }
 
   /**
-   * Visits the records from this name on, also those that have expired. Drafts lack their value.
+   * Visits the records from this name on, also those that have expired. For a key with a draft, the
+   * visitor gets only the header.
    */
   void scan(Bytes from, BiPredicate<Bytes, KeyRecord> visitor) {
     Visitor ofNames = new Scan(visitor);
@@ -109,7 +110,9 @@ final class KeyOrder implements Names {
     }
   }
 
-  /** Older versions found the end of a space by visiting the record after it. */
+  /**
+   * Charges for the record that follows the space, which older versions visited to find its end.
+   */
   private void countNextRecord() {
     keys.databases()
         .before()
@@ -134,7 +137,7 @@ final class KeyOrder implements Names {
       keys.addWork(work() - before);
       return result;
     } catch (CommandError refusal) {
-      // A script could otherwise repeat a scan that ends in an error without paying for it.
+      // A script could otherwise repeat a scan that ends in an error without a charge.
       keys.addWork(keys.rules().chargesForActualWork() ? work() - before : 0);
       throw refusal;
     }

@@ -46,11 +46,14 @@ import synod.store.tables.Tables;
 
 /**
  * The keys as the commands of one slot see and change them. A command sees the changes of all
- * earlier commands in its slot. Elements go into the tables at once. The record of a key does so
- * when something reads the keys from the tables: see {@link StagedKey}.
+ * earlier commands in its slot. Elements go into the tables at once. The record of a key is written
+ * only when the slot ends or something reads the keys from the tables: see {@link StagedKey}.
  */
 public final class Keyspace extends CommandContext {
-  /** Null unless this is a slot, and the state has caches or a command was for them. */
+  /**
+   * The link to the caches. It is null in a read, and in a slot until the state has a cache or a
+   * command configures one.
+   */
   private @Nullable CachedKeys cached;
 
   private final Helpers helpers;
@@ -66,7 +69,10 @@ public final class Keyspace extends CommandContext {
   private long random;
   private long work;
 
-  /** What outlives the slot. It saves work and decides nothing. */
+  /**
+   * The replica-local indexes and caches that outlive a slot. They save work, and change no result
+   * of a slot.
+   */
   public record Helpers(
       ExpiryIndex expiry,
       CompiledScripts compiled,
@@ -99,7 +105,7 @@ public final class Keyspace extends CommandContext {
   }
 
   /**
-   * What differs between two reads of one state.
+   * The parameters that differ between two reads of the same state.
    *
    * @param seed of random numbers
    * @param time of the log at which the read runs, unless the last slot has a later one
@@ -138,7 +144,7 @@ public final class Keyspace extends CommandContext {
     return true;
   }
 
-  /** Another read of the same state begins, after {@link #recycle}. */
+  /** Begins another read of the same state, after {@link #recycle}. */
   void beginRead(CallLimits limits, Reading reading) {
     time = CommandClock.forRead(before, reading.time(), reading.age());
     random = reading.seed();
@@ -154,7 +160,10 @@ public final class Keyspace extends CommandContext {
     databases.writeKeys();
   }
 
-  /** One read of the {@linkplain #writeKeys written} keys, at the time of this slot. */
+  /**
+   * Returns a keyspace for one read of the {@linkplain #writeKeys written} keys, at the time of
+   * this slot.
+   */
   public Keyspace reader(Helpers ofReads, CallLimits limits, long seed) {
     Keyspace reader = reader(tables, ofReads);
     reader.isFrozen = isFrozen;
@@ -163,7 +172,7 @@ public final class Keyspace extends CommandContext {
     return reader;
   }
 
-  /** Keeps the written keys as they are, for later {@linkplain #reader readers}. */
+  /** Returns a frozen copy of the written keys, for later {@linkplain #reader readers}. */
   public Keyspace freeze() {
     Keyspace frozen = reader(tables.freeze(), helpers);
     frozen.isFrozen = rules.takesLargeCommands();
@@ -177,7 +186,7 @@ public final class Keyspace extends CommandContext {
     return reader;
   }
 
-  /** A command begins that has these limits. */
+  /** Begins a command with these limits. */
   void begin(CallLimits limits) {
     long seed = limits.grant().isPresent() ? limits.grant().get().terms().seed() : 0;
     random = seed == 0 ? random : seed;
@@ -188,7 +197,7 @@ public final class Keyspace extends CommandContext {
     databases.select(limits.database());
   }
 
-  /** A call has run without an error. */
+  /** Reports a successful call to the caches and the trace. */
   void ran(RedisCommand command, Arguments arguments) {
     if (cached != null) {
       cached.called(command.usage(), arguments);
@@ -212,7 +221,7 @@ public final class Keyspace extends CommandContext {
     return Checkpoints.run(this, count, step, part);
   }
 
-  /** Writes all keys, and begins anew without them. See {@link Checkpoints}. */
+  /** Writes all staged keys to the tables and drops them from the slot. See {@link Checkpoints}. */
   void checkpoint(boolean isFirst) {
     endPart();
     databases.deleteGarbageForWrites();
@@ -287,12 +296,15 @@ public final class Keyspace extends CommandContext {
     return databases.current().string(name);
   }
 
-  /** The version of a key in any database. Keeps no record. */
+  /** Returns the version of a key in any database. See {@link StagedSpace#versionOf}. */
   public long versionOf(int database, Bytes name) {
     return databases.of(database).versionOf(name);
   }
 
-  /** A count meets all keys. The index does not tell quickly in which database one is due. */
+  /**
+   * Counts the keys of the selected database. A read needs a slot first if a key of any database
+   * has expired, since the expiry index cannot quickly tell in which one.
+   */
   @Override
   public long count() {
     time.requireSlotIf(now() > time.ofSlot() && ExpiryIndex.next(tables()) < now());
@@ -309,7 +321,7 @@ public final class Keyspace extends CommandContext {
     return databases.current().order();
   }
 
-  /** Counts the bytes of a value that is copied. */
+  /** Charges the work of copying a value, and returns the value. */
   Bytes copied(Bytes value) {
     copied(value.size());
     return value;
@@ -340,7 +352,7 @@ public final class Keyspace extends CommandContext {
     budget().worked(steps);
   }
 
-  /** Costs the same for any number of keys. */
+  /** Deletes all keys of the selected database, at a cost that does not depend on their number. */
   @Override
   public void clear() {
     databases.clearSelected();
@@ -369,7 +381,7 @@ public final class Keyspace extends CommandContext {
 
   // ---------------------------------------------------------------- caches
 
-  /** The slot begins with these caches. */
+  /** Sets the caches with which the slot begins. */
   void beginCaches(Caches stored) {
     cached = new CachedKeys(this, stored, before.chain());
   }
@@ -378,14 +390,14 @@ public final class Keyspace extends CommandContext {
     return cached;
   }
 
-  /** The elements with this id have lost their key. */
+  /** Reports to the caches that the elements with this id no longer belong to a key. */
   void discarded(long id) {
     if (cached != null) {
       cached.discarded(id);
     }
   }
 
-  /** For a command that may add the first cache. */
+  /** Returns the staged caches, and creates them if the command may be adding the first cache. */
   StagedCaches openCaches() {
     if (!rules.evicts()) {
       throw CommandError.of("caches are new in this version: 'upgrade finish' permits them");
@@ -412,7 +424,7 @@ public final class Keyspace extends CommandContext {
 
   // ---------------------------------------------------------------- calls
 
-  /** What the present command may do. */
+  /** Returns the limits and rights of the current command. */
   CallRights rights() {
     return rights;
   }
@@ -421,12 +433,15 @@ public final class Keyspace extends CommandContext {
     return helpers.users();
   }
 
-  /** The commands that scripts have called since the last time, or null. */
+  /**
+   * Returns and resets the statistics of the calls that scripts have made. Null if no script has
+   * run.
+   */
   public @Nullable CalledCommands takeCalled() {
     return accounting.takeCalled();
   }
 
-  /** A read has its reply, and will not run again. */
+  /** Reports the script statistics of a read that has its final reply. */
   void endRead() {
     CalledCommands called = takeCalled();
     if (called != null) {

@@ -20,19 +20,23 @@ import synod.store.locks.StoredLockQueues;
  *   <li>The lock gets the expiry of the waiter. That lies at least its time to live after its last
  *       request was sent (rule 13), and at most that long after the request was applied.
  *   <li>No limit refuses it: the lock takes less memory than the waiter did.
- *   <li>The memory of the slot bounds a step. The locks that are left at the end of the slot become
- *       {@link DeferredLocks}, and {@code SYNOD LOCK} reserves each for its first waiter.
+ *   <li>The memory of the slot bounds each round of hand-overs. The locks that are left at the end
+ *       of the slot become {@link DeferredLocks}, and {@code SYNOD LOCK} reserves each for its
+ *       first waiter.
  * </ol>
  */
 final class LockHandOver {
-  /** Each step of this class may take so many steps of a script, whatever the memory. */
+  /**
+   * The work, in script steps, that one round of hand-overs or removals may do regardless of the
+   * slot's free memory.
+   */
   private static final long MAX_STEPS = 250_000;
 
   private final Keyspace keys;
   private final StoredLockQueues queues;
   private final DeferredLocks deferred;
 
-  /** So many changes of the slot were searched for locks that have ended. */
+  /** The number of the slot's changes that have been searched for ended locks. */
   private int searched;
 
   /** A lock without a key, and its first waiter. */
@@ -44,7 +48,7 @@ final class LockHandOver {
     this.deferred = new DeferredLocks(keys.tables(), keys.undo());
   }
 
-  /** The waiters of dead clients must not take memory while their lock stays held. */
+  /** Removes expired waiters, so that dead clients do not take memory while a lock stays held. */
   void removeExpiredWaiters() {
     long maxWork = keys.work() + MAX_STEPS;
     boolean hasRemoved = true;
@@ -53,7 +57,7 @@ final class LockHandOver {
     }
   }
 
-  /** Empty if no lock has to be handed over. */
+  /** Returns the next lock to hand over, if there is one. */
   Optional<Due> next() {
     return nextOf(this::nextEnded).or(() -> nextOf(deferred::take));
   }
@@ -68,7 +72,7 @@ final class LockHandOver {
     return Optional.empty();
   }
 
-  /** A key that the slot has deleted, or that a command has found missing. */
+  /** Returns the next key that the slot has deleted, or that a command has found missing. */
   private Optional<DatabaseKey> nextEnded() {
     List<KeyChange> changes = keys.events().changes();
     while (searched < changes.size()) {
@@ -80,7 +84,10 @@ final class LockHandOver {
     return queues.takeDue();
   }
 
-  /** Only an import may write into its database. */
+  /**
+   * Returns the hand-over of a lock that is free and has a waiter. There is none during an import,
+   * which alone may write to its database.
+   */
   private Optional<Due> dueAt(DatabaseKey lock) {
     return keys.versionOf(lock.database(), lock.name()) > 0
             || keys.side().isImporting(lock.database())
@@ -98,20 +105,22 @@ final class LockHandOver {
     }
   }
 
-  /** A quarter stays for the next commands of the slot. */
+  /**
+   * Whether the slot has memory for more hand-overs. A quarter is reserved for its next commands.
+   */
   private boolean hasMemory() {
     return keys.rules().handsOverAllLocks()
         && keys.budget().needed() < keys.budget().maxBytes() / 4 * 3;
   }
 
-  /** The slot ends. */
+  /** Defers the remaining hand-overs to later slots, when this slot ends. */
   void deferRest() {
     Stream.generate(() -> nextOf(this::nextEnded))
         .takeWhile(Optional::isPresent)
         .forEachOrdered(due -> deferred.add(due.orElseThrow().lock()));
   }
 
-  /** What the deferred locks add to the digest. */
+  /** Returns the amount that the deferred locks add to the digest of the state. */
   long digestChange() {
     return deferred.digestChange();
   }

@@ -13,7 +13,7 @@ import synod.store.tables.Undo;
 
 /**
  * Versions for missing keys that clients watch, in {@link Table#WATCHED}. A key loses this version
- * when it is created, so {@code EXEC} notices a key that has come and gone.
+ * when it is created, so {@code EXEC} notices a key that was created and deleted again.
  *
  * <pre>
  *   'k', hash of database and name   version, age
@@ -21,7 +21,7 @@ import synod.store.tables.Undo;
  * </pre>
  *
  * <p>The age is the version of the last {@code WATCH}. The log does not know when a client stops
- * watching, so the oldest records make room for new ones. A lost record or a collision of hashes
+ * watching, so the oldest records are evicted for new ones. A lost record or a collision of hashes
  * can only make a transaction fail, and its client tries again.
  */
 final class MissingKeys {
@@ -35,7 +35,7 @@ final class MissingKeys {
     this.prices = undo.prices();
   }
 
-  /** Returns the version of a missing key. It gets that of the present command if it has none. */
+  /** Returns the version of a missing key. It gets that of the current command if it has none. */
   long watch(int database, Bytes name, long now) {
     long hash = Hash64.mix(database, name);
     long version = remove(hash).orElse(now);
@@ -50,18 +50,18 @@ final class MissingKeys {
     return version;
   }
 
-  /** 0 if the key has none. */
+  /** Returns the version of a missing key, or 0 if it is not watched. */
   long version(int database, Bytes name) {
     Optional<Bytes> record = table.get(byKey(Hash64.mix(database, name)));
     return record.map(bytes -> ByteReader.of(bytes).readLong()).orElse(0L);
   }
 
-  /** The key is created or deleted. */
+  /** Drops the version of a key that is being created or deleted. */
   void forget(int database, Bytes name) {
     remove(Hash64.mix(database, name));
   }
 
-  /** Returns the version. */
+  /** Deletes both records of a key, and returns the version that it had. */
   private Optional<Long> remove(long hash) {
     Optional<Bytes> found = table.get(byKey(hash));
     if (found.isEmpty()) {
@@ -86,7 +86,7 @@ final class MissingKeys {
     return table.work();
   }
 
-  /** What the changes so far add to the digest. */
+  /** Returns the amount that the changes so far add to the digest of the state. */
   long digestChange() {
     return table.digestChange();
   }

@@ -22,7 +22,7 @@ import synod.store.tables.LimitExceeded;
 final class NestedCalls {
   private NestedCalls() {}
 
-  /** Runs any command of the store within another one. An error is a reply too. */
+  /** Runs a call of a script or a transaction. An error of the call is returned as a reply. */
   static Reply run(List<Bytes> arguments, boolean readOnly, Keyspace keys) {
     keys.addWork(workOf(arguments, keys.prices()));
     try {
@@ -43,7 +43,7 @@ final class NestedCalls {
     }
   }
 
-  /** In steps of a script, besides the records that the command visits. */
+  /** Returns the base cost of a call in script steps. Visited records are charged separately. */
   static long workOf(List<Bytes> arguments, Prices prices) {
     Prices.Steps steps = prices.steps();
     int count = arguments.size();
@@ -69,12 +69,12 @@ final class NestedCalls {
     Credit credit = keys.accounting().usedCredit();
     boolean isFree =
         usage.kind() == Kind.READ
-            || (credit != null && credit.isInScript()) // it pays for the reply as a value
+            || (credit != null && credit.isInScript()) // the script is charged for the value
             || (!keys.rules().logsArguments() && OldCommands.NAMES.contains(usage.name()));
     return isFree ? reply : chargeFor(reply, keys);
   }
 
-  /** The {@code SELECT} of a script does not reach the rest of its transaction. */
+  /** Runs a script so that its {@code SELECT} does not affect the rest of the transaction. */
   private static Reply runScript(RedisCommand command, Arguments arguments, Keyspace keys) {
     int selected = keys.databases().selected();
     try {

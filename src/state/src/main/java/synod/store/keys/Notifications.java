@@ -23,19 +23,21 @@ final class Notifications {
   private static final String DELETED = "del";
   private static final String EXPIRED = "expired";
 
-  /** Redis sends it only on request, so a pattern does not get it. */
+  /**
+   * The event for a new key. Redis sends it only on request, so pattern subscribers do not get it.
+   */
   private static final String CREATED = "new";
 
   private final EventCollector events;
   private List<Notification> all = Collections.emptyList();
 
-  /** The keys of the present command. */
+  /** The keys of the current command. */
   private Map<StagedKey, Change> changes = Collections.emptyMap();
 
   private boolean isWanted;
   private boolean hasEmitted;
 
-  /** What the present command has done to a key. */
+  /** What the current command has done to a key. */
   private static final class Change {
     private final boolean existed;
     private final List<String> sent = new ArrayList<>(2);
@@ -51,7 +53,7 @@ final class Notifications {
     this.events = events;
   }
 
-  /** It precedes all changes of the slot. */
+  /** Turns collection on. It must be called before the slot's first change. */
   void collect() {
     isWanted = true;
     all = new ArrayList<>();
@@ -64,7 +66,9 @@ final class Notifications {
 
   // ---------------------------------------------------------------- during a command
 
-  /** The key is about to get another record. */
+  /**
+   * Notes that the key is about to change, and reports the expiry of its old value if that is due.
+   */
   void willChange(StagedKey key) {
     if (isWanted) {
       Change change = changes.computeIfAbsent(key, Change::new);
@@ -133,7 +137,10 @@ final class Notifications {
     }
   }
 
-  /** Version 0.1 has sent one event for each changed key. Its subscribers still get that one. */
+  /**
+   * Also sends the event that version 0.1 sent for each changed key, so that its subscribers keep
+   * working.
+   */
   private void sendFormerName(StagedKey key, String event, Change change) {
     String former = key.exists() ? event : DELETED;
     if (change.isWritten && (change.existed || key.exists()) && !change.sent.contains(former)) {
@@ -141,19 +148,22 @@ final class Notifications {
     }
   }
 
-  /** The next change belongs to another command. */
+  /** Resets the state of the current command, so that the next change starts another one. */
   void forgetCommand() {
     changes.clear();
     hasEmitted = false;
   }
 
-  /** A command has failed, and its changes were undone. */
+  /** Drops the notifications after the first {@code count}, because their command was undone. */
   void keepFirst(int count) {
     all.subList(count, all.size()).clear();
     forgetCommand();
   }
 
-  /** The parts of a command on one key have each sent its events, since there were so many. */
+  /**
+   * Removes duplicates after the first {@code count} notifications. A command that runs in parts on
+   * one key emits its events once for each part.
+   */
   void keepDistinctAfter(int count) {
     List<Notification> ofCommand = all.subList(count, all.size());
     List<Notification> distinct = ofCommand.stream().distinct().toList();

@@ -6,10 +6,11 @@ import synod.store.tables.LimitExceeded;
 import synod.store.tables.Undo;
 
 /**
- * The memory that the commands of one slot take for what they do not store: replies, messages, and
- * lists of changes. A few bytes of a script can make megabytes of these.
+ * The memory that the commands of one slot take for their output: replies, messages, and lists of
+ * changes. A few bytes of a script can make megabytes of these.
  *
- * <p>Only commands that can be undone are refused. All others need about as much as they have sent.
+ * <p>Only commands that can be undone are refused. The output of any other command is about as
+ * large as its request.
  */
 final class OutputMemory {
   private final Undo undo;
@@ -26,7 +27,10 @@ final class OutputMemory {
     usedBeforeCommand = used;
   }
 
-  /** The gateway decodes an answer while the slot still holds it, so the heap has it twice. */
+  /**
+   * Counts an answer twice in the slot's budget, because the gateway decodes it while the slot
+   * still holds it.
+   */
   void takeAnswer(Bytes answer) {
     undo.budget().hold(answer.size());
     take(answer.size() - 1);
@@ -49,7 +53,7 @@ final class OutputMemory {
     return used;
   }
 
-  /** Returns how to take back all that is counted from now on. */
+  /** Returns an action that resets the count to its current value. */
   Runnable mark() {
     long last = used;
     return () -> used = last;

@@ -14,7 +14,7 @@ import synod.store.tables.Tables;
  * Finds the user of a command without parsing its rules each time. Safe for use by several threads.
  *
  * <p>Invariant: a result depends on the given tables alone. Each search reads the stored rules, and
- * charges nothing. An entry serves only the rules from which it was parsed.
+ * charges nothing. A cached entry is used only if it was parsed from the same rules.
  */
 public final class ParsedUsers {
   private static final Bytes DEFAULT_NAME = Bytes.utf8(User.DEFAULT);
@@ -23,18 +23,24 @@ public final class ParsedUsers {
           Bytes.EMPTY, Optional.of(User.unlimited(User.DEFAULT, Optional.empty())), DEFAULT_NAME);
   private static final Parsed MISSING = new Parsed(Bytes.EMPTY, Optional.empty(), Bytes.EMPTY);
 
-  /** Has at most one entry more than the state had users when the last one was added. */
+  /** The cached users. The cache is cleared when it has outgrown the number of stored users. */
   private final Map<Bytes, Parsed> byName = new TreeMap<>();
 
   private record Parsed(Bytes rules, Optional<User> user, Bytes id) {}
 
-  /** Finds a user by its {@link UserId}. Empty if it is deleted or off, or has been since. */
+  /**
+   * Finds a user by its {@link UserId}. The result is empty if the user has been deleted or
+   * disabled since it had this id.
+   */
   Optional<User> findEnabled(Bytes id, Tables tables) {
     Parsed found = find(UserId.name(id), tables);
     return found.id().equals(id) ? found.user() : Optional.empty();
   }
 
-  /** Empty if it is off. Without a record, {@code default} may do everything. */
+  /**
+   * Returns the default user, or empty if it is disabled. Without a stored record it has all
+   * rights.
+   */
   Optional<User> findDefault(Tables tables) {
     return find(DEFAULT_NAME, tables).user();
   }
@@ -61,7 +67,10 @@ public final class ParsedUsers {
     return known;
   }
 
-  /** A user whose rules this version does not understand is off, as it is at the server. */
+  /**
+   * A user whose rules this version does not understand counts as disabled, as it does at the
+   * server.
+   */
   private static Optional<User> parse(Bytes name, Bytes rules) {
     try {
       return Optional.of(User.parse(name.utf8(), rules.utf8())).filter(user -> user.login().isOn());

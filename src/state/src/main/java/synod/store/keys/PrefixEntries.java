@@ -13,13 +13,16 @@ import synod.store.tables.VersionOffset;
 
 /**
  * The read of {@code SYNOD ENTRIES}: a version, then the key, version and value of each string with
- * a prefix. It has all changes before that version, and no others. The version is that of a whole
- * slot, so this read must not run between the commands of one.
+ * a prefix. The result reflects all changes before that version, and no others. The version is that
+ * of a whole slot, so this read must not run between the commands of one.
  *
- * @param shownBy it leaves out the keys that this command may not show to the user
+ * @param shownBy the command whose access rules decide which keys the user may see
  */
 public record PrefixEntries(Bytes prefix, Usage shownBy) implements Query {
-  /** Keys of all types count, also those that the user may not read: each costs a visit. */
+  /**
+   * The maximum number of keys with the prefix. Keys of other types and keys that the user may not
+   * read count too, since each costs a visit.
+   */
   private static final int MAX_KEYS = 100_000;
 
   @Override
@@ -43,7 +46,10 @@ public record PrefixEntries(Bytes prefix, Usage shownBy) implements Query {
     }
   }
 
-  /** {@link Keyspace#scan} would also pass all expired keys behind the prefix. */
+  /**
+   * Scans the records directly, since {@link Keyspace#scan} would also walk over the expired keys
+   * that follow the prefix.
+   */
   private Reply read(StagedSpace space, Keyspace keys) {
     MemoryLimit memory = MemoryLimit.ofReply(keys);
     List<Reply> items = new ArrayList<>();

@@ -14,14 +14,14 @@ public sealed interface Query permits Query.Single, Query.Transaction, PrefixEnt
     return new Single(new Arguments(arguments));
   }
 
-  /** The commands must be known, only read, and run no script. */
+  /** Creates a transaction. Its commands must exist, be read-only, and run no script. */
   static Query ofTransaction(List<List<Bytes>> calls) {
     return new Transaction(calls.stream().map(call -> new Single(new Arguments(call))).toList());
   }
 
   List<Single> commands();
 
-  /** An error is a reply, too. */
+  /** Runs the query. An error is returned as a reply. */
   Reply run(Keyspace keys);
 
   /** The number of all arguments. */

@@ -17,7 +17,10 @@ public final class ReadView {
   private final Keyspace.Helpers helpers;
   private final Supplier<StoredCapacities> capacities;
 
-  /** It holds no record, and is valid until the next slot replaces the summary. */
+  /**
+   * The keyspace that the next read can reuse. It holds no records, and is valid until the next
+   * slot is applied.
+   */
   private @Nullable Keyspace idle;
 
   public ReadView(Tables tables, Keyspace.Helpers helpers, Supplier<StoredCapacities> capacities) {
@@ -35,13 +38,13 @@ public final class ReadView {
   }
 
   /**
-   * The caller holds the lock. The reading must not be frozen, since a paged reply keeps its
-   * keyspace.
+   * Runs a query while the caller holds the lock of the tables. The reading must not be frozen,
+   * since a paged reply would go on using the shared keyspace.
    */
   @SuppressWarnings("ReferenceEquality")
   public Reply read(Query query, CallLimits limits, Keyspace.Reading reading) {
     Keyspace keys = idle;
-    idle = null; // a read that throws leaves none
+    idle = null; // the keyspace is not reused if the read throws
     if (keys != null && keys.before == StateSummary.read(tables)) {
       keys.beginRead(limits, reading);
     } else {

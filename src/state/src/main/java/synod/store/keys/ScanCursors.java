@@ -8,16 +8,16 @@ import synod.base.Bytes;
 import synod.commands.Database.Cursors;
 
 /**
- * What the reads at this replica share: the names behind the newest cursors of scans, and a seed
- * for each read. Safe for use by several threads.
+ * Maps the recent scan cursors of this replica to the names at which they continue, and gives each
+ * read a random seed. Safe for use by several threads.
  */
 public final class ScanCursors implements Cursors {
   private static final int MAX_BYTES = 2 << 20;
 
-  /** What an entry takes beside its name. */
+  /** The bytes that an entry takes in addition to its name. */
   private static final int ENTRY_BYTES = 112;
 
-  /** A longer name would drive out too many others. */
+  /** The longest name that is remembered. A longer one would evict too many others. */
   private static final int MAX_NAME_BYTES = 16 << 10;
 
   private final Map<Long, Bytes> names = new LinkedHashMap<>(16, 0.75f, true);

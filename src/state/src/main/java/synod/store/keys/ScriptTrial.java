@@ -24,16 +24,16 @@ import synod.store.tables.Tables;
 
 /**
  * One run of a request with scripts on a frozen copy of the state. Any thread may run it, once. It
- * changes only the copy, so its end may depend on this replica's heap and on an operator.
+ * changes only the copy, so its outcome may depend on this replica's heap and on an operator.
  */
 public final class ScriptTrial {
-  /** The end of a trial that an operator has killed. */
+  /** The result of a trial that an operator has killed. */
   public static final Result KILLED =
       Result.of(
           End.FAILED,
           new Answer.Refused("ERR Script killed by user with SCRIPT KILL, so nothing has changed"));
 
-  /** It looks at the real heap whenever it may have grown by so much. */
+  /** The trial checks the real heap each time its estimated memory has grown by this many bytes. */
   private static final long STEP_BYTES = 2 << 20;
 
   private final Keyspace keys;
@@ -41,14 +41,14 @@ public final class ScriptTrial {
   private final Heap heap;
   private long nextHeapCheck;
 
-  /** Set when the run is stopped from outside. The copy may then be torn. */
+  /** Set when the run is stopped from outside. The copy may then be inconsistent. */
   private @Nullable Result stop;
 
   /**
-   * The heap of this replica. Any thread may ask.
+   * The heap of this replica. Any thread may call these functions.
    *
    * @param frozenBytes the memory that only the frozen state keeps by now
-   * @param hasFree whether so many bytes are free. It may collect garbage to find out
+   * @param hasFree whether this many bytes are free. It may collect garbage to find out
    */
   public record Heap(LongSupplier frozenBytes, LongPredicate hasFree) {}
 
@@ -63,7 +63,7 @@ public final class ScriptTrial {
   }
 
   /**
-   * The end and the cost of a trial.
+   * The outcome and the cost of a trial.
    *
    * @param steps of its scripts
    * @param work of the whole request, as a slot counts it
@@ -75,7 +75,10 @@ public final class ScriptTrial {
       return new Result(end, answer, 0, 0, 0, new CalledCommands());
     }
 
-    /** Has a margin, since the state changes until the command is applied. */
+    /**
+     * Returns a grant for the measured cost plus a margin, since the state may change before the
+     * command is applied.
+     */
     public ScriptGrant grant() {
       return ScriptGrant.of(2 * steps + 1, heap + heap / 8);
     }
@@ -102,10 +105,10 @@ public final class ScriptTrial {
   }
 
   /**
-   * Never throws.
+   * Runs the trial. A failure is returned as a result, and never thrown.
    *
-   * @param divisor the run gets this part of the memory that a trial can have
-   * @param isKilled is asked about once a millisecond
+   * @param divisor the memory that is available to a trial is divided by this number
+   * @param isKilled is polled about once a millisecond
    */
   public Result run(int divisor, BooleanSupplier isKilled) {
     MemoryBudget budget = keys.budget();
@@ -127,7 +130,10 @@ public final class ScriptTrial {
     return stop == null ? result : stop;
   }
 
-  /** What a slot would have once the caches have given way, as far as it is free beside them. */
+  /**
+   * Returns the memory that a slot would have after evicting the caches, but at most half of the
+   * heap that the state leaves free now.
+   */
   private long memoryWithoutCaches() {
     long all = keys.limit().capacities().agreed().heap();
     long used = keys.tables().footprint();
@@ -164,7 +170,10 @@ public final class ScriptTrial {
     return new Result(end, answer, steps, keys.work(), needed, keys.accounting().called());
   }
 
-  /** Without loans, which the slot counts. */
+  /**
+   * Returns the peak memory of the script's values, without the borrowed bytes that the slot's
+   * budget already counts.
+   */
   private long memoryOfValues() {
     return Math.min(
         keys.workingMemory(),
@@ -182,7 +191,10 @@ public final class ScriptTrial {
     }
   }
 
-  /** No account covers the leaves that the store and the trial copy, or a slot beside the trial. */
+  /**
+   * Whether the real heap is running out. No budget covers the leaves that the store and the trial
+   * copy, or a slot that runs during the trial.
+   */
   private boolean lacksHeap() {
     Tables copy = keys.tables();
     long copied = Math.min(copy.memory(), copy.edits() * keys.prices().heap().copiedPerItem());

@@ -14,8 +14,8 @@ import synod.store.tables.Table;
 import synod.store.tables.VersionOffset;
 
 /**
- * The tables beside the keys, as the commands of one slot see and change them. Most slots and reads
- * need none, so each is there once a command has asked for it.
+ * The tables other than those of the keys, as the commands of one slot see and change them. Most
+ * slots and reads need none, so each view is created on first use.
  */
 final class SideTables {
   private final Keyspace keys;
@@ -32,13 +32,15 @@ final class SideTables {
   private @Nullable StoredLockQueues lockQueues;
   private @Nullable ScriptBarriers barriers;
 
-  /** The stored tables are known to have no import. Each write asks. */
+  /** Caches that the tables have no import, since each write checks for one. */
   private boolean isWithoutImports;
 
-  /** The stored tables are known to have no watched key. Each change of a key asks. */
+  /**
+   * Caches that the tables have no watched missing key, since each change of a key checks for one.
+   */
   private boolean isUnwatched;
 
-  /** The stored tables are known to have no waiter for a lock. The end of each command asks. */
+  /** Caches that the tables have no lock waiter, since the slot checks after each command. */
   private boolean isWithoutWaiters;
 
   SideTables(Keyspace keys, Keyspace.Helpers helpers) {
@@ -137,7 +139,7 @@ final class SideTables {
     return lockQueues == null ? !isWithoutWaiters : StoredLockQueues.count(keys.tables()) > 0;
   }
 
-  /** False if there is certainly none. */
+  /** Whether an import may be in progress. A result of false is certain. */
   boolean hasImports() {
     isWithoutImports = isWithoutImports || keys.tables().size(Table.IMPORTS) == 0;
     return imports != null || !isWithoutImports;
@@ -153,7 +155,7 @@ final class SideTables {
     }
   }
 
-  /** What the changes so far add to the digest. */
+  /** Returns the amount that the changes so far add to the digest of the state. */
   long digestChange() {
     long digest = scripts == null ? 0 : scripts.digestChange();
     digest += barriers == null ? 0 : barriers.digestChange();

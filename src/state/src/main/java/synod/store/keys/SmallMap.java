@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map in insertion order that allocates its hash table for the second entry. Most reads and many
- * slots use one key of one database.
+ * A map in insertion order that allocates its hash table only when it gets a second entry. Most
+ * reads and many slots use one key of one database.
  *
  * @param <K> the keys
  * @param <V> the values
@@ -26,7 +26,7 @@ final class SmallMap<K, V> {
     return later == null ? null : later.get(key);
   }
 
-  /** The key must be new. */
+  /** Adds an entry. The key must not be in the map yet. */
   void add(K key, V value) {
     if (first == null && later == null) {
       firstKey = key;
@@ -67,7 +67,7 @@ final class SmallMap<K, V> {
     }
   }
 
-  /** Applies the function to all values, in order. */
+  /** Applies the function to all values in order, and returns the sum of the results. */
   long sum(ToLongFunction<V> function) {
     long sum = first == null ? 0 : function.applyAsLong(first);
     if (later != null) {

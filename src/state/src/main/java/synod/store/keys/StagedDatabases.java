@@ -34,25 +34,28 @@ import synod.store.tables.Tables;
 final class StagedDatabases implements Databases {
   private final Keyspace slot;
 
-  /** Of the keys in the tables when this object was made. */
+  /** The digest of the keys in the tables when this object was created. */
   private final long digestBefore;
 
   private Content content;
   private int selected;
 
-  /** A space has left the database of an import, so its overdue keys may end. */
+  /**
+   * Whether a space has left a database that is being imported, so that its overdue keys can now
+   * expire.
+   */
   private boolean hasMovedImport;
 
-  /** The space of the selected database, once it was asked for. */
+  /** The space of the selected database. It is looked up on first use. */
   private @Nullable StagedSpace current;
 
-  /** All that a deletion of all keys replaces. */
+  /** The staged state that is replaced as a whole when all keys are deleted. */
   private final class Content {
     private final boolean isCleared;
     private final SpaceDirectory directory;
     private final SmallMap<Space, StagedSpace> spaces = new SmallMap<>();
 
-    /** Of all databases. */
+    /** The number of keys in all databases. */
     private long keys;
 
     private @Nullable ElementTables elements;
@@ -65,7 +68,7 @@ final class StagedDatabases implements Databases {
     }
   }
 
-  /** The digest and the number of the keys of all databases are those in the tables. */
+  /** Starts from the digest and the number of all keys that are in the tables now. */
   StagedDatabases(Keyspace slot, long digest, long keys) {
     this.slot = slot;
     this.digestBefore = digest;
@@ -120,7 +123,7 @@ final class StagedDatabases implements Databases {
     return staged;
   }
 
-  /** Whether an import holds the database of a space. It leaves no trace in the slot. */
+  /** Whether an import holds the database of a space. The check does not stage the space. */
   boolean isImporting(Space space) {
     return slot.side().hasImports()
         && slot.side().isImporting(content.directory.ownerOf(space).database());
@@ -178,7 +181,10 @@ final class StagedDatabases implements Databases {
     slot.events().allChanged(slot.nextVersion(), KeyChange.SWAPPED, other);
   }
 
-  /** Deletes the keys of the selected database. Their memory is free at once if no others exist. */
+  /**
+   * Deletes the keys of the selected database. Their memory is free at once if no other database
+   * has keys.
+   */
   void clearSelected() {
     StagedSpace flushed = current();
     long keys = flushed.count();

@@ -49,7 +49,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     super(space, name, record, place);
   }
 
-  /** The bytes that an event should not keep before its command has ended; mostly 0. */
+  /**
+   * Returns the size of a draft or a large record, and otherwise 0. An event should not retain such
+   * a value before its command has ended.
+   */
   int bulkyBytes() {
     return draft == null && isLarge(record) ? record.size() : draftBytes();
   }
@@ -109,7 +112,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return exists() ? sinceSwap(StoredValue.version(record.head())) : 0;
   }
 
-  /** The database may have had a key of this name with a greater version before the last swap. */
+  /**
+   * Raises a version to that of the last swap. Before the swap, the database may have had a key of
+   * this name with a greater version.
+   */
   private long sinceSwap(long version) {
     return Math.max(version, space.owner().minVersion());
   }
@@ -145,7 +151,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     replace(marked(next, nextDraft), nextDraft, keptForUndo(nextDraft));
   }
 
-  /** {@code keptOfDraft}: the bytes of the present draft that only the undo log has afterwards. */
+  /**
+   * Replaces the record and the draft. {@code keptOfDraft} is the number of bytes of the old draft
+   * that only the undo log retains afterwards.
+   */
   private void replace(KeyRecord next, @Nullable Draft nextDraft, int keptOfDraft) {
     boolean isVisible = !space.isDropped();
     if (isVisible) {
@@ -174,7 +183,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
   }
 
-  /** A transaction that changes a key again and again keeps only its first record. */
+  /**
+   * Adds the old record to the undo log. If a transaction changes a key repeatedly, the log needs
+   * to retain only the first record.
+   */
   private void log(KeyRecord last, @Nullable Draft lastDraft, long kept) {
     Runnable restore =
         () -> {
@@ -202,7 +214,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
         : draft.chargedBytes();
   }
 
-  /** The slot has counted the stored record when it read it. Older levels count it again. */
+  /**
+   * Returns the bytes to charge for the old record in the undo log. A stored record was charged
+   * when it was loaded, but older levels charge it again.
+   */
   private int keptForUndo(KeyRecord last, KeyRecord next) {
     return keys.rules().changesStringsInPlace()
             || (!next.isPresent() && keys.rules().takesLargeCommands())
@@ -256,7 +271,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
   }
 
-  /** Most slots change a key once, and a draft would cost them a second copy. */
+  /**
+   * Whether a change should go into a draft. That requires a long string that this slot has changed
+   * before: most slots change a key once, and a draft would cost them a second copy.
+   */
   private boolean changesInPlace() {
     return keys.rules().changesStringsInPlace()
         && (draft != null || sizeIfNew(record) >= keys.prices().heap().longString())
@@ -264,8 +282,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   /**
-   * The same for a change that ends at this offset. A script or a transaction may go on with other
-   * large strings, so its first change costs it no more than the read of the key.
+   * Whether a change that ends at this offset should go into a draft. A script or a transaction may
+   * change many large strings, so it uses a draft from the first change, which then costs no more
+   * than reading the key.
    */
   private boolean changesInPlace(int end) {
     return changesInPlace()
@@ -355,7 +374,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return keys.tables().size(Table.HELD) > 0 && !space.isDropped();
   }
 
-  /** Its time is over. The elements that are held would have expired with it. */
+  /** Deletes an expired key and its held pops, whose elements would have expired with it. */
   void end() {
     if (mayHaveHeldPops()) {
       keys.heldPops().dropOf(database(), name);
@@ -363,7 +382,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     delete();
   }
 
-  /** Gives a key without a draft an expiry that has not passed. */
+  /** Sets the expiry, which must not have passed. The key must not have a draft. */
   void restore(Expiry expiry) {
     replace(mapHead(record, head -> StoredValue.withExpiry(head, keys.nextVersion(), expiry)));
   }
@@ -405,7 +424,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
   }
 
-  /** A target that only its pops have emptied was not replaced as far as the client could see. */
+  /**
+   * Moves the held pops to the target of a rename. A missing target keeps its own held pops, since
+   * from the client's view the rename has overwritten nothing.
+   */
   private void moveHeldPopsTo(StagedKey to) {
     if (to.exists()) {
       keys.heldPops().dropOf(to.database(), to.name);

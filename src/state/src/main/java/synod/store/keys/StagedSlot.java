@@ -30,11 +30,14 @@ import synod.store.tables.VersionOffset;
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
  * keys}, {@linkplain #apply applies} its commands, {@linkplain #endOrphans ends orphans}, and
  * {@linkplain #finish writes} the keys that are left. After the expiries and after each command it
- * {@linkplain #handOverLocks hands over} the locks that have ended. The caller keeps other readers
- * from the tables: see {@link Tables#change}.
+ * {@linkplain #handOverLocks hands over} the locks that have ended. The caller locks other readers
+ * out of the tables: see {@link Tables#change}.
  */
 public final class StagedSlot {
-  /** Beyond so many, an eviction shares the version of a command: a slot has no more. */
+  /**
+   * A slot has a limited number of versions. Once it has used this many, evictions share the
+   * version of a command, and other background work waits for a later slot.
+   */
   private static final int MAX_OWN_VERSIONS = 1 << (StoredValue.POSITION_BITS - 2);
 
   private final StateSummary before;
@@ -53,7 +56,9 @@ public final class StagedSlot {
 
   private long growthBeforeCommands;
 
-  /** The bytes of garbage that the slot has deleted since its caches last made room. */
+  /**
+   * The bytes of garbage that the slot has deleted since its caches last had the chance to evict.
+   */
   private long deletedGarbage;
 
   public StagedSlot(Tables tables, Keyspace.Helpers helpers, StateSummary before, Batch batch) {
@@ -69,7 +74,7 @@ public final class StagedSlot {
     return keys;
   }
 
-  /** The caches of the state before the slot. It precedes all other changes. */
+  /** Sets the caches of the state before the slot. It must be called before any change. */
   public void beginCaches(Caches stored) {
     if (!stored.isEmpty()) {
       keys.beginCaches(stored);
@@ -105,9 +110,9 @@ public final class StagedSlot {
   }
 
   /**
-   * Follows the commands, and removes further expired and flushed keys until they make up for twice
-   * the data that the commands have added. One transaction or script can add any number of keys, so
-   * no quota for each slot or command could keep pace.
+   * Runs after the commands, and removes further expired and flushed keys until they make up for
+   * twice the data that the commands have added. One transaction or script can add any number of
+   * keys, so no quota for each slot or command could keep pace.
    */
   public void cleanUpForWrites() {
     MemoryBudget budget = keys.budget();
@@ -175,7 +180,7 @@ public final class StagedSlot {
       try {
         new Takes(keys).endHolders(isSuperseded);
       } catch (LimitExceeded noIdForAList) {
-        // The orphan is still held, and a later slot has ids of its own.
+        // The orphan is still held, and a later slot has unused ids to return it with.
       }
       endCommand();
       evictAsNeeded();
@@ -223,7 +228,10 @@ public final class StagedSlot {
     }
   }
 
-  /** Evicts for the last command. A client must not take that for a change of its own. */
+  /**
+   * Evicts keys to make up for the last command. The evictions get their own version, so that a
+   * client does not mistake them for changes of its command.
+   */
   public void evictAsNeeded() {
     CachedKeys cached = keys.cached();
     if (cached == null) {
@@ -271,7 +279,10 @@ public final class StagedSlot {
     }
   }
 
-  /** Caches give way only for the heap that a trial has measured, and before the script runs. */
+  /**
+   * Runs a command within its grant, and postpones it if it exceeds the grant. Caches shrink only
+   * before the script runs, and only for the heap that a trial has measured.
+   */
   private Bytes runWithin(ScriptGrant grant, long session, Command command) {
     if (grant.isAnswered()) {
       return Grants.answer(command, grant, keys);
@@ -302,12 +313,15 @@ public final class StagedSlot {
     return cached != null && cached.shrinkFor(limit);
   }
 
-  /** Whether the last command has changed nothing, and may fit into a later slot. */
+  /**
+   * Whether the last command lacked memory and is deferred. It has changed nothing, and may fit
+   * into a later slot.
+   */
   public boolean isDeferred() {
     return isDeferred;
   }
 
-  /** Applies a command, and takes its changes out of the tables. The slot cannot go on then. */
+  /** Applies a command and then restores the tables. The slot cannot be used afterwards. */
   public Bytes dryRun(Command command) {
     Runnable restore = keys.tables().mark(table -> true);
     try {
@@ -317,14 +331,18 @@ public final class StagedSlot {
     }
   }
 
-  /** Runs the only command of a slot on a copy of the state. A refusal is an exception. */
+  /**
+   * Runs the only command of a slot on a copy of the state. A refusal is thrown as an exception.
+   */
   Bytes runAlone(Command command) {
     removeExpired(1);
     keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
     return Calls.apply(0, command, keys);
   }
 
-  /** Writes all keys, and adds the new summary to the records of the sessions. */
+  /**
+   * Writes all keys, and adds the new summary to {@code changes}, which holds the changed sessions.
+   */
   public StateSummary finish(Changes changes) {
     if (keys.side().hasLockWaiters() && keys.rules().handsOverAllLocks()) {
       locks().deferRest();

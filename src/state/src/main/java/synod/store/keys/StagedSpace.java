@@ -21,19 +21,25 @@ import synod.store.tables.Undo;
 
 /** The keys of one {@link Space}, as the commands of a slot see and change them. */
 final class StagedSpace {
-  /** A slot that holds fewer bytes keeps the records of a command that has failed. */
+  /** Up to this many bytes, a slot does not unload the records that a failed command has loaded. */
   private static final long SMALL_SLOT = 1 << 20;
 
-  /** A read keeps the records that it has seen up to so many bytes. */
+  /** The maximum bytes of records that a read caches. */
   private static final long KEPT_BY_READ = 8 << 20;
 
-  /** A read in pages lasts until its client has taken them all, and no account counts these. */
+  /**
+   * The maximum bytes of records that a paged read caches. It is small because such a read lasts
+   * until its client has received all pages, and no budget counts these records.
+   */
   private static final long KEPT_BY_PAGES = 64 << 10;
 
   private final Keyspace slot;
   private final Space space;
 
-  /** The slot has deleted all keys. It then pays for each key that it looks at. */
+  /**
+   * Whether the slot has deleted all keys. It then stages each key that it accesses, and is charged
+   * for it.
+   */
   private final boolean isCleared;
 
   private final SmallMap<Bytes, StagedKey> keys = new SmallMap<>();
@@ -116,7 +122,10 @@ final class StagedSpace {
     return staged == null ? 0 : staged.draftBytes();
   }
 
-  /** Keeps no record, and copies none. */
+  /**
+   * Returns a view for reading parts of a string. A record that is only in the tables is neither
+   * staged nor copied.
+   */
   StringParts string(Bytes name) {
     if (isStaged(name)) {
       return new StoredString(key(name).parts(), this);
@@ -126,7 +135,10 @@ final class StagedSpace {
         (from, to) -> slot.tables().part(space.table(), stored, from, to), this);
   }
 
-  /** Keeps no record, since a transaction may watch the whole state. */
+  /**
+   * Returns the version of a key. Except at old levels it does not stage the record, since a
+   * transaction may watch every key of the state.
+   */
   long versionOf(Bytes name) {
     boolean isKept = !slot.rules().boundsSlots() || isStaged(name);
     StagedKey key = isKept ? key(name) : stored(name);
@@ -134,7 +146,10 @@ final class StagedSpace {
     return key.exists() && key.hasExpiredFields() ? slot.nextVersion() : key.version();
   }
 
-  /** The record is a copy. Commands that only look at keys could copy the whole state. */
+  /**
+   * Stages a key and charges its memory. The record is a copy, so without a limit even commands
+   * that only read could duplicate the whole state.
+   */
   private void keep(StagedKey key) {
     MemoryBudget budget = slot.budget();
     if (slot.isReadOnly() && budget.needed() > KEPT_BY_READ) {
@@ -161,7 +176,9 @@ final class StagedSpace {
       this.bytes = bytes;
     }
 
-    /** A large record stays, or each further call would copy it. */
+    /**
+     * Only unchanged small records are unloaded. Each further call would copy a large one again.
+     */
     @Override
     protected boolean isDue() {
       return !key.wasChanged() && key.bulkyBytes() == 0;
@@ -192,7 +209,10 @@ final class StagedSpace {
     return space.size(slot.tables()) + added;
   }
 
-  /** A key has got another record, or its old one again. It came (1), went (-1) or stayed (0). */
+  /**
+   * Records that a key was changed or restored. The difference is 1 if it was created, -1 if it was
+   * deleted, and otherwise 0.
+   */
   void changed(StagedKey key, int difference) {
     added += difference;
     if (difference != 0 && !isDropped()) {
@@ -222,7 +242,8 @@ final class StagedSpace {
   }
 
   /**
-   * Before {@link Level#RANKS}, each scan has sorted the keys of the slot anew, and paid for it.
+   * Returns the keys in order. Below {@link Level#RANKS}, each scan sorts the staged keys again and
+   * is charged for that.
    */
   KeyOrder order() {
     if (order == null || !slot.rules().chargesForActualWork()) {
@@ -264,7 +285,7 @@ final class StagedSpace {
     unwritten.clear();
   }
 
-  /** See {@link StagedKey#write}. A read keeps its changes to itself. */
+  /** See {@link StagedKey#write}. A read never writes to the tables. */
   void write(StagedKey key) {
     if (!slot.isReadOnly()) {
       added -= key.addedToTables();
@@ -272,7 +293,7 @@ final class StagedSpace {
     }
   }
 
-  /** Gives the tables the records that the slot has found in them. */
+  /** Restores in the tables the records that the staged keys had when they were loaded. */
   void revertKeys() {
     keys.forEach(this::revert);
   }
@@ -306,7 +327,9 @@ final class StagedSpace {
         + (expires ? Footprint.of(Long.BYTES + nameBytes, 0) : 0);
   }
 
-  /** The same for its elements. It takes two searches, however many they are. */
+  /**
+   * Returns the counted memory of a key's elements. It takes two searches for any number of them.
+   */
   long footprintOfElements(Bytes header) {
     return StoredValue.elements(header)
         .map(all -> slot().elements().footprint(all.id()))

@@ -10,7 +10,7 @@ import synod.store.tables.Undo;
 
 /**
  * Charges a slot for a long string that it has found in the tables. The state counts those pages
- * already, so they are free until one of these things happens:
+ * already, so there is no charge until one of these things happens:
  *
  * <ol>
  *   <li>A {@link Draft} writes to a page. The slot is charged once for its copy.
@@ -40,7 +40,10 @@ final class StoredPages {
     return length;
   }
 
-  /** The first draft begins. Only an undo of that frees the copies of pages. */
+  /**
+   * Charges for the first draft of the value. Copied pages are released only if that draft is
+   * undone.
+   */
   void willEdit() {
     slot.copied(LongValue.bytesOfReferences(length));
     if (undo.isActive()) {
@@ -53,7 +56,10 @@ final class StoredPages {
     }
   }
 
-  /** At some replicas a header precedes the value in its first page, and shifts the borders. */
+  /**
+   * Charges for the pages that a write will copy. The range allows for a header, which at some
+   * replicas precedes the value in its first page and shifts the page boundaries.
+   */
   void willWrite(int offset, int bytes) {
     int first = offset / PAGE;
     int end = (Math.min(length, offset + bytes) + StoredValue.MAX_HEADER) / PAGE + 1;
@@ -70,7 +76,10 @@ final class StoredPages {
     slot.copied(copied);
   }
 
-  /** In a script or a transaction, the charge ends with the call. Its reply has another one. */
+  /**
+   * Charges for a copy of the whole value. In a script or a transaction the charge ends with the
+   * call, whose reply is charged separately.
+   */
   void willCopy() {
     if (!isCopied && !slot.isReadOnly()) {
       isCopied = true;
@@ -94,7 +103,7 @@ final class StoredPages {
     }
   }
 
-  /** Its key gets another value, or none. */
+  /** Charges for the whole value, because its key is overwritten or deleted. */
   void drop() {
     isDropped = true;
     budget.hold(isCopied ? 0 : length);

@@ -29,7 +29,10 @@ final class StoredString implements StringParts {
     this.length = exists ? header.get().wholeLength() - start : 0;
   }
 
-  /** The record of another type is short, and only all of it tells whether the key is alive. */
+  /**
+   * Reads the header of a string, or the whole record of another type. Such a record is short, and
+   * all of it is needed to tell whether the key has expired.
+   */
   private static Optional<Part> header(Source source) {
     Optional<Part> first = source.read(0, StoredValue.MAX_HEADER);
     return first.isEmpty() || StoredValue.isString(Bytes.of(first.get().bytes()))

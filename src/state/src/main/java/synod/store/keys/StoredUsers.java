@@ -12,8 +12,9 @@ import synod.store.tables.Table;
 import synod.store.tables.Tables;
 
 /**
- * The users in {@link Table#USERS}, their rules by name. The server decides about the rules. The
- * state machine reads them when a command names its user: see {@link CallRights}.
+ * The access rules of each user, stored by name in {@link Table#USERS}. The server validates and
+ * composes the rules. The state machine reads them when a command names its user: see {@link
+ * CallRights}.
  */
 public final class StoredUsers {
   private StoredUsers() {}

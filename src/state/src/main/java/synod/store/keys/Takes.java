@@ -40,13 +40,13 @@ import synod.store.log.Command;
  * </ol>
  */
 final class Takes {
-  /** A slot goes on with orphans until they have taken so many steps. */
+  /** The maximum work that one slot spends on orphans, in script steps. */
   private static final long STEPS_FOR_ORPHANS = 250_000;
 
   private final Keyspace keys;
   private final StoredPops held;
 
-  /** Of the last take. */
+  /** The expiry that the key had before the last take. */
   private Expiry expiry = Expiry.NONE;
 
   private Optional<Popped> popped = Optional.empty();
@@ -81,7 +81,10 @@ final class Takes {
     return answer;
   }
 
-  /** A pop serves the first key that exists. Its last element takes the expiry with it. */
+  /**
+   * Pops from the first key that exists. The expiry is saved first, since popping the last element
+   * deletes the key.
+   */
   private Reply pop(Arguments take) {
     keys.rights().checkRequest(take);
     Wait wait = WaitingCommands.waitOf(take, keys.databases().selected());
@@ -111,7 +114,10 @@ final class Takes {
     return AnswerCodec.DONE;
   }
 
-  /** Returns false if the key has expired or has another type, and the elements are gone. */
+  /**
+   * Returns held elements to their key. If the key has expired or has another type, it drops them
+   * and returns false.
+   */
   private boolean giveBack(Pop pop) {
     Popped elements = pop.elements();
     StagedKey key = keys.databases().key(pop.database(), elements.key());
@@ -133,7 +139,10 @@ final class Takes {
 
   // ---------------------------------------------------------------- orphans
 
-  /** Ends the holders that are due. {@code isSuperseded}: whether a session has a later one. */
+  /**
+   * Ends the holders that have timed out. {@code isSuperseded} tells whether a session's replica
+   * has begun a later session.
+   */
   void endHolders(LongPredicate isSuperseded) {
     long maxWork = keys.work() + STEPS_FOR_ORPHANS;
     for (Holder stored : held.holders()) {

@@ -15,16 +15,19 @@ import synod.store.log.ReplyCodec;
  * work for their size. The others are read again when the client takes them.
  */
 final class TransactionReplies extends Reply.LazyItems {
-  /** A reply is read again on the event loop if that takes at most so many steps a byte. */
+  /** A reply is read again on the event loop if that takes at most this many steps a byte. */
   private static final int STEPS_PER_BYTE = 4;
 
-  /** And at most so many in all, unless it only copies a string. */
+  /** The maximum steps of a reply that is read again, unless it only copies a string. */
   private static final int MAX_STEPS_AGAIN = 150_000;
 
-  /** So the replies of a brief read take about a MiB. */
+  /** The reply bytes that count as one step. This limits a read under the lock to about 1 MiB. */
   private static final int BYTES_PER_STEP = 8;
 
-  /** A multiple of the limit of steps. Only other slow reads wait for this work. */
+  /**
+   * The transaction's work limit, as a multiple of a command's step limit. It can be high because
+   * only other slow reads wait for this work.
+   */
   private static final int MAX_WORK = 16;
 
   private final List<Query.Single> commands;
@@ -94,7 +97,7 @@ final class TransactionReplies extends Reply.LazyItems {
     } catch (CommandError mistake) {
       return mistake.reply(keys.dialect());
     }
-    keys.useSeed(seed + index); // with other numbers, the second pass could meet a key that is due
+    keys.useSeed(seed + index); // with another seed, the second pass could pick an expired key
     return command.run(keys);
   }
 

@@ -26,7 +26,10 @@ final class Transactions {
     return Calls.attempt(() -> runAll(transaction.calls(), keys), keys);
   }
 
-  /** The version 0 stands for a missing key of which only the absence counts. */
+  /**
+   * Whether a watched key still has its version. A watched version of 0 only requires that the key
+   * is missing now.
+   */
   private static boolean isUnchanged(Transaction.Watched watched, Keyspace keys) {
     long version = keys.versionOf(watched.database(), watched.key());
     if (version == 0 && watched.version() != 0 && keys.side().watchesMissingKeys()) {

@@ -1,7 +1,8 @@
 /**
  * The keys as the commands of one slot see and change them. {@link synod.store.keys.Keyspace} is
- * the {@link synod.commands.Database} of their functions, and {@link synod.store.keys.Calls} finds
- * these.
+ * the {@link synod.commands.Database} on which the commands' functions work, and {@link
+ * synod.store.keys.Calls} dispatches to those functions. Stored scripts and their budgets are in
+ * {@code store.scripts}, and the events that a slot produces are in {@code store.events}.
  *
  * <p>Elements go into the tables at once. The record of a key changes more often, so {@code
  * CachedRecord} keeps it until the slot ends, or until a read runs between two commands of the

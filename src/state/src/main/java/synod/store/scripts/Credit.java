@@ -5,16 +5,16 @@ import synod.commands.CommandLimits;
 import synod.commands.ScriptCredit;
 
 /**
- * The credit of one request. It counts steps and lengths only, so all replicas decide alike. Each
- * borrowed byte counts for the memory of the slot. So there is no loan before the members have
- * announced their heaps.
+ * The steps and the memory that the scripts of one request may use beyond the limits of a command.
+ * It counts steps and lengths only, so all replicas decide alike. Extra memory is borrowed from the
+ * slot's budget, so none is lent before the members have announced their heaps.
  */
 public abstract sealed class Credit implements ScriptCredit permits EarnedCredit, GrantedCredit {
   final ScriptHost host;
   final Prices.Credit prices;
   final CommandLimits limits;
 
-  /** What the present script can still borrow for its values and its reply. */
+  /** The bytes that the current script can still borrow for its values and its reply. */
   long unspentBytes;
 
   private final long workBefore;
@@ -30,14 +30,14 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     this.workBefore = host.work();
   }
 
-  /** A script begins that may exceed the limits of a command, and borrow so many bytes. */
+  /** Begins a script that may exceed the limits of a command and borrow this many bytes. */
   final void open(long bytes) {
     isInScript = true;
     unspentBytes = bytes;
     host.undo().limitTo(prices.times() * limits.maxMemory());
   }
 
-  /** The most that a script can get beyond a limit. */
+  /** Returns the maximum amount by which a script may exceed this limit. */
   final long beyond(long limit) {
     return (prices.times() - 1) * limit;
   }
@@ -50,7 +50,7 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     return isInScript;
   }
 
-  /** Whether a script runs that no longer fits into the limit of a command. */
+  /** Whether a script is running and its request has exceeded the step limit of a command. */
   public boolean isInLongScript() {
     return isInScript && work() > limits.maxSteps();
   }
@@ -60,10 +60,10 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     return limits.maxSteps() + (isInScript ? Math.max(0, beyond(limits.maxSteps()) - work()) : 0);
   }
 
-  /** By so much the scripts raise the limit of steps of their transaction. */
+  /** Returns the steps that the scripts add to the step limit of their transaction. */
   public abstract long extraSteps();
 
-  /** The same for its replies. */
+  /** Returns the bytes that the scripts add to the reply limit of their transaction. */
   public long lentForReplies() {
     return forReplies;
   }
@@ -111,13 +111,16 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     return loan;
   }
 
-  /** The items of a reply share their strings with the values of the script. */
+  /**
+   * Reports the borrowed memory to the slot's budget. Reply bytes count only once, since a reply
+   * shares its strings with the script's values.
+   */
   private void updateBudget() {
     long lent = prices.heapPerByte() * (forValues + forCall) + forReplies;
     host.budget().setLent(lent == 0 ? 0 : lent + host.takenBySlot());
   }
 
-  /** A command has returned its reply to the script, which pays for it from now on. */
+  /** Releases the memory lent to a finished call. Its reply now counts as a value of the script. */
   public void endCall() {
     forCall = 0;
     updateBudget();
@@ -134,7 +137,10 @@ public abstract sealed class Credit implements ScriptCredit permits EarnedCredit
     endCall();
   }
 
-  /** The request has failed, or has its encoded answer. The slot pays for that itself. */
+  /**
+   * Releases all borrowed memory when the request ends. The slot is charged separately for the
+   * encoded answer.
+   */
   void repay() {
     forReplies = 0;
     close();

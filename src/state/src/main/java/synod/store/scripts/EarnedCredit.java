@@ -3,18 +3,18 @@ package synod.store.scripts;
 import java.util.function.LongSupplier;
 
 /**
- * The credit of a request without a grant. At level 10 a script earns by its own arguments and
- * commands, up to a multiple of the limits. At other levels it gets nothing.
+ * The credit of a request without a grant. At level 10 a script's budget grows with its arguments
+ * and calls, up to a multiple of the limits. At other levels the budget does not grow.
  */
 final class EarnedCredit extends Credit {
   private final boolean earns;
 
-  /** What the present script can still earn. */
+  /** The steps by which the current script's budget can still grow. */
   private long stepsToEarn;
 
   private long bytesToEarn;
 
-  /** Of all scripts of the request. */
+  /** The steps added to the budgets of all scripts of the request. */
   private long earnedSteps;
 
   EarnedCredit(ScriptHost host) {

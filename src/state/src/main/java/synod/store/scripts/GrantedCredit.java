@@ -9,15 +9,22 @@ import synod.store.log.ScriptGrant;
  * The credit of a request with a {@link ScriptGrant}. Its scripts share a fixed number of steps.
  */
 public final class GrantedCredit extends Credit {
-  /** About 10 ms, but many times as long in a JVM that has not compiled the interpreter yet. */
+  /**
+   * The default initial budget of a write. It lasts about 10 ms, or many times as long before the
+   * JVM has compiled the interpreter.
+   */
   private static final long INITIAL_STEPS = 500_000;
 
-  /** A longer read runs on another thread, at no cost to other replicas. */
+  /**
+   * The initial budget of a read. It is small because a longer read can run again on another
+   * thread, at no cost to other replicas.
+   */
   private static final long INITIAL_STEPS_OF_READ = 200_000;
 
   /**
-   * With the full budget, a call adds the steps of a simple command and of the code around it. A
-   * loop of costly calls, or of none, gains little from that.
+   * The steps that each call adds to the initial budget, if the grant sets that budget. They cover
+   * a simple command and the code around it, so a loop with costly calls or without calls gains
+   * little.
    */
   private static final long STEPS_PER_CALL = 400;
 
@@ -84,14 +91,14 @@ public final class GrantedCredit extends Credit {
     return usedSteps;
   }
 
-  /** The most bytes that the values of one script have taken. */
+  /** Returns the peak memory of the values of any one script, in bytes. */
   public long peakMemory() {
     return Math.max(peakMemory, memoryOfScript.getAsLong());
   }
 
   /**
-   * Whether a larger grant might avoid this refusal. It then ends the whole request. A script or a
-   * transaction that went on would have an effect that depends on its grant.
+   * Whether a larger grant might avoid this refusal. Such a refusal ends the whole request, since a
+   * script or a transaction that continued would have an effect that depends on its grant.
    */
   boolean isExceeded(RefusalCode code) {
     return hasRun

@@ -15,7 +15,10 @@ public final class ScriptAccounting {
   private @Nullable CalledCommands called;
   private @Nullable Credit credit;
 
-  /** Unlike {@link #credit}, it stays until the slot has decided about its request. */
+  /**
+   * The credit of a request with a grant. Unlike {@link #credit}, it is kept after the request
+   * ends, so that the slot can decide whether to postpone it.
+   */
   private @Nullable GrantedCredit granted;
 
   public ScriptAccounting(ScriptHost host) {
@@ -54,7 +57,9 @@ public final class ScriptAccounting {
     }
   }
 
-  /** Null if no script has run since the last time. */
+  /**
+   * Returns and resets the statistics. The result is null if no script has run since the last call.
+   */
   public @Nullable CalledCommands takeCalled() {
     CalledCommands taken = called;
     called = null;
@@ -70,7 +75,7 @@ public final class ScriptAccounting {
     return credit;
   }
 
-  /** Empty unless the last request had a grant, and has used its credit. */
+  /** Returns the credit of the last request, if that had a grant and has used it. */
   public Optional<GrantedCredit> granted() {
     return Optional.ofNullable(granted);
   }
@@ -80,7 +85,10 @@ public final class ScriptAccounting {
     return granted != null && granted.isExceeded(refusal.code());
   }
 
-  /** Null unless the present request has run a script, or has reached a limit. */
+  /**
+   * Returns the credit without creating it. It is null until the current request runs a script or
+   * reaches a limit.
+   */
   public @Nullable Credit usedCredit() {
     return credit;
   }

@@ -26,7 +26,7 @@ public final class ScriptBarriers {
     this.table = new LoggedTable(tables, Table.SCRIPT_BARRIERS, undo);
   }
 
-  /** For the replica of a gateway's session; 0 if none is closed. */
+  /** Returns the highest closed generation of the session's replica, or 0 if there is none. */
   public static long closed(long session, Tables tables) {
     if (tables.size(Table.SCRIPT_BARRIERS) == 0) {
       return 0;

@@ -101,7 +101,10 @@ final class StoredLibraries implements Libraries {
     return get(keyOfFunction(name)).map(this::callable);
   }
 
-  /** Only a replica that lacks the compiled form reads the text, so its reads are not paid for. */
+  /**
+   * Decodes a function and finds its code. Only a replica that lacks the compiled form reads the
+   * text, so that read must not be charged.
+   */
   private Callable callable(Bytes record) {
     ByteReader from = ByteReader.of(record);
     Bytes library = from.readBytes();
@@ -111,7 +114,10 @@ final class StoredLibraries implements Libraries {
     return new Callable(readFunction(from), code);
   }
 
-  /** The table counts bytes, so even an unpaid read shifts the rounding of later charges. */
+  /**
+   * Returns a view of the table with counters of its own. On {@link #table}, even an uncharged read
+   * would shift the rounding of later charges.
+   */
   private LoggedTable uncounted() {
     return new LoggedTable(host.tables(), Table.LIBRARIES, new Undo());
   }
@@ -123,7 +129,10 @@ final class StoredLibraries implements Libraries {
     return text;
   }
 
-  /** The libraries exceed the limit if it was lowered after they were loaded. */
+  /**
+   * Returns the size limit for the compiled libraries. It covers all stored libraries, even if the
+   * setting was lowered after they were loaded.
+   */
   private long maxCompiledBytes() {
     return Math.max(host.limits().maxCode(), memoryIn(uncounted().get(MEMORY)));
   }
@@ -182,7 +191,7 @@ final class StoredLibraries implements Libraries {
     table.delete(key);
   }
 
-  /** What the changes so far add to the digest. */
+  /** Returns the amount that the changes so far add to the digest of the state. */
   long digestChange() {
     return table.digestChange();
   }

@@ -29,7 +29,7 @@ import synod.store.tables.Table;
  *
  * <pre>
  *   key     hash, 40 hexadecimal digits
- *   value   0 if the script was loaded for ever, else the version of the EVAL that brought it,
+ *   value   0 if the script is permanent, else the version of the EVAL that stored it,
  *           negated if the script was used since (8 bytes), then its text
  * </pre>
  *
@@ -51,12 +51,15 @@ public final class StoredScripts implements Database.Scripts {
   /** Whether this slot has added or deleted a script, even if that was undone. */
   private boolean hasChanged;
 
-  /** The scripts that are not there for ever, the oldest first; null if they must be read. */
+  /**
+   * The record sizes of the temporary scripts, oldest first. Null if they must be read from the
+   * table.
+   */
   private @Nullable NavigableMap<Age, Integer> temporary;
 
   private long temporaryBytes;
 
-  /** The scripts for whose compilation the commands of this slot have paid. */
+  /** The scripts whose compilation has been charged in this slot, by their text. */
   private final Map<Bytes, CompiledScripts.Script> charged = new TreeMap<>();
 
   private long chargedBytes;
@@ -70,7 +73,9 @@ public final class StoredScripts implements Database.Scripts {
   /** The bytes that {@link #cachedTexts} may still take. */
   private long freeTextBytes;
 
-  /** All scripts of one transaction have the same version. */
+  /**
+   * The eviction order. The hash breaks ties, since all scripts of a transaction have one version.
+   */
   private record Age(long since, Bytes hash) implements Comparable<Age> {
     private static final Comparator<Age> ORDER =
         Comparator.comparingLong(Age::since).thenComparing(Age::hash);
@@ -118,7 +123,10 @@ public final class StoredScripts implements Database.Scripts {
     return Optional.of(text);
   }
 
-  /** The change may be undone later, so the rest of the slot reads each text from the table. */
+  /**
+   * Prepares a change of the table. It may be undone later, so the rest of the slot caches no
+   * texts.
+   */
   private void beforeChange() {
     cachedTexts.clear();
     freeTextBytes = 0;
@@ -160,7 +168,7 @@ public final class StoredScripts implements Database.Scripts {
     table.put(hash, record);
   }
 
-  /** Deletes the oldest scripts that were not loaded for ever. */
+  /** Evicts the oldest temporary scripts until the added one fits. */
   private void evictFor(Age added, int size) {
     NavigableMap<Age, Integer> all = temporary == null ? readTemporary() : temporary;
     if (host.undo().isActive()) {
@@ -269,14 +277,14 @@ public final class StoredScripts implements Database.Scripts {
     host.checkRights(ServerInScripts.find(arguments).orElseThrow().usage(), arguments);
   }
 
-  /** What the changes so far add to the digest. */
+  /** Returns the amount that the changes so far add to the digest of the state. */
   public long digestChange() {
     return table.digestChange() + (libraries == null ? 0 : libraries.digestChange());
   }
 
   /**
-   * A transaction may call one script many times, so it pays once as long as the script is among
-   * the last ones.
+   * Compiles a script. A transaction may call one script many times, so the slot is charged only
+   * once while the script stays in {@link #charged}.
    */
   @Override
   public CompiledScripts.Script compile(Bytes text) {
