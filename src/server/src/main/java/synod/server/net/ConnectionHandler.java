@@ -45,7 +45,8 @@ import synod.transport.TimeSlices;
 
 /**
  * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
- * starts the {@link RequestQueue}, and has the {@link ConnectionWriter} write what is ready.
+ * starts the {@link RequestQueue}, and has the {@link ConnectionWriter} write the replies and
+ * {@link PushMessages} that are ready.
  *
  * <p>Invariants: 1. the server reads from the client while no request waits, and also while replies
  * are blocked, since the client may read only after it has sent its whole pipeline; 2. one flush
@@ -67,18 +68,14 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final RequestQueue requests;
   private final ClientMemory memory;
   private final ConnectionWriter writer;
+  private final PushMessages pushes;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
   private final Runnable slice = this::resume;
   private boolean wakeupPending;
-  private @Nullable Subscriptions subscriptions;
-  private @Nullable Feed feed;
 
   /** This connection's event loop is inside a batch of reads, and flushes at its end. */
   private boolean inBatch;
-
-  /** The user's rights have changed, so the feed is muted until the connection closes. */
-  private boolean isMuted;
 
   /** The client has reset the connection, so replies are discarded. */
   private boolean isDraining;
@@ -126,6 +123,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.pipeline = new Pipeline(memory);
     this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
     this.requests = new RequestQueue(input, admission, shared.commands(), shared.executor());
+    this.pushes =
+        new PushMessages(client, requests, writer, () -> new Subscriptions(shared.pubSub(), this));
     this.keepAlive = new KeepAlive(channel, shared.settings().keepAlive());
     this.timeouts = new ConnectionTimeouts(channel, client, requests, writer);
   }
@@ -149,15 +148,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public Subscriptions subscriptions() {
-    if (subscriptions == null) {
-      subscriptions = new Subscriptions(shared.pubSub(), this);
-    }
-    return subscriptions;
+    return pushes.subscriptions();
   }
 
   @Override
   public boolean isSubscriber() {
-    return subscriptions != null && subscriptions.count() > 0;
+    return pushes.isSubscriber();
   }
 
   @Override
@@ -167,14 +163,14 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public Map<String, Object> fields() {
-    int patterns = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.PATTERN);
-    int shards = subscriptions == null ? 0 : subscriptions.count(Topic.Kind.SHARD);
+    int patterns = pushes.subscriptionCount(Topic.Kind.PATTERN);
+    int shards = pushes.subscriptionCount(Topic.Kind.SHARD);
     Map<String, Object> fields =
         client.fields(
             new Client.Traffic(
                 TimeUnit.NANOSECONDS.toSeconds(loop.now() - client.connectedAt()),
                 TimeUnit.NANOSECONDS.toSeconds(loop.now() - timeouts.lastReadAt()),
-                subscriptions == null ? 0 : subscriptions.count() - patterns - shards,
+                pushes.subscriptionCount() - patterns - shards,
                 patterns,
                 shards,
                 input.unreadBytes(),
@@ -190,21 +186,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void follow(Feed events) {
-    endFeed();
-    feed = events;
+    pushes.follow(events);
   }
 
   @Override
   public void endFeed() {
-    if (feed != null) {
-      client.setMonitoring(false);
-      feed.close();
-      feed = null;
-    }
-  }
-
-  private boolean isListening() {
-    return feed != null || isSubscriber();
+    pushes.endFeed();
   }
 
   // ---------------------------------------------------------------- events of the channel
@@ -287,7 +274,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     requests.clear();
     pipeline.close();
     client.transaction().end();
-    stopListening();
+    pushes.stopListening();
     shared.tracking().closed(client);
     memory.close();
     shared.connections().remove(this);
@@ -343,18 +330,12 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     writer.beginSlice();
     do {
       startRequests();
-      writeInvalidations();
+      pushes.writeInvalidations();
     } while (isDraining ? discardReplies() : writer.writeReplies(requests));
     if (isDraining && writer.hasEnded()) {
       release();
     }
-    if (feed != null && !isMuted) {
-      writer.writeEvents(feed, client.protocol());
-    }
-    if (subscriptions != null
-        && requests.ready() == null) { // a subscription's first message follows its reply
-      writer.writeEvents(subscriptions, client.protocol());
-    }
+    pushes.writeEvents();
     inBatch = false;
     if (writer.unsentBytes() > 0 || writer.hasEnded()) {
       channel.flush();
@@ -396,20 +377,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /**
-   * Invalidations precede replies, so that a long pipeline cannot delay them. In RESP2 they wait
-   * for the reply to SUBSCRIBE.
-   */
-  private void writeInvalidations() {
-    if (client.invalidations().isPresent() && (client.protocol() == 3 || isConfirmed())) {
-      writer.writeEvents(client.invalidations().get(), client.protocol());
-    }
-  }
-
-  private boolean isConfirmed() {
-    return requests.ready() == null && (subscriptions == null || subscriptions.isConfirmed());
-  }
-
   private void startRequests() {
     shared.events().deliver();
     if (!writer.hasEnded()) {
@@ -447,7 +414,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(loop.now(), isListening() || input.waitsForMemory())
+    return timeouts.isStalled(loop.now(), pushes.isListening() || input.waitsForMemory())
         && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
@@ -465,7 +432,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
         memory.held() >> 10,
         memory.mostlyIn().label());
     close();
-    stopListening();
+    pushes.stopListening();
   }
 
   // ---------------------------------------------------------------- the end
@@ -493,14 +460,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   void beginClose() {
     writer.end();
-    stopListening();
-  }
-
-  private void stopListening() {
-    endFeed();
-    if (subscriptions != null) {
-      subscriptions.close();
-    }
+    pushes.stopListening();
   }
 
   @Override
@@ -515,10 +475,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void rightsChanged() {
-    boolean wasListening = isListening();
+    boolean wasListening = pushes.isListening();
     if (wasListening) {
-      isMuted = true;
-      subscriptions().mute();
+      pushes.mute();
     }
     post(
         () -> {
@@ -526,7 +485,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             client.tracker().get().distrust();
             process();
           }
-          if (client.user().isEmpty() || wasListening || isListening()) {
+          if (client.user().isEmpty() || wasListening || pushes.isListening()) {
             guarded(Guard.RIGHTS);
             requests
                 .lastStarted()
@@ -537,7 +496,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void sweep(long now) {
-    boolean waitsForMessages = isListening() || client.invalidations().isPresent();
+    boolean waitsForMessages = pushes.isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(now, idleLimit, waitsForMessages);
     if (timeout.isPresent()) {
