@@ -72,18 +72,20 @@ final class ConsoleWordReader extends WordReader {
         withBackslashes.append(line, from, at);
       }
     }
-    return choose(line.substring(start, at), withBackslashes.toString());
+    return choose(start, withBackslashes.toString());
   }
 
-  private String choose(String typed, String withBackslashes) {
+  private String choose(int start, String withBackslashes) {
+    String typed = line.substring(start, at);
     if (parts.contains(Part.QUOTES) && parts.contains(Part.TEXT_OUTSIDE_QUOTES)) {
       if (parts.contains(Part.BRACKET)) {
         return typed;
       }
+      String meant = withinOuterQuotes(start).orElse(typed);
       if (parts.contains(Part.NEEDLESS_QUOTES)) {
-        return refuse("quotes belong around a whole word", typed);
+        return refuse("quotes belong around a whole word", meant);
       }
-      note("the quotes within a word are dropped", typed);
+      note("the quotes within a word are dropped", meant);
     }
     if (parts.contains(Part.DOUBLED_QUOTE)) {
       note("a doubled quote is dropped", typed.substring(1, typed.length() - 1));

@@ -47,7 +47,7 @@ final class StoreWordReader extends WordReader {
     if (!isSkipped(++at)) {
       return refuse(
           "the quote at column " + column(at - 1) + " ends a word, so a blank must follow",
-          likelyValue(start));
+          withinOuterQuotes(start).orElseGet(() -> likelyValue(start)));
     }
     if (opened > start) {
       note("as in redis-cli, the quotes within a word are dropped", line.substring(start, at));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import synod.tools.console.shell.Quoting.Remark;
 
 /** Reads the words of one raw line. A subclass has the rules for a single word. */
@@ -96,7 +97,28 @@ abstract sealed class WordReader permits StoreWordReader, ConsoleWordReader {
     boolean endsInBackslash = opened == wordStart && rest.endsWith("\\" + line.charAt(opened));
     return refuse(
         "the quote " + line.charAt(opened) + " at column " + column(opened) + " is not closed",
-        endsInBackslash ? rest.substring(1, rest.length() - 1) : rest);
+        endsInBackslash
+            ? rest.substring(1, rest.length() - 1)
+            : withinOuterQuotes(wordStart).orElse(rest));
+  }
+
+  /**
+   * For advice: the text of a quoted word whose inner quotes lack their escapes, as in {@code 'it's
+   * fine'}. It ends at the first quote that ends a word and leaves the later quotes in pairs.
+   */
+  final Optional<String> withinOuterQuotes(int wordStart) {
+    if (!isQuote(wordStart)) {
+      return Optional.empty();
+    }
+    char quote = line.charAt(wordStart);
+    int[] quotes =
+        IntStream.range(wordStart + 1, line.length())
+            .filter(i -> line.charAt(i) == quote)
+            .toArray();
+    return IntStream.range(1, quotes.length)
+        .filter(n -> endsWord(quotes[n] + 1) && (quotes.length - 1 - n) % 2 == 0)
+        .mapToObj(n -> line.substring(wordStart + 1, quotes[n]))
+        .findFirst();
   }
 
   final int column(int index) {
