@@ -95,6 +95,11 @@ record ReplicaTable(
     }
     long reaching = others.stream().filter(o -> o.lastAnswer().reaches(replica.id())).count();
     String member = others.get(0).lastAnswer().memberState(replica.id());
+    if (replica.isUp() && List.of("down", "removed").contains(member)) {
+      // That is the state of its previous process. Akka admits the new one only when all other
+      // members are reachable.
+      member = "joining";
+    }
     String word =
         switch (member) {
           case "unreachable" -> "lost";

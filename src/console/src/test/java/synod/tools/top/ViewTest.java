@@ -130,6 +130,18 @@ final class ViewTest {
   }
 
   @Test
+  void aRestartedReplicaIsNotShownInTheStateOfItsPreviousProcess() {
+    allUp();
+    Map<String, String> first = status(1, 3);
+    first.put("peer.2", "host=h port=1 reachable=yes member=down");
+    up(1, first, SECOND);
+    assertTrue(row(2).startsWith("  2  up     join 4/4"), row(2));
+
+    unreachable(2, ReplicaStatus.Presence.DOWN);
+    assertTrue(row(2).startsWith("  2  down   down 4/4"), row(2));
+  }
+
+  @Test
   void showsADeadLeaderBeforeItIsSuspected() {
     allUp();
     unreachable(3, ReplicaStatus.Presence.DOWN);
