@@ -274,6 +274,11 @@ class LauncherIT {
       String refused = launch(1, List.of("exec", "restart"), environment);
       assertTrue(
           refused.contains("replica 3 does not run here, so nothing was restarted"), refused);
+
+      String needed = launch(0, List.of("exec", "restart 2"), environment);
+      assertTrue(needed.contains("warning: there is no quorum without replica 2"), needed);
+      String stopped = launch(0, List.of("restart", "3", "--no-wait"), environment);
+      assertEquals("replica 3 was not running\nreplica 3 starts\n", stopped);
     } finally {
       launch(0, List.of("stop"));
     }

@@ -157,6 +157,14 @@ public final class Verdict {
         && up().stream().allMatch(ReplicaStatus::isSound);
   }
 
+  /** Whether there is a quorum now, and none without these replicas. */
+  public boolean losesQuorumWithout(List<Integer> ids) {
+    Map<Integer, ReplicaStatus> remaining = new TreeMap<>(statuses);
+    ids.forEach(id -> remaining.replace(id, ReplicaStatus.withoutAnswer(Presence.DOWN, 0)));
+    return service() != Service.NO_QUORUM
+        && new Verdict(remaining, withoutRoute).service() == Service.NO_QUORUM;
+  }
+
   /** How many more voters may fail for sure, whichever they are. */
   public int reserve() {
     return Math.max(0, voters.closeKnit() - voters.quorums().elect());

@@ -54,6 +54,20 @@ class VerdictTest {
   }
 
   @Test
+  void knowsWhichReplicasTheQuorumNeeds() {
+    assertFalse(verdict().losesQuorumWithout(List.of(1)));
+    assertTrue(verdict().losesQuorumWithout(List.of(2, 3)));
+
+    are(Presence.DOWN, 3);
+    assertTrue(verdict().losesQuorumWithout(List.of(1)));
+    assertTrue(verdict().losesQuorumWithout(List.of(2)));
+    assertFalse(verdict().losesQuorumWithout(List.of(3)));
+
+    are(Presence.DOWN, 2);
+    assertFalse(verdict().losesQuorumWithout(List.of(1)));
+  }
+
+  @Test
   void aWholeClusterSaysHowManyMayFail() {
     assertEquals(Service.WHOLE, verdict().service());
     assertEquals("the store serves, and survives the failure of 1 voter", said());

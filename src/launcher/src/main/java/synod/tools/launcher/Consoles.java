@@ -17,6 +17,7 @@ import synod.system.OperatingSystem;
 import synod.system.Terminal;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleSession;
+import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Options;
@@ -46,6 +47,17 @@ record Consoles(Installation installation, ConsoleTarget target) {
       return String.valueOf(target.client(installation).find("leader").id());
     } catch (ConsoleCommand.Failed e) {
       throw new Refused(Refused.FAILED, e.getMessage());
+    }
+  }
+
+  /** Asks the replicas whether their quorum needs these. False if they cannot be asked. */
+  boolean losesQuorumWithout(List<String> ids) {
+    try {
+      return ClusterStatus.query(target.client(installation).replicas())
+          .verdict()
+          .losesQuorumWithout(ids.stream().map(Integer::valueOf).toList());
+    } catch (Refused cannotAsk) {
+      return false;
     }
   }
 

@@ -226,7 +226,14 @@ public final class Main {
 
   /** Stops nothing if the configuration would not let it start again. */
   private int restart(List<String> wanted, boolean waits) throws Refused, IOException {
-    settingsToStart();
+    int replicaCount = settingsToStart().replicas().size();
+    boolean restartsAll = wanted.isEmpty() || wanted.size() == replicaCount;
+    if (!restartsAll && configured().losesQuorumWithout(wanted)) {
+      System.err.println(
+          "warning: there is no quorum without replica "
+              + String.join(" ", wanted)
+              + ", so the store does not serve during this restart");
+    }
     stop(wanted);
     start(wanted, waits);
     return 0;

@@ -270,8 +270,10 @@ final class Replicas {
       Optional<ProcessHandle> process = find(id);
       if (process.isEmpty()) {
         refuseStranger(member(id));
+        System.out.println("replica " + id + " was not running");
+      } else {
+        end(processes, List.of(process.get()));
       }
-      end(processes, process.stream().toList());
       processes.endIdleTraining();
       Files.deleteIfExists(processes.pidFile(id));
     }
