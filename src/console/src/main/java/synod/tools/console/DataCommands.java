@@ -128,13 +128,14 @@ final class DataCommands {
     RespReply reply =
         client.callOnce("SYNOD", "CAS", arguments.get(0), arguments.get(1), arguments.get(2));
     if (!(reply instanceof RespReply.Whole version)) {
-      throw new ConsoleCommand.Failed("not stored, another version is there: " + reply.display());
+      throw new ConsoleCommand.Failed(
+          "not stored, another version is there: " + reply.display(screen::display));
     }
     screen.print("version", version.number(), "ok, version " + version.number());
   }
 
   private void print(String name, RespReply reply) {
-    screen.print(name, reply.jsonValue(), reply.display());
+    screen.print(name, reply.jsonValue(), reply.display(screen::display));
   }
 
   // ---------------------------------------------------------------- sessions
@@ -195,7 +196,7 @@ final class DataCommands {
       case "done" ->
           screen.print(
               items.size() > 1
-                  ? "done: " + items.get(1).display()
+                  ? "done: " + items.get(1).display(screen::display)
                   : "done; its answer is no longer stored");
       case "not-done" -> screen.print("not done, and it never will be");
       default -> screen.print("no longer known: the session has ended, or the number is too old");

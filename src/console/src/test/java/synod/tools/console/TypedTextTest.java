@@ -1,9 +1,13 @@
 package synod.tools.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,11 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import synod.fixtures.Seed;
 import synod.fixtures.Shell;
 import synod.fixtures.Tools;
 import synod.server.RawClient;
+import synod.tools.console.shell.RawText;
+import synod.tools.console.shell.Screen;
 
 /** The store gets the text that was typed, and the console's output can be typed back. */
 final class TypedTextTest extends StoreFixture {
@@ -50,12 +56,46 @@ final class TypedTextTest extends StoreFixture {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"a\\nb", "a\\\\b", "a\\Mb", "a{\"b\":1}", "a\\x41"})
-  void aListedKeyCanBeTypedBack(String key) {
-    ok("set '" + key + "' found");
+  static List<String> awkwardTexts() {
+    return List.of(
+        "a\\nb",
+        "a\\\\b",
+        "a\\Mb",
+        "a{\"b\":1}",
+        "a\\x41",
+        "a b",
+        "a's",
+        "a=\"b\"",
+        "a\\",
+        "--json");
+  }
 
-    assertEquals("found", ok("get " + ok("keys a").lines().findFirst().orElseThrow()));
+  @ParameterizedTest
+  @MethodSource("awkwardTexts")
+  void aKeyAndAValueOnATerminalCanBeTypedBack(String text) throws IOException {
+    other("set", text, text);
+
+    String key = firstLineOnATerminal("keys ''");
+    String value = firstLineOnATerminal("get " + key);
+    ok("put own " + value, "append " + key + " " + value);
+
+    assertEquals(text, other("get", "own"));
+    assertEquals(text + text, other("get", text));
+  }
+
+  @ParameterizedTest
+  @MethodSource("awkwardTexts")
+  void aPipeGetsOrdinaryTextWithoutQuotes(String text) throws IOException {
+    other("set", text, text);
+
+    assertEquals(text + "\n1 key\n" + text, ok("keys ''", "get " + RawText.quote(text)));
+  }
+
+  private String firstLineOnATerminal(String line) {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    Screen terminal = new Screen(new PrintStream(printed, true, UTF_8), 80, Screen.Style.PLAIN);
+    assertTrue(commands(terminal, Path.of("target"), address).run(line), line);
+    return printed.toString(UTF_8).lines().findFirst().orElseThrow();
   }
 
   @Test

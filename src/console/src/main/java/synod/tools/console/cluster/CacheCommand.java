@@ -115,7 +115,9 @@ public final class CacheCommand {
     String more = cache.field("counting").number() == 1 && !screen.isJson() ? "+" : "";
     return List.of(
         cache.field("database").display(),
-        cache.field("prefix").raw().isEmpty() ? "-" : cache.field("prefix").display(),
+        cache.field("prefix").raw().isEmpty()
+            ? "-"
+            : cache.field("prefix").display(screen::display),
         cache.field("policy").display()
             + (cache.field("named").number() == 1 ? "" : " (maxmemory-policy)"),
         cache.field("size").number() == 0 ? "-" : size(cache.field("size").number()),

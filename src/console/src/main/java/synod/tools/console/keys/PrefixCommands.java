@@ -56,7 +56,7 @@ public final class PrefixCommands {
         note =
             count == 0
                 ? ""
-                : (count == 1 ? " matches" : " match") + " the pattern " + RawText.display(prefix);
+                : (count == 1 ? " matches" : " match") + " the pattern " + screen.display(prefix);
       }
       String rest = count > most ? ", the first " + most + " are shown" : "";
       screen.print("keys", count, KeyText.counted(count) + note + rest);
@@ -102,7 +102,7 @@ public final class PrefixCommands {
     String keys = KeyText.counted(count) + (count == 1 ? " that begins" : " that begin");
     if (count == 0) {
       screen.print("(none)");
-    } else if (isConfirmed || question.ask("delete " + keys + " with " + RawText.display(prefix))) {
+    } else if (isConfirmed || question.ask("delete " + keys + " with " + screen.display(prefix))) {
       long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
       screen.print("deleted", deleted, "deleted " + KeyText.counted(deleted));
     } else {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import synod.base.UserText;
 import synod.client.ErrorCode;
 import synod.tools.console.shell.ConsoleCommand;
@@ -87,10 +88,15 @@ public sealed interface RespReply {
     return this instanceof Text text ? RawText.decode(text.raw()) : String.valueOf(this);
   }
 
-  /** The reply as a line for the terminal. */
+  /** The reply as one line. */
   default String display() {
+    return display(RawText::display);
+  }
+
+  /** The reply as one line, in which {@code strings} formats each raw string. */
+  default String display(UnaryOperator<String> strings) {
     if (this instanceof Items array) {
-      return String.join("  ", array.items().stream().map(RespReply::display).toList());
+      return String.join("  ", array.items().stream().map(item -> item.display(strings)).toList());
     }
     if (this instanceof Whole whole) {
       return String.valueOf(whole.number());
@@ -98,7 +104,7 @@ public sealed interface RespReply {
     if (this instanceof Failure failure) {
       return UserText.inLine(failure.message());
     }
-    return this instanceof Text text ? RawText.display(text.raw()) : "(none)";
+    return this instanceof Text text ? strings.apply(text.raw()) : "(none)";
   }
 
   /** The reply as a value for {@code Json}. */

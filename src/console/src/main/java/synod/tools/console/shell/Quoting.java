@@ -53,10 +53,7 @@ public enum Quoting {
 
   /** A blank line and a comment, which begins with {@code #}, have no words. */
   public Line split(String text) {
-    return splitRaw(text.stripLeading().startsWith("#") ? "" : RawText.encode(text));
-  }
-
-  Line splitRaw(String raw) {
+    String raw = text.stripLeading().startsWith("#") ? "" : RawText.encode(text);
     return (this == STORE ? new StoreWordReader(raw) : new ConsoleWordReader(raw, this == FILES))
         .readAll();
   }

@@ -45,21 +45,22 @@ public final class RawText {
 
   // ---------------------------------------------------------------- output
 
-  /**
-   * For a person: {@link UserText#show(Bytes)}, and in quotes also if the console would read the
-   * text as another word.
-   */
+  /** For a sentence or a pipe: {@link UserText#show(Bytes)}. Scripts rely on this form. */
   public static String display(String raw) {
-    Bytes bytes = Bytes.of(toBytes(raw));
-    return isMisread(raw) ? UserText.inQuotes(bytes) : UserText.show(bytes);
+    return UserText.show(Bytes.of(toBytes(raw)));
   }
 
-  private static boolean isMisread(String raw) {
-    if (raw.indexOf('\\') < 0) {
-      return false;
+  /** Like {@link #display}, with the quotes that every command needs to read it as one word. */
+  static String displayAsWord(String raw) {
+    String text = decode(raw);
+    boolean needsEscapes =
+        text.codePoints().anyMatch(c -> UserText.isHidden(c) || c == '\ufffd' || c == '\'')
+            || text.endsWith("\\");
+    if (!needsEscapes && (text.contains("\"") || text.contains("\\"))) {
+      return "'" + text + "'";
     }
-    Quoting.Line line = Quoting.CONSOLE.splitRaw(raw);
-    return line.error().isEmpty() && line.words().size() == 1 && !line.words().contains(raw);
+    boolean needsQuotes = needsEscapes || text.contains(" ") || text.startsWith("--");
+    return needsQuotes ? UserText.inQuotes(Bytes.of(toBytes(raw))) : display(raw);
   }
 
   /** As an argument of a command: {@link UserText#quote(Bytes)}. */
@@ -82,6 +83,9 @@ public final class RawText {
    * as a path it loses a slash, and an error would no longer find the password in it.
    */
   public static Path absolutePath(String raw) throws ConsoleCommand.Failed {
+    if (raw.isEmpty()) {
+      throw new ConsoleCommand.Failed("the name of the file is empty");
+    }
     if (raw.equals(STANDARD_STREAM)) {
       throw new ConsoleCommand.Failed(
           "here '-' cannot stand for the standard input or output: give the command to"

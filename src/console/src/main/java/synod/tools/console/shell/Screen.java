@@ -169,12 +169,20 @@ public final class Screen {
     return out.checkError();
   }
 
+  /**
+   * Formats a key or a value. As in {@code redis-cli}, a terminal gets quotes, so that the user can
+   * type the text back, and a pipe gets ordinary text as it is.
+   */
+  public String display(String raw) {
+    return isTerminal() ? RawText.displayAsWord(raw) : RawText.display(raw);
+  }
+
   /** Prints a key on a line of its own. {@code raw}: as in {@link RawText}. */
   public void printKey(String raw) {
     if (document.isPresent()) {
       document.get().addLine(RawText.jsonValue(raw));
     } else {
-      print(RawText.display(raw));
+      print(display(raw));
     }
   }
 

@@ -44,6 +44,7 @@ final class QuotingTest {
           .or(line::note)
           .ifPresent(remark -> assertReads(remark.asTyped(), advice(remark), rules));
       assertReads(raw, RawText.quote(raw), rules);
+      assertReads(raw, RawText.displayAsWord(raw), rules);
     }
   }
 
