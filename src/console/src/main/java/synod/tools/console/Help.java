@@ -78,6 +78,9 @@ final class Help {
     List<String> lines =
         request.own().isPresent() ? request.own().get().help() : helpOfStore(request.words());
     lines.forEach(screen::print);
+    if (request.own().isPresent() && request.words().is("restore")) {
+      screen.print("restore KEY TTL VALUE [OPTION...]: make a key from the output of 'dump'");
+    }
   }
 
   private List<String> helpOfStore(Words command) throws ConsoleCommand.Failed {

@@ -67,6 +67,11 @@ public final class BackupCommand {
       toStandardOutput();
     } else {
       Path file = RawText.absolutePath(name);
+      if (name.endsWith("/") || name.endsWith(file.getFileSystem().getSeparator())) {
+        throw new ConsoleCommand.Failed(
+            "a backup is a file, not a directory: name the file, as in: backup "
+                + RawText.quote(name + "synod.bak"));
+      }
       run((replica, isNew) -> isNew ? download(replica, file) : writeThere(replica, file));
     }
   }
