@@ -83,7 +83,8 @@ public record ConsoleCommand(String name, List<String> parameters, String summar
     return shorter.equals(usage) ? usage + " [OPTION...]" : abbreviate(shorter);
   }
 
-  private String fullUsage() {
+  /** The name and all parameters. */
+  public String fullUsage() {
     return (name + " " + String.join(" ", parameters)).strip();
   }
 
