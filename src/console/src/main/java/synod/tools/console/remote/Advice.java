@@ -81,4 +81,9 @@ public final class Advice {
             ErrorCode.ERR)
         : failure;
   }
+
+  /** The failure of a connection before a command was written to it. */
+  public static ConsoleCommand.Failed notSent(IOException cause) {
+    return new ConsoleCommand.Failed("the command was not sent: " + on(cause));
+  }
 }

@@ -255,7 +255,7 @@ public final class ClusterClient {
       throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
     for (Address replica : candidates()) {
-      Optional<RespConnection> connection = connect(replica, errors);
+      Optional<RespConnection> connection = connect(replica, this::kept, errors);
       if (connection.isPresent()) {
         Optional<RespReply> reply = call(replica, connection.get(), arguments, errors);
         if (reply.isPresent()) {
@@ -274,13 +274,26 @@ public final class ClusterClient {
   /** The selected replica, or the first that can be reached. */
   public Address firstReachable() throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
-    for (Address replica : candidates()) {
-      if (connect(replica, errors).isPresent()) {
-        sawReplies = true;
-        return replica;
-      }
+    Address replica =
+        connectFirst(this::kept, errors).orElseThrow(() -> unreachable(errors)).address();
+    sawReplies = true;
+    return replica;
+  }
+
+  /** Makes a connection ready for commands. */
+  public interface Opener {
+    RespConnection open(Address replica) throws IOException;
+  }
+
+  /** The first connection to one of the {@link #candidates} that opens. The caller owns it. */
+  public RespConnection openFirst(Opener opener) throws ConsoleCommand.Failed {
+    replicas(); // Sorts the candidates, so that those that serve come first.
+    List<String> errors = new ArrayList<>();
+    Optional<RespConnection> connection = connectFirst(opener, errors);
+    if (connection.isEmpty()) {
+      firstReachable(); // Fails with a remedy if the console's own connections fail too.
     }
-    throw unreachable(errors);
+    return connection.orElseThrow(() -> new ConsoleCommand.Failed(String.join("; ", errors)));
   }
 
   /** A connection to {@link #firstReachable}, which the caller owns. */
@@ -356,7 +369,7 @@ public final class ClusterClient {
   public RespReply callReplica(Address replica, String... arguments) throws ConsoleCommand.Failed {
     List<String> errors = new ArrayList<>();
     Optional<RespReply> reply =
-        connect(replica, errors)
+        connect(replica, this::kept, errors)
             .flatMap(connection -> call(replica, connection, List.of(arguments), errors));
     return checked(reply.orElseThrow(() -> new ConsoleCommand.Failed(String.join("; ", errors))));
   }
@@ -368,7 +381,7 @@ public final class ClusterClient {
   public RespReply callWithoutTimeout(Address replica, String... arguments)
       throws ConsoleCommand.Failed {
     try (RespConnection connection = new RespConnection(replica, LONG_PING_TIMEOUT_MS)) {
-      checked(connection.call(List.of("PING")));
+      checked(connection.call(RespConnection.PING));
       connection.setTimeout(0);
       return checked(connection.call(List.of(arguments)));
     } catch (IOException e) {
@@ -378,9 +391,27 @@ public final class ClusterClient {
 
   // ---------------------------------------------------------------- connections
 
-  private Optional<RespConnection> connect(Address replica, List<String> errors) {
+  private RespConnection kept(Address replica) throws IOException {
+    return connections.to(replica, database, () -> tryLast(replica));
+  }
+
+  private Optional<RespConnection> connectFirst(Opener opener, List<String> errors)
+      throws ConsoleCommand.Failed {
+    for (Address replica : candidates()) {
+      Optional<RespConnection> connection = connect(replica, opener, errors);
+      if (connection.isPresent()) {
+        return connection;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<RespConnection> connect(
+      Address replica, Opener opener, List<String> errors) throws ConsoleCommand.Failed {
     try {
-      return Optional.of(connections.to(replica, database, () -> tryLast(replica)));
+      return Optional.of(opener.open(replica));
+    } catch (RespConnection.Interrupted e) {
+      throw Advice.notSent(e);
     } catch (IOException e) {
       errors.add(replica + " cannot be reached: " + Advice.on(e));
       return Optional.empty();

@@ -1,23 +1,19 @@
 package synod.tools.console.remote;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Keeps a connection to each replica between commands, and replaces one that has died. */
 final class Connections {
-  /** Longer than a gateway keeps a command, so that the replica reports the outcome. */
-  private static final int COMMAND_TIMEOUT_MS = 15_000;
-
   private static final int PING_TIMEOUT_MS = 1000;
 
   private final Map<Integer, RespConnection> byReplica = new TreeMap<>();
   private int selectedDatabase;
 
   static RespConnection open(Address replica, int database) throws IOException {
-    return new RespConnection(replica, COMMAND_TIMEOUT_MS).in(database);
+    return new RespConnection(replica, RespConnection.COMMAND_TIMEOUT_MS).in(database);
   }
 
   /**
@@ -41,8 +37,8 @@ final class Connections {
     try {
       if (old != null) {
         connection.setTimeout(PING_TIMEOUT_MS);
-        connection.call(List.of("PING"));
-        connection.setTimeout(COMMAND_TIMEOUT_MS);
+        connection.call(RespConnection.PING);
+        connection.setTimeout(RespConnection.COMMAND_TIMEOUT_MS);
       }
     } catch (IOException e) {
       connection.close();
@@ -54,7 +50,7 @@ final class Connections {
 
   private static boolean answers(RespConnection connection) {
     try {
-      return connection.call(List.of("PING")) instanceof RespReply.Text;
+      return connection.call(RespConnection.PING) instanceof RespReply.Text;
     } catch (IOException dead) {
       return false;
     }

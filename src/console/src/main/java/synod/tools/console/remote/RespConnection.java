@@ -14,31 +14,48 @@ import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.List;
-import synod.client.resp.RespReader;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import synod.client.Access;
 import synod.client.resp.RespWriter;
 import synod.tools.console.shell.RawText;
 
 /**
- * A connection that speaks RESP2. State: the socket. It must be closed after an {@link
+ * A connection that speaks the Redis protocol. State: the socket. It must be closed after an {@link
  * IOException}, because the next reply may belong to an earlier request.
  */
 public final class RespConnection implements Closeable {
+  /** Longer than a gateway keeps a command, so that the replica reports the outcome. */
+  public static final int COMMAND_TIMEOUT_MS = 15_000;
+
+  public static final List<String> PING = List.of("PING");
+
   private static final int CONNECT_TIMEOUT_MS = 1000;
   private static final int MAX_LENGTH = 64 << 20;
   private static final int PIPELINED_BYTES = 32 << 10;
   private static final int MAX_LINE = 64 << 10;
 
-  private static final RespReader.Values<RespReply> VALUES =
-      new RespReader.Values<>(
-          bytes -> new RespReply.Text(RawText.fromBytes(bytes)),
-          RespReply.Failure::new,
-          RespReply.Whole::new,
-          RespReply.Items::new,
-          RespReply.Items::new,
-          new RespReply.Nil());
+  /** The longest string of the Redis protocol. */
+  private static final int MAX_PROTOCOL_LENGTH = 512 << 20;
 
+  private static final int POLL_MS = 50;
+  private static final int PROBE_INTERVAL_MS = 5000;
+  private static final int LAST_REPLY_MS = 1000;
+
+  private final Address address;
   private final Socket socket;
   private final InputStream in;
+  private final ReplyReader reader;
+  private final Consumer<RespReply> pushes;
+
+  /** The user has pressed Ctrl-C. */
+  public static final class Interrupted extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private Interrupted() {
+      super("interrupted");
+    }
+  }
 
   /**
    * Connects to a replica.
@@ -46,6 +63,29 @@ public final class RespConnection implements Closeable {
    * @param timeoutMs how long to wait for a reply; 0 means no limit
    */
   public RespConnection(Address address, int timeoutMs) throws IOException {
+    this(address, timeoutMs, in -> new ReplyReader(in, MAX_LINE, MAX_LENGTH), push -> {});
+  }
+
+  /**
+   * Connects for commands that the user types, whose replies may have any size.
+   *
+   * @param pushes receives the messages of RESP3 that arrive before the reply to {@link
+   *     #callWithin} or {@link #callBlocking}
+   */
+  public RespConnection(Address address, Consumer<RespReply> pushes) throws IOException {
+    this(
+        address,
+        COMMAND_TIMEOUT_MS,
+        in -> new ReplyReader(in, MAX_PROTOCOL_LENGTH, MAX_PROTOCOL_LENGTH),
+        pushes);
+  }
+
+  private RespConnection(
+      Address address,
+      int timeoutMs,
+      Function<InputStream, ReplyReader> readerOf,
+      Consumer<RespReply> pushes)
+      throws IOException {
     if (!address.hasRoute()) {
       throw new NoRouteToHostException("this console has no route to it");
     }
@@ -60,6 +100,13 @@ public final class RespConnection implements Closeable {
       plain.close();
       throw e;
     }
+    this.address = address;
+    this.reader = readerOf.apply(in);
+    this.pushes = pushes;
+  }
+
+  public Address address() {
+    return address;
   }
 
   public void setTimeout(int timeoutMs) throws IOException {
@@ -103,11 +150,6 @@ public final class RespConnection implements Closeable {
     } finally {
       socket.setSoTimeout(usual);
     }
-  }
-
-  /** Tells the replica that no command follows. Replies can still be read. */
-  public void closeOutput() throws IOException {
-    socket.shutdownOutput();
   }
 
   /** Makes a new connection use a database. If that fails, the connection is closed. */
@@ -165,7 +207,88 @@ public final class RespConnection implements Closeable {
 
   /** Waits for the next reply, or the next message of a stream. */
   public RespReply read() throws IOException {
-    return new RespReader(in, MAX_LINE, MAX_LENGTH).read(VALUES);
+    return reader.read();
+  }
+
+  // ---------------------------------------------------------------- waits that an interrupt ends
+
+  /** Sends a command that a healthy replica answers at once. */
+  public RespReply callWithin(List<String> command, int timeoutMs) throws IOException {
+    send(command);
+    return skipPushes(() -> nextWithin(timeoutMs));
+  }
+
+  /**
+   * Sends a command that may block. After an interrupt it closes the output, which ends the wait at
+   * the replica, and reads on: an element that the replica has already written would be lost.
+   */
+  public RespReply callBlocking(List<String> command) throws IOException {
+    send(command);
+    try {
+      return skipPushes(this::next);
+    } catch (Interrupted interrupted) {
+      try {
+        socket.shutdownOutput();
+        return skipPushes(() -> nextWithin(LAST_REPLY_MS));
+      } catch (IOException noReply) {
+        throw interrupted;
+      } finally {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private interface Source {
+    RespReply read() throws IOException;
+  }
+
+  private RespReply skipPushes(Source source) throws IOException {
+    RespReply reply = source.read();
+    while (reply instanceof RespReply.Items items && items.kind() == RespReply.Items.Kind.PUSH) {
+      pushes.accept(reply);
+      reply = source.read();
+    }
+    return reply;
+  }
+
+  /** Waits for a reply or a message as long as the replica answers on another connection. */
+  public RespReply next() throws IOException {
+    while (!awaitInterruptibly(PROBE_INTERVAL_MS)) {
+      try (RespConnection probe = new RespConnection(address, COMMAND_TIMEOUT_MS)) {
+        probe.callWithin(PING, COMMAND_TIMEOUT_MS);
+      } catch (Access.RefusedException e) {
+        // A replica that refuses a new login is alive.
+      } catch (IOException e) {
+        if (e instanceof Interrupted || !awaitInterruptibly(POLL_MS)) {
+          throw e;
+        }
+      }
+    }
+    return read();
+  }
+
+  private RespReply nextWithin(int timeoutMs) throws IOException {
+    if (!awaitInterruptibly(timeoutMs)) {
+      throw new SocketTimeoutException();
+    }
+    return read();
+  }
+
+  private boolean awaitInterruptibly(int timeoutMs) throws IOException {
+    for (int waited = 0; waited < timeoutMs; waited += POLL_MS) {
+      if (Thread.interrupted()) {
+        throw new Interrupted();
+      }
+      if (awaitInput(POLL_MS)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Fails if the replica has closed the connection. It sends nothing. */
+  public void requireOpen() throws IOException {
+    awaitInput(1);
   }
 
   @Override

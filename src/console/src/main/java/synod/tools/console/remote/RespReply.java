@@ -10,11 +10,25 @@ import synod.client.ErrorCode;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
-/** A reply in RESP2. */
+/** A reply in RESP2 or RESP3. */
 public sealed interface RespReply {
 
-  /** A simple string or a bulk string, as in {@link RawText}. */
-  record Text(String raw) implements RespReply {}
+  /** A value that arrives as text. {@code raw}: as in {@link RawText}. */
+  record Text(Text.Kind kind, String raw) implements RespReply {
+    /** The type on the wire. The text of a boolean is {@code true} or {@code false}. */
+    public enum Kind {
+      BULK,
+      STATUS,
+      VERBATIM,
+      DOUBLE,
+      BIG_NUMBER,
+      BOOLEAN
+    }
+
+    public Text(String raw) {
+      this(Text.Kind.BULK, raw);
+    }
+  }
 
   /** An integer. */
   record Whole(long number) implements RespReply {}
@@ -34,8 +48,29 @@ public sealed interface RespReply {
     }
   }
 
-  /** An array. */
-  record Items(List<RespReply> items) implements RespReply {}
+  /** An aggregate. The items of a map alternate between keys and values. */
+  record Items(Items.Kind kind, List<RespReply> items) implements RespReply {
+    /** The type on the wire. */
+    public enum Kind {
+      ARRAY,
+      SET,
+      MAP,
+      PUSH
+    }
+
+    public Items(List<RespReply> items) {
+      this(Items.Kind.ARRAY, items);
+    }
+  }
+
+  /** A simple string, such as {@code OK}. */
+  static RespReply status(String text) {
+    return new Text(Text.Kind.STATUS, text);
+  }
+
+  default boolean isError() {
+    return this instanceof Failure;
+  }
 
   /** Whether this is an error with that code. */
   default boolean is(ErrorCode code) {

@@ -1,7 +1,6 @@
 package synod.tools.console.store;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,8 @@ import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Advice;
 import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
 /**
@@ -27,11 +28,11 @@ final class Connector {
       Set.of("client setname", "client no-evict", "client no-touch", "client tracking");
 
   private final ClusterClient client;
-  private final Consumer<WireReply> pushes;
+  private final Consumer<RespReply> pushes;
   private final Map<String, Words> settings = new LinkedHashMap<>();
   private Optional<Words> login = Optional.empty();
 
-  Connector(ClusterClient client, Consumer<WireReply> pushes) {
+  Connector(ClusterClient client, Consumer<RespReply> pushes) {
     this.client = client;
     this.pushes = pushes;
   }
@@ -68,39 +69,28 @@ final class Connector {
   }
 
   /** A connection in database 0 to the first replica that answers. The caller owns it. */
-  StoreConnection open() throws ConsoleCommand.Failed {
-    client.replicas(); // Sorts the candidates, so that those that serve come first.
-    List<Address> candidates = client.candidates();
-    List<String> errors = new ArrayList<>();
-    for (Address replica : candidates) {
-      boolean isLast = errors.size() == candidates.size() - 1;
-      try {
-        return open(replica, isLast ? StoreConnection.TIMEOUT_MS : PING_TIMEOUT_MS);
-      } catch (StoreConnection.Interrupted e) {
-        throw notSent(e);
-      } catch (IOException e) {
-        errors.add(replica + " cannot be reached: " + Advice.on(e));
-      }
-    }
-    client.firstReachable(); // Fails with a remedy if the console's own commands fail too.
-    throw new ConsoleCommand.Failed(String.join("; ", errors));
+  RespConnection open() throws ConsoleCommand.Failed {
+    return client.openFirst(this::openAt);
   }
 
-  private StoreConnection open(Address replica, int timeoutMs) throws IOException {
-    StoreConnection connection = new StoreConnection(replica, pushes);
+  private RespConnection openAt(Address replica) throws IOException {
+    List<Address> candidates = client.candidates();
+    boolean isLast = replica.equals(candidates.get(candidates.size() - 1));
+    int timeoutMs = isLast ? RespConnection.COMMAND_TIMEOUT_MS : PING_TIMEOUT_MS;
+    RespConnection connection = new RespConnection(replica, pushes);
     try {
-      WireReply pong = connection.call(Words.of("PING"), timeoutMs);
-      if (pong.is(ErrorCode.ERR)) {
-        throw new IOException(pong.message());
+      RespReply pong = connection.callWithin(RespConnection.PING, timeoutMs);
+      if (pong instanceof RespReply.Failure error && error.is(ErrorCode.ERR)) {
+        throw new IOException(error.message());
       }
       for (Words setting : Stream.concat(login.stream(), settings.values().stream()).toList()) {
-        WireReply reply = connection.call(setting, StoreConnection.TIMEOUT_MS);
-        if (reply.isError()) {
+        RespReply reply = connection.callWithin(setting.all(), RespConnection.COMMAND_TIMEOUT_MS);
+        if (reply instanceof RespReply.Failure error) {
           throw new IOException(
               "it refuses your earlier '"
                   + setting.name()
                   + "', which 'reset' undoes: "
-                  + reply.message());
+                  + Advice.on(error));
         }
       }
       return connection;
@@ -111,16 +101,13 @@ final class Connector {
   }
 
   /** Moves a connection to the database of the console. */
-  void select(StoreConnection connection) throws IOException, ConsoleCommand.Failed {
+  void select(RespConnection connection) throws IOException, ConsoleCommand.Failed {
     String number = String.valueOf(client.database());
-    WireReply reply = connection.call(Words.of("SELECT", number), StoreConnection.TIMEOUT_MS);
-    if (reply.isError()) {
+    RespReply reply =
+        connection.callWithin(List.of("SELECT", number), RespConnection.COMMAND_TIMEOUT_MS);
+    if (reply instanceof RespReply.Failure error) {
       throw new ConsoleCommand.Failed(
-          connection.replica() + " refuses database " + number + ": " + reply.message());
+          connection.address() + " refuses database " + number + ": " + Advice.on(error));
     }
-  }
-
-  static ConsoleCommand.Failed notSent(IOException cause) {
-    return new ConsoleCommand.Failed("the command was not sent: " + Advice.on(cause));
   }
 }

@@ -7,6 +7,8 @@ import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Advice;
 import synod.tools.console.remote.ClusterClient;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
 /**
@@ -17,7 +19,7 @@ final class KeptConnection {
   private final ClusterClient client;
   private final Connector connector;
   private final Transaction transaction;
-  private @Nullable StoreConnection connection;
+  private @Nullable RespConnection connection;
   private int database;
 
   KeptConnection(ClusterClient client, Connector connector, Transaction transaction) {
@@ -27,7 +29,7 @@ final class KeptConnection {
   }
 
   /** Sends a command at most once. An error of the store is a reply. */
-  WireReply call(Words command) throws ConsoleCommand.Failed {
+  RespReply call(Words command) throws ConsoleCommand.Failed {
     if (command.is("reset") && command.arguments().isEmpty()) {
       return reset();
     }
@@ -35,9 +37,9 @@ final class KeptConnection {
     if (transaction.abortReason().isPresent() && (transaction.isOpen() || command.is("multi"))) {
       return answerAborted(command);
     }
-    StoreConnection ready = prepare(command);
+    RespConnection ready = prepare(command);
     try {
-      WireReply reply = ready.call(command);
+      RespReply reply = ready.callBlocking(command.all());
       follow(command, reply);
       return reply;
     } catch (IOException e) {
@@ -48,57 +50,57 @@ final class KeptConnection {
       if (transaction.isOpen()) {
         transaction.end();
       }
-      throw unanswered(ready.replica(), e);
+      throw unanswered(ready.address(), e);
     }
   }
 
   /** The store's own {@code RESET} would also drop the login with which the console started. */
-  private WireReply reset() {
+  private RespReply reset() {
     close();
     transaction.end();
     connector.reset();
     client.inDatabase(0);
-    return new WireReply(WireReply.Type.STATUS, "RESET", List.of());
+    return RespReply.status("RESET");
   }
 
   /** Finds a dead connection before the command is sent, while its outcome is still known. */
   private void closeIfStale(Words command) throws ConsoleCommand.Failed {
-    StoreConnection old = connection;
+    RespConnection old = connection;
     if (old == null) {
       return;
     }
     try {
-      if (client.selected().orElse(old.replica()).id() != old.replica().id()) {
+      if (client.selected().orElse(old.address()).id() != old.address().id()) {
         close();
       } else if (!transaction.isOpen()) {
-        old.call(Words.of("PING"), Connector.PING_TIMEOUT_MS);
+        old.callWithin(RespConnection.PING, Connector.PING_TIMEOUT_MS);
       } else if (command.is("exec")) {
         old.requireOpen(); // A ping would be queued.
       }
     } catch (IOException e) {
       close();
-      if (e instanceof StoreConnection.Interrupted) {
-        throw Connector.notSent(e);
+      if (e instanceof RespConnection.Interrupted) {
+        throw Advice.notSent(e);
       }
     }
   }
 
-  private StoreConnection prepare(Words command) throws ConsoleCommand.Failed {
-    StoreConnection ready = connection == null ? connector.open() : connection;
+  private RespConnection prepare(Words command) throws ConsoleCommand.Failed {
+    RespConnection ready = connection == null ? connector.open() : connection;
     connection = ready;
     if (database != client.database() && !command.is("auth", "hello", "select")) {
       try {
         connector.select(ready);
       } catch (IOException e) {
         close();
-        throw Connector.notSent(e);
+        throw Advice.notSent(e);
       }
       database = client.database();
     }
     return ready;
   }
 
-  private WireReply answerAborted(Words command) throws ConsoleCommand.Failed {
+  private RespReply answerAborted(Words command) throws ConsoleCommand.Failed {
     String aborted =
         "the transaction is aborted, because " + transaction.abortReason().orElseThrow();
     if (!command.is("exec", "discard")) {
@@ -109,7 +111,7 @@ final class KeptConnection {
     if (command.is("exec")) {
       throw new ConsoleCommand.Failed(aborted + ". None of its commands was done");
     }
-    return WireReply.OK;
+    return RespReply.status("OK");
   }
 
   private static ConsoleCommand.Failed unanswered(Address replica, IOException e) {
@@ -122,7 +124,7 @@ final class KeptConnection {
 
   // ---------------------------------------------------------------- the state at the replica
 
-  private void follow(Words command, WireReply reply) {
+  private void follow(Words command, RespReply reply) {
     if (transaction.isOpen()) {
       followInTransaction(command, reply);
     } else if (reply.isError()) {
@@ -137,7 +139,7 @@ final class KeptConnection {
     }
   }
 
-  private void followInTransaction(Words command, WireReply reply) {
+  private void followInTransaction(Words command, RespReply reply) {
     if (command.is("exec") || (command.is("discard") && !reply.isError())) {
       List<Words> queued = transaction.queued();
       transaction.end();

@@ -2,13 +2,15 @@ package synod.tools.console.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
 import synod.base.UserText;
+import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.RawText;
 
-/** Formats a reply as {@code redis-cli} does at a terminal. */
+/** Formats a reply as {@code redis-cli} does at a terminal, or for JSON. */
 final class ReplyText {
   /** These answer with text for a person. RESP2 has no type that says so. */
   private static final Set<String> REPORTS =
@@ -27,30 +29,51 @@ final class ReplyText {
 
   private ReplyText() {}
 
-  static String of(Words command, WireReply reply) {
-    boolean isReport = reply.type() == WireReply.Type.STRING && command.isIn(REPORTS);
-    return isReport ? report(reply.raw()) : format(reply, "");
+  static String of(Words command, RespReply reply) {
+    boolean isString =
+        reply instanceof RespReply.Text text && text.kind() == RespReply.Text.Kind.BULK;
+    return (isString && command.isIn(REPORTS)) ? report(reply.raw()) : format(reply, "");
   }
 
-  private static String format(WireReply reply, String indent) {
-    return switch (reply.type()) {
-      case STATUS -> harmless(reply.raw());
-      case ERROR -> "(error) " + harmless(reply.raw());
-      case INTEGER -> "(integer) " + reply.raw();
-      case DOUBLE -> "(double) " + reply.raw();
-      case BIG_NUMBER -> "(big number) " + harmless(reply.raw());
-      case BOOLEAN -> "(" + reply.raw() + ")";
-      case STRING -> quoted(reply.raw());
-      case VERBATIM -> report(reply.raw());
-      case NIL -> "(nil)";
-      case ARRAY, PUSH -> reply.items().isEmpty() ? "(empty array)" : numbered(reply, ") ", indent);
-      case SET -> reply.items().isEmpty() ? "(empty set)" : numbered(reply, "~ ", indent);
-      case MAP -> reply.items().isEmpty() ? "(empty hash)" : numbered(reply, "# ", indent);
-    };
+  /** An error is an object. A map is an array as in RESP2, because its keys may be binary. */
+  static Object json(RespReply reply) {
+    if (reply instanceof RespReply.Failure error) {
+      return Map.of("error", error.message());
+    }
+    if (reply instanceof RespReply.Text text && text.kind() == RespReply.Text.Kind.BOOLEAN) {
+      return Boolean.valueOf(text.raw());
+    }
+    return reply instanceof RespReply.Items
+        ? reply.items().stream().map(ReplyText::json).toList()
+        : reply.jsonValue();
   }
 
-  private static String numbered(WireReply reply, String mark, String indent) {
-    int step = reply.type() == WireReply.Type.MAP ? 2 : 1;
+  private static String format(RespReply reply, String indent) {
+    if (reply instanceof RespReply.Text text) {
+      return switch (text.kind()) {
+        case BULK -> quoted(text.raw());
+        case STATUS -> harmless(text.raw());
+        case VERBATIM -> report(text.raw());
+        case DOUBLE -> "(double) " + text.raw();
+        case BIG_NUMBER -> "(big number) " + harmless(text.raw());
+        case BOOLEAN -> "(" + text.raw() + ")";
+      };
+    }
+    if (reply instanceof RespReply.Items all) {
+      return switch (all.kind()) {
+        case ARRAY, PUSH -> all.items().isEmpty() ? "(empty array)" : numbered(all, ") ", indent);
+        case SET -> all.items().isEmpty() ? "(empty set)" : numbered(all, "~ ", indent);
+        case MAP -> all.items().isEmpty() ? "(empty hash)" : numbered(all, "# ", indent);
+      };
+    }
+    if (reply instanceof RespReply.Whole) {
+      return "(integer) " + reply.number();
+    }
+    return reply.isError() ? "(error) " + reply.display() : "(nil)";
+  }
+
+  private static String numbered(RespReply.Items reply, String mark, String indent) {
+    int step = reply.kind() == RespReply.Items.Kind.MAP ? 2 : 1;
     int count = reply.items().size() / step;
     int width = (count + mark).length();
     String deeper = indent + " ".repeat(width);
@@ -65,7 +88,7 @@ final class ReplyText {
   }
 
   /** A value of several lines begins below its key. */
-  private static String mapped(WireReply value, String indent) {
+  private static String mapped(RespReply value, String indent) {
     String text = format(value, indent);
     return " => " + (text.contains("\n") ? "\n" + indent : "") + text;
   }

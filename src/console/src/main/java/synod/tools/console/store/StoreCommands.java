@@ -7,6 +7,8 @@ import synod.base.UserText;
 import synod.tools.console.remote.Advice;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.ErrorSentences;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
@@ -55,7 +57,8 @@ public final class StoreCommands {
     this.connector =
         new Connector(
             client,
-            push -> screen.printAtOnce("push", push.jsonValue(), ReplyText.of(Words.of(), push)));
+            push ->
+                screen.printAtOnce("push", ReplyText.json(push), ReplyText.of(Words.of(), push)));
     this.kept = new KeptConnection(client, connector, transaction);
     this.table = new StoreTable(connector);
   }
@@ -104,13 +107,13 @@ public final class StoreCommands {
     if (!command.is("select")) {
       return;
     }
-    try (StoreConnection trial = connector.open()) {
-      WireReply reply = trial.call(command, StoreConnection.TIMEOUT_MS);
-      if (reply.isError()) {
-        throw new ConsoleCommand.Failed(reply.message());
+    try (RespConnection trial = connector.open()) {
+      RespReply reply = trial.callWithin(command.all(), RespConnection.COMMAND_TIMEOUT_MS);
+      if (reply instanceof RespReply.Failure error) {
+        throw new ConsoleCommand.Failed(Advice.on(error));
       }
     } catch (IOException e) {
-      throw Connector.notSent(e);
+      throw Advice.notSent(e);
     }
   }
 
@@ -135,23 +138,23 @@ public final class StoreCommands {
 
   /** Uses a connection of its own, so that the kept one stays as it is after Ctrl-C. */
   private Result printMessages(Words command, long count) throws ConsoleCommand.Failed {
-    try (StoreConnection connection = connector.open()) {
+    try (RespConnection connection = connector.open()) {
       if (client.database() != 0) {
         connector.select(connection);
       }
-      connection.send(command);
+      connection.send(command.all());
       for (long i = 0; i < count && !screen.isClosed(); i++) {
-        WireReply message = connection.next();
+        RespReply message = connection.next();
         if (message.isError()) {
           return print(command, message);
         }
         if (i == 0 && command.isIn(FEEDS) && screen.isTerminal()) {
           screen.print(screen.style().faint("Reading messages... (press Ctrl-C to quit)"));
         }
-        screen.printAtOnce(REPLY, message.jsonValue(), ReplyText.of(command, message));
+        screen.printAtOnce(REPLY, ReplyText.json(message), ReplyText.of(command, message));
       }
       return Result.DONE;
-    } catch (StoreConnection.Interrupted e) {
+    } catch (RespConnection.Interrupted e) {
       Thread.currentThread().interrupt();
       return Result.DONE;
     } catch (IOException e) {
@@ -160,11 +163,11 @@ public final class StoreCommands {
     }
   }
 
-  private Result print(Words command, WireReply reply) {
-    if (reply.isError()) {
-      return printError(reply);
+  private Result print(Words command, RespReply reply) {
+    if (reply instanceof RespReply.Failure error) {
+      return printError(error);
     }
-    screen.print(REPLY, reply.jsonValue(), ReplyText.of(command, reply));
+    screen.print(REPLY, ReplyText.json(reply), ReplyText.of(command, reply));
     if (command.is("auth")
         || (command.is("hello")
             && command.arguments().stream().anyMatch("auth"::equalsIgnoreCase))) {
@@ -172,21 +175,25 @@ public final class StoreCommands {
       screen.print("The console's own, such as 'get', use SYNOD_USER and SYNOD_PASSWORD.");
     }
     // One command of a transaction can fail while the others take effect.
-    Optional<WireReply> error = reply.items().stream().filter(WireReply::isError).findFirst();
-    if (error.isPresent() && screen.isJson()) {
-      screen.printError(error.get().message());
+    Optional<RespReply.Failure> failed =
+        reply.items().stream()
+            .filter(RespReply::isError)
+            .map(RespReply.Failure.class::cast)
+            .findFirst();
+    if (failed.isPresent() && screen.isJson()) {
+      screen.printError(Advice.on(failed.get()));
     }
-    return error.isPresent() ? Result.ERROR : Result.DONE;
+    return failed.isPresent() ? Result.ERROR : Result.DONE;
   }
 
-  private Result printError(WireReply error) {
-    if (ErrorSentences.isUnknownCommand(error.raw())) {
+  private Result printError(RespReply.Failure error) {
+    if (ErrorSentences.isUnknownCommand(error.message())) {
       return Result.NO_SUCH_COMMAND;
     }
     screen.print(
         "error",
-        error.message(),
-        screen.style().bad("(error) ") + UserText.inLine(error.message()));
+        Advice.on(error),
+        screen.style().bad("(error) ") + UserText.inLine(Advice.on(error)));
     return Result.ERROR;
   }
 }

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import synod.tools.console.remote.Advice;
+import synod.tools.console.remote.RespConnection;
+import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
@@ -121,30 +123,29 @@ public final class StoreTable {
     return shapes;
   }
 
-  private void add(WireReply info) {
-    List<WireReply> fields = info.items();
+  private void add(RespReply info) {
+    List<RespReply> fields = info.items();
     if (fields.size() <= SUBCOMMANDS) {
       return;
     }
     String name = fields.get(NAME).raw().replace('|', ' ');
-    int firstKey = Integer.parseInt(fields.get(FIRST_KEY).raw());
-    List<String> flags = fields.get(FLAGS).items().stream().map(WireReply::raw).toList();
+    int firstKey = (int) fields.get(FIRST_KEY).number();
+    List<String> flags = fields.get(FLAGS).items().stream().map(RespReply::raw).toList();
     boolean takesData =
         firstKey > 0
             || flags.contains("movablekeys")
             || flags.contains("pubsub")
             || TAKE_TEXT.contains(name);
-    shapes.put(
-        name, new Shape(name, Integer.parseInt(fields.get(ARITY).raw()), firstKey, takesData));
+    shapes.put(name, new Shape(name, (int) fields.get(ARITY).number(), firstKey, takesData));
     fields.get(SUBCOMMANDS).items().forEach(this::add);
   }
 
-  private List<WireReply> ask(String... question) throws ConsoleCommand.Failed {
+  private List<RespReply> ask(String... question) throws ConsoleCommand.Failed {
     String failure = "the store does not list its commands: ";
-    try (StoreConnection connection = connector.open()) {
-      WireReply reply = connection.call(Words.of(question), StoreConnection.TIMEOUT_MS);
-      if (reply.isError()) {
-        throw new ConsoleCommand.Failed(failure + reply.message());
+    try (RespConnection connection = connector.open()) {
+      RespReply reply = connection.callWithin(List.of(question), RespConnection.COMMAND_TIMEOUT_MS);
+      if (reply instanceof RespReply.Failure error) {
+        throw new ConsoleCommand.Failed(failure + Advice.on(error));
       }
       return reply.items();
     } catch (IOException e) {

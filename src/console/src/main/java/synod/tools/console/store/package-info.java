@@ -2,6 +2,9 @@
  * Sends typed commands to the store, and prints the replies as {@code redis-cli} does. The console
  * uses it through {@link synod.tools.console.store.StoreCommands}.
  *
+ * <p>These commands have their own socket, because {@code AUTH}, {@code HELLO} and {@code MULTI}
+ * must not affect the console's commands.
+ *
  * <p>Invariants:
  *
  * <ul>

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.tools.console.FakeReplica;
+import synod.tools.console.remote.RespReply.Items;
+import synod.tools.console.remote.RespReply.Text;
 
 final class RespConnectionTest {
   private static final int TIMEOUT_MS = 10_000;
@@ -23,7 +25,7 @@ final class RespConnectionTest {
 
   @Test
   void readsEveryTypeOfReply() throws IOException {
-    assertEquals(new RespReply.Text("OK"), answered("+OK\r\n"));
+    assertEquals(RespReply.status("OK"), answered("+OK\r\n"));
     assertEquals(new RespReply.Failure("ERR no"), answered("-ERR no\r\n"));
     assertEquals(new RespReply.Whole(-7), answered(":-7\r\n"));
     assertEquals(new RespReply.Nil(), answered("$-1\r\n"));
@@ -33,6 +35,16 @@ final class RespConnectionTest {
     assertEquals(
         new RespReply.Items(List.of(new RespReply.Whole(1), new RespReply.Items(List.of()))),
         answered("*2\r\n:1\r\n*0\r\n"));
+  }
+
+  @Test
+  void keepsTheTypesOfResp3() throws IOException {
+    RespReply set = new Items(Items.Kind.SET, List.of(new Text(Text.Kind.BOOLEAN, "true")));
+
+    assertEquals(
+        new Items(Items.Kind.MAP, List.of(new Text(Text.Kind.DOUBLE, "1.5"), set)),
+        answered("%1\r\n,1.5\r\n~1\r\n#t\r\n"));
+    assertEquals(new Text(Text.Kind.VERBATIM, "a"), answered("=5\r\ntxt:a\r\n"));
   }
 
   @Test
