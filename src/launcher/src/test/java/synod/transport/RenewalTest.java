@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -32,7 +30,6 @@ import synod.tools.certificates.Authority;
 @Tag("full")
 class RenewalTest {
   private static final String HOST = "127.0.0.1";
-  private static final String PASSWORD = "synod-authority";
 
   private Path made = Path.of("");
   private Path own = Path.of("");
@@ -45,8 +42,9 @@ class RenewalTest {
     authority.issue("first", List.of(HOST));
     authority.issue("renewed", List.of(HOST));
     authority.issue("other-host", List.of("10.0.0.9"));
-    issue("server-only", "-signer", "authority", "-ext", "eku=serverAuth");
-    issue("self-signed", "-ext", "eku=serverAuth,clientAuth");
+    OddCertificates odd = new OddCertificates(made);
+    odd.issue("server-only", "-signer", "authority", "-ext", "eku=serverAuth");
+    odd.issue("self-signed", "-ext", "eku=serverAuth,clientAuth");
   }
 
   @BeforeEach
@@ -139,28 +137,5 @@ class RenewalTest {
     assertEquals(Optional.empty(), TrialHandshake.failure(client.toReplica(HOST, 0), server));
     X509Certificate shown = (X509Certificate) server.getSession().getLocalCertificates()[0];
     return shown.getSubjectX500Principal().getName().replace("CN=synod ", "");
-  }
-
-  /** Makes a certificate for the host that {@link Authority} would not make. */
-  private void issue(String name, String... options) throws Exception {
-    Path store = made.resolve("authority.p12");
-    ProcessBuilder keytool =
-        new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    keytool.command().addAll(List.of("-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC"));
-    keytool.command().addAll(List.of("-alias", name, "-dname", "CN=synod " + name));
-    keytool.command().addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD));
-    keytool.command().addAll(List.of("-ext", "san=ip:" + HOST));
-    keytool.command().addAll(List.of(options));
-    assertEquals(0, keytool.start().waitFor());
-    KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
-    write(name + ".pem", "CERTIFICATE", keys.getCertificate(name).getEncoded());
-    write(name + ".key", "PRIVATE KEY", keys.getKey(name, PASSWORD.toCharArray()).getEncoded());
-  }
-
-  private void write(String file, String type, byte[] content) throws IOException {
-    String text = Base64.getMimeEncoder().encodeToString(content);
-    Files.writeString(
-        made.resolve(file),
-        "-----BEGIN " + type + "-----\n" + text + "\n-----END " + type + "-----\n");
   }
 }

@@ -339,7 +339,8 @@ final class OutgoingConnection {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       // In TLS 1.3 the peer judges the certificate of this replica after the handshake.
-      if (cause.getCause() instanceof SSLException refusal) {
+      // A failure of the handshake itself has been reported already.
+      if (context.channel() == channel && cause.getCause() instanceof SSLException refusal) {
         compatibility.refuse(peer.id(), "it refuses this replica: " + refusal.getMessage());
       }
       context.close();
