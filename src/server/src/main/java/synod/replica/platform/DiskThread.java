@@ -49,7 +49,7 @@ public final class DiskThread implements Disk {
    */
   private long sharers = 1;
 
-  private int asked;
+  private long asked;
 
   private Optional<OtherMembersException> otherMembers = Optional.empty();
 

@@ -30,6 +30,9 @@ public final class Caches {
   /** Each change of a key searches them, and each such slot writes them. */
   public static final int MAX_NAMED = 64;
 
+  /** An id has 31 bits in the {@link CacheIndex}, and so has the id that follows it. */
+  private static final int MAX_ID = Integer.MAX_VALUE - 1;
+
   static final Bytes KEY = Bytes.EMPTY;
 
   /** The first cache in this order that fits a key has the longest prefix. */
@@ -39,7 +42,7 @@ public final class Caches {
 
   private final List<Cache> all = new ArrayList<>();
   EvictionPolicy policy = EvictionPolicy.NOEVICTION;
-  private int lastId;
+  int lastId;
 
   /** Of the entries in the index whose id no cache has any more. */
   long staleBytes;
@@ -189,11 +192,22 @@ public final class Caches {
     all.remove(cache);
   }
 
+  /**
+   * Each flush of a cache takes an id, so ids start again at 1. The stale entries of a reused id
+   * were deleted about 2^31 flushes earlier.
+   */
+  private int nextId() {
+    do {
+      lastId = lastId >= MAX_ID ? 1 : lastId + 1;
+    } while (withId(lastId).isPresent());
+    return lastId;
+  }
+
   /** Other keys belong to the cache from now on, so it counts them anew. */
   void restart(Cache cache) {
     if (cache.id == 0 || cache.keys() > 0) {
       staleBytes += cache.indexBytes();
-      cache.restart(++lastId);
+      cache.restart(nextId());
     } else {
       cache.restart(cache.id);
     }
