@@ -65,6 +65,7 @@ public final class OrdinaryDay implements Observer {
           .limit(OTHER_HABITS)
           .forEach(habit -> runner.accept(habit::run));
       slowDown();
+      runner.accept(OrdinaryDay::countInLongScripts);
       runner.accept(this::closeEarly);
       runner.accept(this::closeBesideASlowScript);
       runner.accept(this::checkGuards);
@@ -111,6 +112,17 @@ public final class OrdinaryDay implements Observer {
                 @Override
                 public void skipped() {}
               });
+    }
+  }
+
+  /** Each script has a trial on a frozen state, which takes the trees past generation 2^31. */
+  private static void countInLongScripts(Program program) {
+    BlockingClient client = program.connect();
+    String increment = "return redis.call('hincrby', KEYS[1], 'n', 1)";
+    for (int count = 1; count <= 4; count++) {
+      String script = "for i = 1, " + (MAX_STEPS + count) + " do end " + increment;
+      client.send("EVAL", script, "1", program.key("count"));
+      client.expect(count);
     }
   }
 

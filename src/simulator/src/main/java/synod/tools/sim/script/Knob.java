@@ -41,6 +41,8 @@ public enum Knob {
   ROUND(0),
   /** The slot that all replicas have applied and truncated at first. */
   SLOT(0),
+  /** The time of all monotonic clocks at first. */
+  UPTIME(1_000_000_000),
 
   CLIENTS(3),
   /** Further clients, which send reads and writes without waiting: see {@code PipeliningClient}. */

@@ -324,6 +324,7 @@ public final class Swarm {
         .with(Knob.PADDING, random.nextInt(40) == 0 ? 40_000 : 0)
         .with(Knob.ROUND, random.nextInt(8) == 0 ? edge - 2 : 0)
         .with(Knob.SLOT, random.nextInt(12) == 0 ? edge - 20 : 0)
+        .with(Knob.UPTIME, settings.seed() % 5 == 0 ? edge - 3_000 : Knob.UPTIME.calm())
         .with(Knob.ORDEAL, random.nextInt(12) == 0 ? pick(1, 2) : 0);
   }
 

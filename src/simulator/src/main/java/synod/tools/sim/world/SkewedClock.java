@@ -14,9 +14,6 @@ final class SkewedClock implements Clock {
   /** In ms since 1970. */
   private static final long WALL_START = 1_700_000_000_000L;
 
-  /** In microseconds. */
-  private static final long MONOTONIC_START = 1_000_000_000_000L;
-
   private final Timeline timeline;
 
   /** Microseconds on this clock for each ms that passes. */
@@ -32,7 +29,7 @@ final class SkewedClock implements Clock {
     this.timeline = timeline;
     long skew = settings.get(Knob.SKEW);
     this.rate = 1_000 - skew + random.nextLong(2 * skew + 1);
-    this.offset = MONOTONIC_START + (skew == 0 ? 0 : random.nextLong(5_000_000));
+    this.offset = 1_000 * settings.get(Knob.UPTIME) + (skew == 0 ? 0 : random.nextLong(5_000_000));
   }
 
   /** In whole ms. */
