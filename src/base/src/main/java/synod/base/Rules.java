@@ -156,7 +156,8 @@ public record Rules(int level, Prices prices) {
   }
 
   /**
-   * After its commands, a slot removes expired and flushed keys for the data that they have added.
+   * After its commands, a slot removes expired waiters and expired or flushed keys for the data
+   * that they have added.
    */
   public boolean pacesCleanup() {
     return level >= Level.PACED_CLEANUP;

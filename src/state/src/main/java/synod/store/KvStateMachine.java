@@ -255,13 +255,15 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   /**
-   * Whether the last slot has left the removal of keys or elements, or hand-overs, to later ones.
+   * Whether the last slot has left the removal of keys, elements or sessions, or hand-overs, to
+   * later ones.
    */
   public boolean hasBacklog() {
     return hasGarbage()
         || nextExpiry() < time()
         || hasDueHolder(time())
         || DeferredLocks.existIn(storage.tables())
+        || applier.hasSessionBacklog()
         || caches().hasBacklog()
         || (storage.tables().size(Table.IMPORTS) > 0 && applier.expiry().hasBacklog());
   }

@@ -49,6 +49,7 @@ final class LogApplier {
   private volatile StoredCapacities capacities;
   private volatile Caches caches;
   private volatile int clientSessions;
+  private volatile boolean hasSessionBacklog;
 
   LogApplier(Storage storage, Hooks hooks, TableReader reads) {
     this.storage = storage;
@@ -83,6 +84,10 @@ final class LogApplier {
 
   int clientSessions() {
     return clientSessions;
+  }
+
+  boolean hasSessionBacklog() {
+    return hasSessionBacklog;
   }
 
   long memoryOfScripts() {
@@ -129,6 +134,9 @@ final class LogApplier {
     if (nextCapacities != capacities || nextCaches != caches) {
       capacities = nextCapacities;
       caches = nextCaches;
+    }
+    if (hasSessionBacklog != exactlyOnce.hasBacklog()) {
+      hasSessionBacklog = exactlyOnce.hasBacklog();
     }
     if (clientSessions != exactlyOnce.clientSessions()) {
       clientSessions = exactlyOnce.clientSessions();

@@ -48,13 +48,17 @@ final class LockHandOver {
     this.deferred = new DeferredLocks(keys.tables(), keys.undo());
   }
 
-  /** Removes expired waiters, so that dead clients do not take memory while a lock stays held. */
-  void removeExpiredWaiters() {
+  /**
+   * The waiters of dead clients must not take memory while their lock stays held. Returns whether
+   * the removal has stopped at its quota.
+   */
+  boolean removeExpiredWaiters() {
     long maxWork = keys.work() + MAX_STEPS;
     boolean hasRemoved = true;
     while (hasRemoved && keys.work() < maxWork) {
       hasRemoved = queues.removeOneExpired();
     }
+    return hasRemoved;
   }
 
   /** Returns the next lock to hand over, if there is one. */

@@ -49,10 +49,11 @@ public final class StagedSlot {
   private int commands;
   private boolean isDeferred;
 
-  /** Whether the last round of expiries, or of flushed keys, has ended at its quota. */
+  /** Whether the last round of expiries, flushed keys or waiters has ended at its quota. */
   private boolean hasExpiredLeft;
 
   private boolean hasDroppedLeft;
+  private boolean hasWaitersLeft;
 
   private long growthBeforeCommands;
 
@@ -93,7 +94,7 @@ public final class StagedSlot {
     }
     keys.useVersion(version);
     if (keys.side().hasLockWaiters()) {
-      locks().removeExpiredWaiters();
+      hasWaitersLeft = locks().removeExpiredWaiters();
     }
     long used = keys.limit().used();
     if (keys.tables().size(Table.SPACES) > 0) {
@@ -110,15 +111,15 @@ public final class StagedSlot {
   }
 
   /**
-   * Runs after the commands, and removes further expired and flushed keys until they make up for
-   * twice the data that the commands have added. One transaction or script can add any number of
-   * keys, so no quota for each slot or command could keep pace.
+   * Follows the commands, and removes further expired waiters and expired or flushed keys until
+   * they make up for twice the data that the commands have added. One transaction or script can add
+   * any number of keys, so no quota for each slot or command could keep pace.
    */
   public void cleanUpForWrites() {
     MemoryBudget budget = keys.budget();
     long added = budget.growth() - growthBeforeCommands;
     if (added <= 0
-        || !(hasExpiredLeft || hasDroppedLeft)
+        || !(hasExpiredLeft || hasDroppedLeft || hasWaitersLeft)
         || !keys.rules().pacesCleanup()
         || commands >= MAX_OWN_VERSIONS) {
       return;
@@ -126,13 +127,14 @@ public final class StagedSlot {
     long version = StoredValue.version(slotOfVersions(), commands++);
     keys.useVersion(version);
     for (long goal = budget.growth() - 2 * added;
-        (hasExpiredLeft || hasDroppedLeft)
+        (hasExpiredLeft || hasDroppedLeft || hasWaitersLeft)
             && budget.growth() > goal
             && budget.needed() < budget.maxBytes(); ) {
       keys.writeKeys();
       if (hasExpiredLeft) {
         expire(version, 0);
       }
+      hasWaitersLeft = hasWaitersLeft && locks().removeExpiredWaiters();
       hasDroppedLeft = hasDroppedLeft && DroppedKeys.deleteSome(keys.databases(), keys.prices());
     }
     endCommand();

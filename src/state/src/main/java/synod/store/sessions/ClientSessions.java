@@ -69,6 +69,7 @@ public final class ClientSessions {
   private long writtenLastId;
   private long lastIdDigest;
   private long now;
+  private boolean hasBacklog;
   private Command.Capacity agreed = Command.Capacity.UNLIMITED;
 
   /** The footprint of the state before the slot, without the sessions. */
@@ -99,6 +100,7 @@ public final class ClientSessions {
   void beginSlot(long time, Rules rulesOfSlot) {
     now = time;
     rules = rulesOfSlot;
+    hasBacklog = false;
     if (!sessions.mayHaveExpired(now) || (keepsExpired && !rules.endsExpiredSessions())) {
       return;
     }
@@ -109,6 +111,12 @@ public final class ClientSessions {
       }
       end(expired.get());
     }
+    hasBacklog = true;
+  }
+
+  /** See {@link ExactlyOnce#hasBacklog}. */
+  boolean hasBacklog() {
+    return hasBacklog;
   }
 
   /** The id of the last session that was opened. */

@@ -62,6 +62,11 @@ public final class ExactlyOnce {
     return clients.count();
   }
 
+  /** Whether the last slot has used up its quota for the removal of expired sessions. */
+  public boolean hasBacklog() {
+    return clients.hasBacklog();
+  }
+
   /** The id of the last session that a client has opened. */
   public long lastSession() {
     return clients.lastId();
