@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.Arguments;
@@ -51,6 +52,14 @@ public final class Costs implements KvStateMachine.Meter {
   private static final int MAX_REMEMBERED = 1000;
   private static final int HASHED_BYTES = 64;
   private static final int MAX_SUBJECTS = 3000;
+
+  /**
+   * A period that has ended keeps so many subjects of each kind. A subject keeps its client in
+   * memory, even after the connection has closed.
+   */
+  static final int MAX_PAST_SUBJECTS = 100;
+
+  private static final List<String> KINDS = List.of("client", "command", "key");
   private static final int MAX_KEY_BYTES = 256;
 
   /**
@@ -205,6 +214,9 @@ public final class Costs implements KvStateMachine.Meter {
     long now = clock.getAsLong();
     forgetOld(now);
     if (periods.isEmpty() || now - periods.getLast().from >= PERIOD_NANOS) {
+      if (!periods.isEmpty()) {
+        keepMostExpensive(periods.getLast().costs);
+      }
       periods.addLast(new Period(now));
     }
     Period period = periods.getLast();
@@ -227,6 +239,23 @@ public final class Costs implements KvStateMachine.Meter {
     while (!periods.isEmpty() && now - periods.getFirst().from >= WINDOW_NANOS) {
       periods.removeFirst();
     }
+  }
+
+  private static void keepMostExpensive(Map<Subject, Cost> costs) {
+    for (String kind : KINDS) {
+      byCost(costs, kind)
+          .skip(MAX_PAST_SUBJECTS)
+          .map(Map.Entry::getKey)
+          .toList()
+          .forEach(costs::remove);
+    }
+  }
+
+  /** The subjects of one kind, the most expensive first. */
+  private static Stream<Map.Entry<Subject, Cost>> byCost(Map<Subject, Cost> costs, String kind) {
+    return costs.entrySet().stream()
+        .filter(entry -> entry.getKey().kind().equals(kind))
+        .sorted(Comparator.comparingLong(entry -> -entry.getValue().nanos));
   }
 
   /** Keeps those that cost more than the average, of which there are at most half. */
@@ -253,12 +282,10 @@ public final class Costs implements KvStateMachine.Meter {
   /** Lines {@code kind micros calls failed name}: the most expensive of each kind. */
   public List<String> lines(int count) {
     Map<Subject, Cost> sums = sums();
-    return List.of("client", "command", "key").stream()
+    return KINDS.stream()
         .flatMap(
             kind ->
-                sums.entrySet().stream()
-                    .filter(entry -> entry.getKey().kind().equals(kind))
-                    .sorted(Comparator.comparingLong(entry -> -entry.getValue().nanos))
+                byCost(sums, kind)
                     .limit(count)
                     .map(entry -> line(entry.getKey(), entry.getValue())))
         .toList();

@@ -48,6 +48,21 @@ final class CostsTest extends ServerFixture {
     }
   }
 
+  @Test
+  void aPastPeriodKeepsOnlyItsMostExpensiveSubjects() {
+    long[] now = {0};
+    Costs costs = new Costs(replica.self(), () -> now[0]);
+    for (int i = 1; i <= 1000; i++) {
+      costs.add(List.of(new Costs.Subject("client", "c" + i)), 1000L * i, false, 1);
+    }
+
+    now[0] = TimeUnit.SECONDS.toNanos(6);
+    costs.add(List.of(), 0, false, 1);
+
+    assertEquals(Costs.MAX_PAST_SUBJECTS, costs.lines(1000).size());
+    assertEquals(List.of("client 1000 1 0 c1000"), costs.lines(1));
+  }
+
   /** Many short commands hold up nobody, and the last minute counts. */
   @Test
   void namesAClientThatHoldsUpTheOthers() {
