@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import synod.base.Invariant;
@@ -52,8 +53,8 @@ public final class Log implements Journal, AutoCloseable {
   private final Segments segments;
   private final BackgroundSync background;
   private final Object disk = new Object();
-  private final TreeMap<Long, BatchLocation> accepted;
-  private final TreeMap<Long, BatchLocation> learned;
+  private final SlotIndex accepted;
+  private final SlotIndex learned;
   private volatile LogState state;
   private volatile long backedUp = Long.MAX_VALUE;
   private LogState stateOnDisk;
@@ -93,8 +94,8 @@ public final class Log implements Journal, AutoCloseable {
     this.context = context;
     this.background = new BackgroundSync(context.background(), this::sync);
     this.segments = content.segments();
-    this.accepted = content.accepted();
-    this.learned = content.learned();
+    this.accepted = new SlotIndex(content.accepted());
+    this.learned = new SlotIndex(content.learned());
     this.state = content.state();
     this.stateOnDisk = content.state();
     this.groups = content.groups();
@@ -151,7 +152,7 @@ public final class Log implements Journal, AutoCloseable {
   }
 
   private Optional<BatchLocation> location(long slot) {
-    return Optional.ofNullable(learned.get(slot)).or(() -> Optional.ofNullable(accepted.get(slot)));
+    return learned.get(slot).or(() -> accepted.get(slot));
   }
 
   @Override
@@ -172,8 +173,8 @@ public final class Log implements Journal, AutoCloseable {
   }
 
   private void dropBatches(long slot) {
-    accepted.headMap(slot, true).clear();
-    learned.headMap(slot, true).clear();
+    accepted.truncate(slot);
+    learned.truncate(slot);
     state = state.truncate(slot);
   }
 
@@ -373,12 +374,16 @@ public final class Log implements Journal, AutoCloseable {
     TreeMap<Long, BatchLocation> page = new TreeMap<>();
     synchronized (this) {
       long room = bytes;
-      for (Map.Entry<Long, BatchLocation> entry : accepted.tailMap(from).entrySet()) {
-        room -= entry.getValue().size() + Acceptance.OVERHEAD;
+      OptionalLong next = accepted.ceiling(from);
+      while (next.isPresent()) {
+        long slot = next.getAsLong();
+        BatchLocation location = accepted.get(slot).orElseThrow();
+        room -= location.size() + Acceptance.OVERHEAD;
         if (!page.isEmpty() && room < 0) {
           break;
         }
-        page.put(entry.getKey(), entry.getValue());
+        page.put(slot, location);
+        next = accepted.ceiling(slot + 1);
       }
     }
     List<Acceptance> found = context.latch().call(() -> read(page));

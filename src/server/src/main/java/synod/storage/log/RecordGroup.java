@@ -84,14 +84,14 @@ public final class RecordGroup {
    */
   public static final class BatchLocation {
     private final Ballot ballot;
-    private final byte level;
-    private final int size;
-    private final int checksum;
-    private long offset;
-    private @Nullable Segment segment;
+    final byte level;
+    final int size;
+    final int checksum;
+    long offset;
+    @Nullable Segment segment;
     private volatile @Nullable Batch batch;
 
-    private BatchLocation(Header header, long offset, int size, int checksum) {
+    BatchLocation(Header header, long offset, int size, int checksum) {
       this.ballot = header.ballot();
       this.level = header.level();
       this.offset = offset;
@@ -125,6 +125,11 @@ public final class RecordGroup {
     /** See {@link Batch#size}. */
     int size() {
       return size - Integer.BYTES - Run.size(level);
+    }
+
+    /** Whether the batch is in a segment. From then on, no field changes. */
+    boolean isWritten() {
+      return batch == null;
     }
 
     private void written(Segment where, long groupOffset) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
@@ -48,6 +50,30 @@ abstract class JournalContractTest {
     assertEquals(B1, journal().promised());
     assertEquals(B2, journal().ownBallot());
     assertEquals(Optional.of(acceptance(1, B1, "a")), journal().accepted(1));
+  }
+
+  /** The slots cross 2^31, and many pages of the index of the log on disk. */
+  @Test
+  void findsTheLastAcceptanceOfEachSlotAmongGapsAndTruncations() {
+    SplittableRandom random = new SplittableRandom(1);
+    TreeMap<Long, Acceptance> expected = new TreeMap<>();
+    long truncated = Integer.MAX_VALUE - 1_000;
+    for (int round = 1; round <= 20; round++) {
+      for (int i = 0; i < 100; i++) {
+        long slot = truncated + 1 + random.nextInt(i % 20 == 0 ? 10_000 : 400);
+        Ballot ballot = new Ballot(round, new ReplicaId(1));
+        expected.put(slot, acceptance(slot, ballot, round + " " + i));
+        journal().accept(expected.get(slot));
+      }
+      truncated += 1 + random.nextInt(200);
+      journal().install(truncated);
+      expected.headMap(truncated, true).clear();
+      for (long from : List.of(1L, truncated + random.nextInt(500))) {
+        assertEquals(
+            List.copyOf(expected.tailMap(from).values()), journal().accepted(from, 1_000_000));
+      }
+      journal().sync();
+    }
   }
 
   @Test
