@@ -10,18 +10,25 @@ import synod.base.Rules;
  *
  * @param heap the greatest size of the heap, in bytes
  * @param state what all keys take now, in bytes
+ * @param history what the change history for watches takes now, in bytes
  */
-public record HeapPlan(long heap, long state) {
+public record HeapPlan(long heap, long state, long history) {
   /** The collector of a large heap divides it into regions of so many bytes. */
   public static final long REGION = 8 << 20;
 
   private static final long ARRAY_HEADER = 16;
   private static final long PROCESS = 30 << 20;
+  private static final long MIN_HISTORY = 1 << 20;
 
   /** With a quarter of the heap, this is what the other parts need beside a full state. */
   private static final long BESIDE_A_FULL_STATE = 384 << 20;
 
   private static final Prices.Heap PRICES = Rules.NEWEST.prices().heap();
+
+  /** A plan with an empty change history. Only {@link #clients} depends on the history. */
+  public HeapPlan(long heap, long state) {
+    this(heap, state, 0);
+  }
 
   /** The default limit of the state: three quarters of a large heap, two fifths of a small one. */
   public static long fullState(long heap) {
@@ -72,7 +79,23 @@ public record HeapPlan(long heap, long state) {
    * leave none, since a client must be able to empty the store.
    */
   public long clients() {
-    return Math.max(scale() / 8, heap - process() - state - snapshot() - slot() - replication());
+    return Math.max(reserveOfClients(), clientsAndHistory() - history);
+  }
+
+  /**
+   * The limit of the change history, if {@code commands.max-history} is not lower. It leaves
+   * clients their reserve. Watches keep a short history even if the other parts exceed the heap.
+   */
+  public long maxHistory() {
+    return Math.max(Math.max(MIN_HISTORY, scale() / 128), clientsAndHistory() - reserveOfClients());
+  }
+
+  private long reserveOfClients() {
+    return scale() / 8;
+  }
+
+  private long clientsAndHistory() {
+    return heap - process() - state - snapshot() - slot() - replication();
   }
 
   /** A request is in the memory of each replica several times. See {@link #scale}. */

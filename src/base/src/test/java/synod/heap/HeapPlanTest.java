@@ -25,8 +25,8 @@ final class HeapPlanTest {
   void thePartsFitIntoEachHeapUpToTheDefaultLimitOfTheState() {
     for (long heap = SMALLEST; heap < 256 * 1024 * MIB; heap += heap / 16) {
       for (int percent = 0; percent <= 100; percent++) {
-        HeapPlan plan = new HeapPlan(heap, HeapPlan.fullState(heap) / 100 * percent);
-        long ofStore = plan.state() + plan.snapshot() + plan.slot();
+        HeapPlan plan = withHistory(heap, HeapPlan.fullState(heap) / 100 * percent, Long.MAX_VALUE);
+        long ofStore = plan.state() + plan.history() + plan.snapshot() + plan.slot();
         long all = plan.process() + ofStore + plan.replication() + plan.clients();
 
         assertTrue(all <= heap, () -> plan + " takes " + all);
@@ -56,6 +56,7 @@ final class HeapPlanTest {
         "| --- | --- | --- | --- | --- | --- |\n"
             + row("the process: libraries, idle connections, diagnostics", HeapPlan::process)
             + row("the state", HeapPlan::state)
+            + row("the change history for `SYNOD WATCH`", HeapPlan::history)
             + row("records that change while a snapshot is written", HeapPlan::snapshot)
             + row("the slot that is being applied", HeapPlan::slot)
             + row("copies of commands on their way through the log", HeapPlan::replication)
@@ -69,7 +70,11 @@ final class HeapPlanTest {
   }
 
   private static HeapPlan plan(long mebibytes, int fullness) {
-    return new HeapPlan(mebibytes * MIB, fullness * HeapPlan.fullState(mebibytes * MIB));
+    return withHistory(mebibytes * MIB, fullness * HeapPlan.fullState(mebibytes * MIB), 16 * MIB);
+  }
+
+  private static HeapPlan withHistory(long heap, long state, long configured) {
+    return new HeapPlan(heap, state, Math.min(configured, new HeapPlan(heap, state).maxHistory()));
   }
 
   @Test

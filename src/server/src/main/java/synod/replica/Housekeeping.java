@@ -47,6 +47,7 @@ final class Housekeeping {
   private long resourcesCheckedAt;
   private long expiryCheckedAt;
   private long learnedSyncedAt;
+  private long maxHistory;
 
   Housekeeping(
       ReplicaParts parts,
@@ -113,6 +114,7 @@ final class Housekeeping {
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();
+      limitHistory();
       parts.checks().report();
     }
     if (now - learnedSyncedAt > LEARNED_SYNC_MS) {
@@ -138,6 +140,15 @@ final class Housekeeping {
     KvStateMachine machine = parts.storage().machine();
     return board.leader().equals(Optional.of(parts.self()))
         && (machine.nextExpiry() < now || machine.hasDueHolder(now) || machine.hasBacklog());
+  }
+
+  /** The change history shrinks when a growing state needs its part of the heap. */
+  private void limitHistory() {
+    long limit = parts.maxHistory();
+    if (limit != maxHistory) {
+      maxHistory = limit;
+      parts.storage().machine().changes().limitTo(limit);
+    }
   }
 
   private void askForEmptySlot() {

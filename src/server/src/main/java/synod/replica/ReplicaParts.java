@@ -36,8 +36,18 @@ record ReplicaParts(
         new PeerChecks(self, storage, membership, platform.loop()),
         new ReadLease(storage.clock().source(), machine::applied, machine::begun),
         new OwnCapacity(settings, platform.heap()),
-        new Accounts(() -> new HeapPlan(platform.heap(), machine.memory()).clients()),
+        new Accounts(() -> heapPlan(platform).clients()),
         new Wakeup(settings.liveness().suspect(), platform.loop()::cpuTime));
+  }
+
+  private static HeapPlan heapPlan(Platform platform) {
+    KvStateMachine machine = platform.storage().machine();
+    return new HeapPlan(platform.heap(), machine.memory(), machine.changes().memory());
+  }
+
+  /** The present limit of the change history, in bytes. */
+  long maxHistory() {
+    return Math.min(settings().commands().maxHistory(), heapPlan(platform).maxHistory());
   }
 
   ReplicaStorage storage() {

@@ -57,6 +57,7 @@ public final class ChangeHistory {
   /** The total size of the segments. */
   private long bytes;
 
+  private volatile long memory;
   private long maxBytes = 16 << 20;
 
   /** The number of dropped segments, which is also the number of the oldest remaining one. */
@@ -142,12 +143,18 @@ public final class ChangeHistory {
     maxBytes = limit;
   }
 
+  /** The bytes that the history takes after the last slot. */
+  public long memory() {
+    return memory;
+  }
+
   /** Forgets all changes, because slots were skipped. */
   public synchronized void restart(long nextVersion) {
     forgotten += segments.size();
     segments.clear();
     values.forgetBefore(Long.MAX_VALUE);
     bytes = 0;
+    memory = 0;
     knownFrom = nextVersion;
     next = nextVersion;
   }
@@ -167,6 +174,9 @@ public final class ChangeHistory {
     }
     values.endSlot();
     trim();
+    if (memory != bytes + values.bytes()) {
+      memory = bytes + values.bytes();
+    }
     next = nextVersion;
   }
 
