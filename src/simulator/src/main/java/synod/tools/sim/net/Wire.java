@@ -33,6 +33,7 @@ public final class Wire {
   private final SplittableRandom random;
   private final Listener client;
   private final SimulatedSocket socket;
+  private final Runnable atEndOfServer = this::serverCloses;
   private final ByteBuf unsent = Unpooled.buffer(0);
   final ByteBuf inbound = Unpooled.buffer(0);
   final ByteBuf outbound = Unpooled.buffer(0);
@@ -71,7 +72,7 @@ public final class Wire {
     this.client = client;
     this.socket = new SimulatedSocket(this, server);
     server.loop().inNextPass(() -> socket.accept(port));
-    server.atEnd(this::serverCloses);
+    server.atEnd(atEndOfServer);
   }
 
   // ---------------------------------------------------------------- the client
@@ -273,6 +274,7 @@ public final class Wire {
 
   /** Unread input makes the kernel reset the connection, and the client loses its last bytes. */
   void serverCloses() {
+    socket.process().cancelAtEnd(atEndOfServer);
     hasServerGone = true;
     if (inbound.isReadable()) {
       reset();

@@ -1,6 +1,6 @@
 package synod.tools.sim.world;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ public final class SimulatedProcess {
   private final StartedReplica replica;
   private final Host host;
   private final LiveSettings live;
-  private final List<Runnable> atEnd = new ArrayList<>();
+  private final Set<Runnable> atEnd = new LinkedHashSet<>();
   private ClientService server;
   private int changing;
 
@@ -130,9 +130,14 @@ public final class SimulatedProcess {
     atEnd.add(action);
   }
 
+  /** Withdraws an action of {@link #atEnd}. */
+  public void cancelAtEnd(Runnable action) {
+    atEnd.remove(action);
+  }
+
   void end() {
     scheduler.end();
-    atEnd.forEach(Runnable::run);
+    List.copyOf(atEnd).forEach(Runnable::run);
   }
 
   public boolean hasEnded() {
