@@ -42,6 +42,10 @@ enum CompilerOptions {
           "-XX:Tier3MinInvocationThreshold=50",
           "-XX:Tier0InvokeNotifyFreqLog=5",
           "-XX:Tier3InvokeNotifyFreqLog=8",
+          // The optimizing compiler would leave out the branches that have never run. An election
+          // takes them, so a new leader would have to discard its compiled code.
+          "-XX:PerMethodTrapLimit=0",
+          "-XX:PerBytecodeTrapLimit=0",
           "-XX:CompileCommand=quiet");
 
   /**
