@@ -18,6 +18,12 @@ enum CompilerOptions {
    * Leaves out the loops that are hot only briefly. Waiting for more calls would keep locks slow
    * for longer.
    */
+  FEW_CORES(600, 600, 15_000),
+
+  /**
+   * Optimizes less thoroughly, since several JVMs compile the same code on the same cores. The
+   * replica is fast much sooner, but its warm code takes more processor time.
+   */
   SHARED_CORES(600, 600, 15_000),
 
   /** For the several replicas of {@code start}, whose first seconds matter most. */
@@ -25,6 +31,9 @@ enum CompilerOptions {
 
   /** The event loop, the acceptor and the two compilers can each keep a core busy. */
   private static final int ENOUGH_CORES = 4;
+
+  /** With fewer cores for each replica of a host, the compilers take time from the event loops. */
+  private static final int OWN_CORES = 2;
 
   private static final List<String> ALWAYS =
       List.of(
@@ -47,6 +56,39 @@ enum CompilerOptions {
           "-XX:PerMethodTrapLimit=0",
           "-XX:PerBytecodeTrapLimit=0",
           "-XX:CompileCommand=quiet");
+
+  /** Less inlining, and fewer passes over loops. */
+  private static final List<String> CHEAP =
+      List.of(
+          "-XX:MaxInlineLevel=3",
+          "-XX:InlineSmallCode=500",
+          "-XX:FreqInlineSize=50",
+          "-XX:LoopOptsCount=5",
+          "-XX:LoopUnrollLimit=0",
+          "-XX:-LoopUnswitching",
+          "-XX:-PartialPeelLoop",
+          "-XX:-UseSuperWord",
+          "-XX:-SplitIfBlocks",
+          "-XX:-OptoRegScheduling");
+
+  /** Prefixes of further classes whose methods are only inlined on shared cores. */
+  private static final List<String> ONLY_INLINED =
+      List.of(
+          "akka.io.",
+          "akka.protobufv3.",
+          "akka.util.",
+          "com.fasterxml.",
+          "java.",
+          "jdk.",
+          "scala.",
+          "sun.management.",
+          "sun.nio.",
+          "sun.security.ec.",
+          "sun.security.util.",
+          "sun.security.x509.",
+          "synod.diagnostics.",
+          "synod.replica.Housekeeping",
+          "synod.ring.");
 
   /**
    * Prefixes of classes that are hot only during a start, or in the first election. They load
@@ -78,6 +120,30 @@ enum CompilerOptions {
           "sun.invoke.",
           "sun.util.");
 
+  /**
+   * Prefixes of libraries that stay in the interpreter eight times as long on shared cores. Many of
+   * their methods run a few hundred times during a start, and then never again.
+   */
+  private static final List<String> COMPILED_LATER =
+      List.of(
+          "akka.cluster.",
+          "akka.io.",
+          "akka.remote.",
+          "akka.serialization.",
+          "akka.stream.",
+          "ch.qos.",
+          "com.fasterxml.",
+          "com.typesafe.",
+          "java.io.",
+          "java.lang.",
+          "java.net.",
+          "java.time.",
+          "jdk.",
+          "scala.",
+          "sun.invoke.",
+          "sun.reflect.",
+          "sun.util.");
+
   private final int calls;
   private final int minCalls;
   private final int callsAndLoops;
@@ -90,25 +156,34 @@ enum CompilerOptions {
 
   /** {@code cores}: those of the machine, or the limit of the container. */
   static CompilerOptions of(Installation installation, String id, int cores) {
+    String told = installation.variable("SYNOD_SHARED_CORES");
     boolean isShared =
-        cores < ENOUGH_CORES
-            || !installation.variable("SYNOD_SHARED_CORES").isEmpty()
-            || hasNeighbour(installation, id);
-    return isShared ? SHARED_CORES : SPARE_CORES;
+        told.isEmpty()
+            ? isCrowded(replicasOnHost(installation, id), cores)
+            : !told.equalsIgnoreCase("false");
+    if (isShared) {
+      return SHARED_CORES;
+    }
+    return cores < ENOUGH_CORES ? FEW_CORES : SPARE_CORES;
   }
 
-  private static boolean hasNeighbour(Installation installation, String id) {
+  private static boolean isCrowded(long replicas, int cores) {
+    return replicas > 1 && cores < OWN_CORES * replicas;
+  }
+
+  private static long replicasOnHost(Installation installation, String id) {
     if (!Files.isRegularFile(installation.configuration())) {
-      return false; // a pipe can be read only once
+      return 1; // a pipe can be read only once
     }
     try {
       Settings settings =
           Settings.loadForTool(installation.configuration(), installation.environment());
       return settings.replicas().stream()
           .filter(member -> member.id().toString().equals(id))
-          .anyMatch(own -> !HeapOptions.Share.of(settings, own).equals(HeapOptions.Share.ALONE));
+          .mapToLong(own -> HeapOptions.Share.replicasOnHost(settings, own))
+          .sum();
     } catch (BadSettings reportedByTheReplica) {
-      return false;
+      return 1;
     }
   }
 
@@ -117,9 +192,17 @@ enum CompilerOptions {
     options.add("-XX:Tier4InvocationThreshold=" + calls);
     options.add("-XX:Tier4MinInvocationThreshold=" + minCalls);
     options.add("-XX:Tier4CompileThreshold=" + callsAndLoops);
+    List<String> notOptimized = new ArrayList<>(ONLY_AT_THE_START);
+    if (this == SHARED_CORES) {
+      options.addAll(CHEAP);
+      notOptimized.addAll(ONLY_INLINED);
+      for (String prefix : COMPILED_LATER) {
+        options.add("-XX:CompileCommand=CompileThresholdScaling," + prefix + "*::*,8.0");
+      }
+    }
     // The optimizing compiler gives up at once, and leaves the method to the first compiler.
     // The command "exclude" would leave it to the interpreter.
-    for (String prefix : ONLY_AT_THE_START) {
+    for (String prefix : notOptimized) {
       options.add("-XX:CompileCommand=MaxNodeLimit," + prefix + "*::*,1");
     }
     return options;

@@ -68,9 +68,11 @@ record HeapOptions(String given, LongSupplier machine) {
 
     /** For a replica in the background, beside which the others may run. */
     static Share of(Settings settings, Settings.Member own) {
-      List<Settings.Member> all = settings.replicas();
-      boolean isAlone = all.stream().filter(one -> shareAHost(own, one)).count() == 1;
-      return isAlone ? ALONE : halfAmong(all.size());
+      return replicasOnHost(settings, own) == 1 ? ALONE : halfAmong(settings.replicas().size());
+    }
+
+    static long replicasOnHost(Settings settings, Settings.Member own) {
+      return settings.replicas().stream().filter(one -> shareAHost(own, one)).count();
     }
 
     private static boolean shareAHost(Settings.Member one, Settings.Member other) {

@@ -1,6 +1,8 @@
 package synod.tools.launcher;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CompilerOptionsTest {
   private static final String SETTINGS =
@@ -26,11 +29,14 @@ class CompilerOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "1, 4, '', SPARE_CORES",
-    "1, 3, '', SHARED_CORES",
+    "1, 3, '', FEW_CORES",
+    "1, 1, '', FEW_CORES",
     "1, 64, true, SHARED_CORES",
-    "2, 64, '', SHARED_CORES"
+    "2, 3, '', SHARED_CORES",
+    "2, 3, false, FEW_CORES",
+    "2, 64, '', SPARE_CORES"
   })
-  void onlyAReplicaWithCoresOfItsOwnOptimizesEarly(
+  void onlyAReplicaWithCoresOfItsOwnOptimizesThoroughly(
       String id, int cores, String variable, CompilerOptions expected) throws IOException {
     Path file = Files.writeString(home.resolve("synod.conf"), SETTINGS);
     var installation =
@@ -38,5 +44,19 @@ class CompilerOptionsTest {
             home, home, home, file, file, home, Map.of("SYNOD_SHARED_CORES", variable));
 
     assertEquals(expected, CompilerOptions.of(installation, id, cores));
+  }
+
+  /** A JVM refuses to start with an option that it does not know. */
+  @ParameterizedTest
+  @EnumSource(CompilerOptions.class)
+  void thisJvmTakesTheOptions(CompilerOptions compilers) throws Exception {
+    ProcessBuilder java = new ProcessBuilder(Jvm.program()).redirectErrorStream(true);
+    java.command().addAll(compilers.options());
+    java.command().add("-version");
+    Process process = java.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+    assertEquals(0, process.waitFor(), output);
+    assertFalse(output.contains("CompileCommand"), output);
   }
 }

@@ -110,6 +110,8 @@ public sealed class SynodStore implements Store, Servers {
     environment.put("SYNOD_CONF", settings.toString());
     environment.put("SYNOD_RUN", settings.resolveSibling("run").toString());
     environment.remove("SYNOD_DATA");
+    // The compiler options of production, although the replicas share this machine.
+    environment.putIfAbsent("SYNOD_SHARED_CORES", "false");
     environment.putIfAbsent("SYNOD_JAVA_OPTS", layout.javaOptions());
     return launcher;
   }
