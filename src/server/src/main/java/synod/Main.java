@@ -16,6 +16,7 @@ import synod.config.Settings;
 import synod.config.SettingsFile;
 import synod.diagnostics.ProcessHeap;
 import synod.logging.ProcessLog;
+import synod.logging.ShippedLog;
 import synod.logging.StandardStreams;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
@@ -35,7 +36,7 @@ import synod.transport.TcpNetwork;
  */
 public final class Main {
   private static final StandardStreams STREAMS = StandardStreams.install();
-  private static final Logger LOG = LoggerFactory.getLogger(Main.class);
+  private static final Logger LOG = firstLogger();
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 25;
 
   private static final int HUNG_UP = 129;
@@ -85,6 +86,15 @@ public final class Main {
       LOG.debug("cannot start", e);
       end(Exit.CANNOT_START, "cannot start: " + rootCause(e));
     }
+  }
+
+  private static Logger firstLogger() {
+    try {
+      ShippedLog.installIfUnchanged();
+    } catch (NoClassDefFoundError withoutLogback) {
+      // Another logger configures itself.
+    }
+    return LoggerFactory.getLogger(Main.class);
   }
 
   /** What takes the settings of the log. Logback is optional, so its classes may be missing. */
