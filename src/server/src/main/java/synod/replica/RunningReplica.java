@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import synod.base.StoreException;
 import synod.config.LiveSettings;
 import synod.config.Settings;
+import synod.diagnostics.StatusBoard;
 import synod.paxos.ReplicaId;
 import synod.replica.actors.AcceptorThreads;
 import synod.replica.actors.EventLoopExecutor;
@@ -52,6 +53,7 @@ public final class RunningReplica implements AutoCloseable {
 
   private final ReplicaParts parts;
   private final WireCodec codec = new WireCodec();
+  private final StatusBoard board;
   private final RemoteLinks links;
   private final Guardian guardian;
   private final ActorSystem<Void> system;
@@ -61,6 +63,7 @@ public final class RunningReplica implements AutoCloseable {
 
   private RunningReplica(ReplicaAssembly assembly, EventLoopThread loop) {
     this.parts = assembly.parts();
+    this.board = assembly.board();
     Settings settings = parts.settings();
     this.links = new RemoteLinks(assembly, codec, loop);
     this.guardian = new Guardian(settings.supervision(), this::fail);
@@ -76,8 +79,7 @@ public final class RunningReplica implements AutoCloseable {
     Roles roles = await(guardian.spawned());
     links.connect(system);
     this.replica = assembly.start(links, roles);
-    system.systemActorOf(
-        AkkaCluster.watcher(parts::settings, assembly.board()), "synod-membership", Props.empty());
+
     system.systemActorOf(AkkaCluster.quarantineLog(), "synod-quarantines", Props.empty());
     system.systemActorOf(
         ArteryConnections.closingSurplus(
@@ -169,9 +171,15 @@ public final class RunningReplica implements AutoCloseable {
     if (now - due < 0) {
       parts.loop().after(JOIN_CHECK, () -> joinClusterBy(due));
     } else {
-      system.executionContext().execute(() -> ElectionWarmUp.run(system, codec));
-      AkkaCluster.join(system, parts.settings());
+      system.executionContext().execute(this::joinCluster);
     }
+  }
+
+  private void joinCluster() {
+    system.systemActorOf(
+        AkkaCluster.watcher(parts::settings, board), "synod-membership", Props.empty());
+    AkkaCluster.join(system, parts.settings());
+    ElectionWarmUp.run(system, codec);
   }
 
   /** Waits briefly for delivery reports before a graceful shutdown: see {@link LastReports}. */

@@ -145,6 +145,11 @@ public final class Main {
         prepareArchives();
         yield programs.replica(arguments.get(0), out);
       }
+      case "train" -> {
+        // The launcher's archive also needs the classes that start a replica.
+        Jvm.replicaLine(installation, HeapOptions.Share.ALONE, "1", List.of());
+        yield consoles.run(line);
+      }
       case "restore" -> DashArguments.run(arguments, 0, programs::restore);
       case "backups" -> DashArguments.run(arguments, 0, programs::backups);
       case "recover" -> programs.recover(arguments);
