@@ -21,6 +21,9 @@ import synod.storage.files.DurableFiles;
  * other without a word, and starts at half the speed. Therefore the file {@code fits} says what
  * they were made for. {@code run-cluster.sh} starts the launcher itself with the archive {@code
  * console.jsa}.
+ *
+ * <p>On JDK 17, no training gets Akka's lambdas into an archive. Scala makes each lambda
+ * serializable, and {@code java.lang.invoke.LambdaProxyClassArchive} skips those.
  */
 final class ClassArchives {
   private static final List<String> NAMES = List.of("replica.jsa", "console.jsa");

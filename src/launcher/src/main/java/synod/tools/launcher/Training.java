@@ -5,6 +5,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import synod.config.Settings;
 import synod.system.Signals;
+import synod.tools.certificates.Authority;
 import synod.tools.console.shell.Await;
 
 /** A short life of two replicas and a console, which records the {@link ClassArchives}. */
@@ -103,7 +105,21 @@ final class Training implements AutoCloseable {
 
   private synchronized void configure(String settings) throws IOException {
     requireOpen();
-    Files.writeString(Files.createDirectory(directory).resolve("two.conf"), settings);
+    Files.createDirectory(directory);
+    Files.writeString(directory.resolve("two.conf"), settings + tlsSettings());
+  }
+
+  /** Clusters on several hosts use TLS. The links load the same classes as its clients would. */
+  private String tlsSettings() {
+    try {
+      Authority authority = Authority.in(directory.resolve("certificates"));
+      for (String name : List.of("replica-1", "replica-2")) {
+        authority.issue(name, List.of("127.0.0.1"));
+      }
+      return "tls { certificates = certificates, clients = off }";
+    } catch (IOException | GeneralSecurityException withoutKeytool) {
+      return "";
+    }
   }
 
   /** An archive may move to another processor, so it gets no machine code. */
