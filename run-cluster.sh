@@ -62,10 +62,12 @@ build() {
     command -v mvn >/dev/null || die "Maven is needed to build Synod: install it (Debian: apt install maven)"
     "$java" --list-modules | grep -q '^jdk.compiler@' || die "$java has no compiler: install a JDK, not a JRE"
     say "building target/synod.jar (a first time takes minutes: Maven fetches what it needs) ..."
-    (cd "$here" && mvn -B -Pquick -pl src/dist -am -Dcyclonedx.skip package && echo 'exit code 0') |
+    (cd "$here" && mvn -B -Pquick -Dlean -pl src/dist -am package && echo 'exit code 0') |
       show_progress >&2 || die "the build failed: what Maven says stands above"
     # Maven leaves the jar alone if only its contents' dates changed.
     touch "$jar"
+    # The launcher builds a fitting simulator when a command needs it.
+    rm -f "$here/target/lib/sim/synod-sim.jar"
   fi
   exec 8>&-
 }

@@ -41,12 +41,14 @@
           resultproperty="build.code" outputproperty="build.output">
       <env key="JAVA_HOME" value="${java.home}"/>
       <arg value="-Dmaven.repo.local=${settings.localRepository}"/>
-      <arg line="-B -q -Pquick -pl src/dist -am -Dcyclonedx.skip package"/>
+      <arg line="-B -q -Pquick -Dlean -pl src/dist -am package"/>
     </exec>
     <fail message="the build failed:${line.separator}${build.output}">
       <condition><isfailure code="${build.code}"/></condition>
     </fail>
     <!-- Maven leaves the jar alone if only its contents' dates changed. -->
     <touch file="${launcher.jar}"/>
+    <!-- The launcher builds a fitting simulator when a command needs it. -->
+    <delete file="${top}/target/lib/sim/synod-sim.jar" quiet="true"/>
   </target>
 </project>

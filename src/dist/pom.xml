@@ -35,12 +35,6 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <groupId>synod</groupId>
-      <artifactId>synod-sim</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -145,31 +139,52 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <executions>
-          <execution>
-            <!-- target/bom.json lists the jars that ship, with their versions and licences. -->
-            <id>bom</id>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${target}</outputDirectory>
-              <includeProvidedScope>false</includeProvidedScope>
-              <outputFormat>json</outputFormat>
-              <skipNotDeployed>false</skipNotDeployed>
-              <skipAttach>true</skipAttach>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- A first start needs neither of these. The launcher builds the simulator on demand. -->
+      <id>complete</id>
+      <activation>
+        <property>
+          <name>!lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>synod</groupId>
+          <artifactId>synod-sim</artifactId>
+          <version>${project.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <!-- target/bom.json lists the jars that ship, with their versions and licences. -->
+                <id>bom</id>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${target}</outputDirectory>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <skipNotDeployed>false</skipNotDeployed>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- What people install, in target/dist: docs/operate/installing.md. -->
       <id>dist</id>

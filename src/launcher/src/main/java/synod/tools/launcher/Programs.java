@@ -202,6 +202,9 @@ record Programs(Installation installation) {
   /** No replica has the simulator's jar on its class path. */
   int simulator(String command, List<String> arguments) throws Refused, IOException {
     Path jar = installation.simulator();
+    if (!Files.exists(jar) && Files.isDirectory(installation.home().resolve("src/simulator"))) {
+      buildSimulator();
+    }
     if (!Files.exists(jar)) {
       throw new Refused(
           Refused.WRONG_USE,
@@ -209,6 +212,28 @@ record Programs(Installation installation) {
     }
     String classPath = jar + File.pathSeparator + installation.classPath();
     return run(SMALL, classPath, "synod.tools.sim.Main", after(command, arguments));
+  }
+
+  /** The first start of a checkout leaves the simulator out. */
+  private void buildSimulator() {
+    System.err.println("building the simulator (once for each build) ...");
+    ProcessBuilder maven =
+        new ProcessBuilder(OperatingSystem.maven())
+            .directory(installation.home().toFile())
+            .redirectErrorStream(true);
+    maven
+        .command()
+        .addAll(List.of("-B", "-q", "-Pquick", "-Dlean", "-pl", "src/simulator", "-am", "package"));
+    maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    try {
+      Process build = maven.start();
+      byte[] output = build.getInputStream().readAllBytes();
+      if (build.onExit().join().exitValue() != 0) {
+        System.err.write(output);
+      }
+    } catch (IOException e) {
+      System.err.println("cannot run Maven: " + e.getMessage());
+    }
   }
 
   /** For a program that has all keys in memory, and so may take the heap of a replica. */
