@@ -44,12 +44,14 @@ class DocumentationTest {
       Set.of(
           "BehaviorTestKit",
           "Example",
+          "ForkJoinPool",
           "Future",
           "LeaseProvider",
           "RedisLockProvider",
           "RedisLockRegistry",
           "RedisTagAwareAdapter",
-          "System");
+          "System",
+          "TimeoutException");
 
   private final Map<String, List<Path>> classes = new TreeMap<>();
   private final StringBuilder specification = new StringBuilder();
