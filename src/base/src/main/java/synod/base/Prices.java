@@ -165,7 +165,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* smallCommand= */ 4096,
           /* creditPerRemoved= */ 4,
           /* leftForQueues= */ 64 << 20,
-          /* leastRoom= */ 24 << 20,
+          /* minRoom= */ 24 << 20,
           /* part= */ 512 << 10,
           /* copiedPerItem= */ 8 << 10,
           /* longString= */ since(level, 9, 256, 0),
@@ -341,8 +341,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* bytes= */ since(level, 10, 256, 0),
           /* times= */ since(level, 10, 100, 1),
           /* heapPerByte= */ since(level, 10, 3, 0),
-          /* leastLoan= */ since(level, 10, 256 << 10, 0),
-          /* mostReplyBytes= */ since(level, 10, 1 << 30, 0));
+          /* minLoan= */ since(level, 10, 256 << 10, 0),
+          /* maxReplyBytes= */ since(level, 10, 1 << 30, 0));
     }
   }
 

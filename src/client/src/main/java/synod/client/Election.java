@@ -31,7 +31,7 @@ public final class Election {
    *
    * <p>{@link HeldLock#release} also resigns. It stops the renewals and interrupts the task, and a
    * successor leads when the task has ended or the leadership has expired. If the task itself calls
-   * it, the future is complete at once.
+   * it, the future is complete at once. To stop campaigning, close the candidate.
    *
    * @param candidate any text without {@code #}; observers see it
    * @throws NotDoneException if the client is closed
