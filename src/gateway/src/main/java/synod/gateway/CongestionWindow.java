@@ -27,8 +27,8 @@ final class CongestionWindow {
   }
 
   /**
-   * The leader has refused a message, so later ones would be wasted. Nothing is sent until the
-   * {@link #restart}, or until the command with this number is answered after all.
+   * Stops sending until the {@link #restart}, or until command number {@code last} is answered
+   * after all. The leader has refused a message, so later ones would be wasted.
    */
   void closeUntil(long last) {
     restart();
@@ -46,7 +46,9 @@ final class CongestionWindow {
     }
   }
 
-  /** All commands below this number are answered. Returns whether the window has grown. */
+  /**
+   * Records that all commands below this number are answered. Returns whether the window has grown.
+   */
   boolean answeredBelow(long number) {
     int before = size;
     while (size < UNLIMITED && !inFlight.isEmpty() && inFlight.element() < number) {

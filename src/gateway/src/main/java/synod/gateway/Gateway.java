@@ -151,7 +151,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** The conditions of the replica that delay requests, or let a read skip the quorum. */
   public interface Host {
-    /** The gateway does not retry while the leader is busy. */
+    /** Tells which replicas are busy. The gateway does not retry while the leader is busy. */
     BusyReplicas busyReplicas();
 
     /** The time of the log, if a lease of this replica allows a read now. */
@@ -317,7 +317,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
   }
 
-  /** Returns whether an announcement was added. */
+  /**
+   * Queues an announcement of this replica's capacity if one is due, and returns whether it did.
+   */
   private boolean announce(Outbox out) {
     Optional<Command> due =
         now < nextAnnouncement ? Optional.empty() : capacities.announcement(out.self(), view);
@@ -396,8 +398,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /**
-   * Another replica leads, or the link to the leader works again. Messages to the old leader are
-   * lost, so everything is sent again at once, and soon again if there is no answer.
+   * Handles a new leader, or a restored link to the leader. Earlier messages may be lost, so
+   * everything is sent again at once, and soon again if there is no answer.
    */
   private void leaderChanged(Ballot ballot, Outbox out) {
     boolean hasRetried = retries > 0;
@@ -408,7 +410,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
   }
 
-  /** The replica that got our messages does not lead. The next tick sends them again. */
+  /**
+   * Handles a refusal from a replica that does not lead. The next tick sends the messages again.
+   */
   private void notLeading(Message.NotLeading refusal, Outbox out) {
     if (refusal.promised().compareTo(leader) >= 0) {
       leader = isMember(out) ? leader : refusal.promised();

@@ -265,7 +265,10 @@ final class PendingCommands implements InterimState.Observer {
     }
   }
 
-  /** Returns whether a command was waiting for this answer. */
+  /**
+   * Handles the result of an applied command. Returns whether a command was waiting for this
+   * answer.
+   */
   boolean answer(CommandResult result) {
     long number = result.number();
     Answer answer = AnswerCodec.decode(result.answer());

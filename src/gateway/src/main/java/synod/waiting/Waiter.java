@@ -47,7 +47,10 @@ final class Waiter {
 
   Optional<Timers.Timer> timeout = Optional.empty();
 
-  /** Throws a {@link synod.commands.CommandError} as {@link Wait#sources} does. */
+  /**
+   * Creates the record of a client's wait. Throws a {@link synod.commands.CommandError} as {@link
+   * Wait#sources} does.
+   */
   Waiter(WaitingClient client, Wait wait, StoreReader state) {
     List<Wait.Source> all = state.inspect(wait.database(), wait::sources);
     this.client = client;

@@ -218,7 +218,8 @@ public final class Waiters {
   // ---------------------------------------------------------------- the end
 
   /**
-   * The host calls this once for each reply to a command that {@link Wait#removes}.
+   * Records whether a reply was delivered. The host calls this once for each reply to a command
+   * that {@link Wait#removes}.
    *
    * @param isDelivered whether the socket has taken all of it. Otherwise it never will
    */
@@ -250,7 +251,10 @@ public final class Waiters {
         .anyMatch(each -> each.pops() > 0 && each.holder().replica().equals(host.self()));
   }
 
-  /** The client has closed its connection, or its side of it. */
+  /**
+   * Handles a client that has closed or half-closed its connection: ends its wait if it counts as
+   * gone.
+   */
   public void inputEnded(WaitingClient client) {
     open.stopIfLeft(client);
   }

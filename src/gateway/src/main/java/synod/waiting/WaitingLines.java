@@ -227,7 +227,7 @@ final class WaitingLines {
     return keys;
   }
 
-  /** A client of another replica has found nothing at this key. */
+  /** Records that a client of another replica has found nothing at this key. */
   void missed(DatabaseKey key) {
     linesOf(key).values().forEach(line -> line.othersMissed = true);
   }

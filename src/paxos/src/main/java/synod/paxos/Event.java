@@ -137,7 +137,7 @@ public sealed interface Event {
 
   record RingClosed(long round, ReplicaId initiator, List<ReplicaId> path) implements Event {}
 
-  /** {@code forced}: an operator has asked for the election. */
+  /** An election has a winner. {@code forced} is true if an operator has asked for the election. */
   record Elected(
       long round, ReplicaId winner, List<ReplicaId> suspecters, boolean forced, Merit merit)
       implements Event {

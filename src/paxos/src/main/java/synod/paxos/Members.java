@@ -18,7 +18,7 @@ public final class Members {
   private final Quorums quorums;
   private final long mark;
 
-  /** The order of the replicas does not matter. */
+  /** Creates a membership with these quorums. The order of the replicas does not matter. */
   public Members(List<ReplicaId> replicas, Quorums quorums) {
     this.replicas = replicas.stream().sorted().distinct().toList();
     this.quorums = quorums;

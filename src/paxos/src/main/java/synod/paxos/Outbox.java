@@ -153,7 +153,7 @@ public final class Outbox {
     messages.add(new Envelope<>(self, to, message));
   }
 
-  /** To a role of the local replica. */
+  /** Sends a message to a role of the local replica. */
   public void sendSelf(Message message) {
     send(self, message);
   }

@@ -98,7 +98,10 @@ public final class ClockRates {
       }
     }
 
-    /** Returns whether the samples allow a verdict. */
+    /**
+     * Compares the rates of the peer's clock and the local one between two samples. Returns false
+     * if the samples are too imprecise for a verdict.
+     */
     private boolean judge(Sample from, Sample to) {
       double theirs = (double) to.reading().theirs() - from.reading().theirs();
       double ours = (double) to.reading().ours() - from.reading().ours();

@@ -219,8 +219,8 @@ public final class Elector implements Role<Message.ToElector> {
   }
 
   /**
-   * The process of a replica seems to have ended. If it led, the replica after it in the ring
-   * starts a token soon, and the next ones do if that one does not.
+   * Marks a replica as unreachable, because its process seems to have ended. If it led, the replica
+   * after it in the ring starts a token soon, and the next ones do if that one does not.
    */
   private void gone(ReplicaId replica) {
     state.reach.lost(replica);
@@ -265,8 +265,8 @@ public final class Elector implements Role<Message.ToElector> {
   }
 
   /**
-   * Another candidate has made a higher ballot, and may be dead. A ballot above it costs less than
-   * an election.
+   * Asks the local proposer for a ballot above a rival's, if this replica is leader or candidate
+   * and may outbid now. The rival may be dead, and a new ballot costs less than an election.
    */
   private void outbid(Message.Outbid outbid, Outbox outbox) {
     state.rounds.heard(outbid.promised());

@@ -37,7 +37,10 @@ final class Leadership {
   private final long outbidPauseMs;
   private long outbidFrom = Long.MIN_VALUE;
 
-  /** {@code outbidPauseMs}: the local proposer outbids another leader at most this often. */
+  /**
+   * Creates the initial state. The local proposer outbids another leader at most once in {@code
+   * outbidPauseMs}.
+   */
   Leadership(ReplicaId self, long outbidPauseMs) {
     this.self = self;
     this.outbidPauseMs = outbidPauseMs;

@@ -50,7 +50,10 @@ final class LeadershipRequest {
     }
   }
 
-  /** The leader proposes nothing more, and has named this replica its successor. */
+  /**
+   * Asks the local proposer to lead, now that the leader has named this replica its successor.
+   * Ignores a stale answer.
+   */
   void named(Message.Successor successor, long now, Outbox outbox) {
     if (wanted && successor.ballot().equals(state.leadership.ballot())) {
       state.stand(state.rounds.ballot(), now, outbox);

@@ -38,7 +38,7 @@ final class Reachability {
     answered.merge(by, at, Math::max);
   }
 
-  /** The replica is out of reach until it answers again. */
+  /** Marks the replica as unreachable until it answers again. */
   void lost(ReplicaId replica) {
     answered.remove(replica);
   }

@@ -137,7 +137,10 @@ final class RingElection {
 
   // ---------------------------------------------------------------- forward
 
-  /** Every token is acknowledged, even an old one: its sender must not skip this replica. */
+  /**
+   * Forwards a received token, or closes the ring if it has been here before. An old token is
+   * dropped, but still acknowledged: its sender must not skip this replica.
+   */
   void token(ReplicaId from, Token token, long now, Outbox outbox) {
     outbox.send(from, new TokenAck(token.round(), token.initiator(), token.path().size()));
     TokenId id = Tokens.id(token);

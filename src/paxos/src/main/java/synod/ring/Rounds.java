@@ -67,7 +67,11 @@ final class Rounds {
     here(new TokenId(round, TokenId.NONE.initiator()));
   }
 
-  /** Whether to ignore a token: a greater one was seen, or this copy can change nothing. */
+  /**
+   * Whether to ignore a token: a greater one was seen, or this copy can change nothing.
+   *
+   * @param back whether the token has visited this replica before
+   */
   boolean isOld(TokenId id, boolean back) {
     return id.isBelow(seen) || (id.equals(seen) && !(back && isOpen(id)));
   }

@@ -31,7 +31,10 @@ final class SuspectTimer {
     this.random = random;
   }
 
-  /** A restarted elector waits one whole timeout, but agrees at once that no leader is heard. */
+  /**
+   * Starts the timer. A restarted elector waits one whole timeout, but agrees at once that no
+   * leader is heard.
+   */
   void start(long now) {
     heardAt = now;
     trustedUntil = now;
@@ -66,20 +69,20 @@ final class SuspectTimer {
     goneUntil = now + settings.detection().suspectMs() / 2;
   }
 
-  /** A winner was announced, and gets time to take over. */
+  /** Postpones the next election, so that the announced winner has time to take over. */
   void announced(long now) {
     long takeover = settings.lap().takeoverMs();
     trustedUntil = Math.max(trustedUntil, now + takeover / 2);
     startAt = Math.max(startAt, now + takeover + random.nextLong(settings.detection().suspectMs()));
   }
 
-  /** An election has failed. */
+  /** Counts a failed election, and postpones the next one by the back-off. */
   void failed(long now) {
     startAt = now + drawn(backoff());
     lost();
   }
 
-  /** A token did not come back. The next one may start at once. */
+  /** Counts a token that did not come back as a failure, without postponing the next one. */
   void lost() {
     failures = Math.min(failures + 1, MANY);
   }
@@ -92,7 +95,10 @@ final class SuspectTimer {
     trustedUntil = now;
   }
 
-  /** A replica with a higher ballot was faster, and gets time to take over. */
+  /**
+   * Counts a failure and postpones the next election, so that a replica with a higher ballot has
+   * time to take over.
+   */
   void outbid(long now) {
     long wait = drawn(backoff());
     failed(now);

@@ -69,7 +69,10 @@ final class TokenSender {
         new Event.TokenForwarded(token.round(), token.initiator(), to, token.path().size()));
   }
 
-  /** A late answer shows that the timeout is too short for this machine, and doubles it. */
+  /**
+   * Handles an acknowledgement of the token. A timely one ends the hop and halves the timeout. A
+   * late one, from a skipped replica, doubles the timeout.
+   */
   void acknowledged(ReplicaId from, TokenAck ack) {
     if (!Optional.of(ack).equals(awaited)) {
       return;

@@ -50,7 +50,10 @@ final class WallClocks {
     return log.source().timeOfDay();
   }
 
-  /** Another replica has answered a ping that left at {@code askedAt}. */
+  /**
+   * Estimates a voter's wall clock from the {@code timeOfDay} in its answer to a ping that left at
+   * {@code askedAt}. Ignores a slow answer.
+   */
   void answered(ReplicaId by, long askedAt, long timeOfDay) {
     long now = log.source().elapsed();
     boolean tellsEnough = askedAt <= now && now - askedAt < TimeOfDay.TOLERANCE_MS;

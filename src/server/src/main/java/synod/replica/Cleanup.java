@@ -13,10 +13,16 @@ import synod.store.KvStateMachine;
  * <p>Only the thread of the timer uses it.
  */
 final class Cleanup {
-  /** Longer than such a slot takes to apply, so that clients keep most of the thread. */
+  /**
+   * The pause between requests. It is longer than a cleanup slot takes to apply, so that clients
+   * keep most of the thread.
+   */
   private static final Duration PAUSE = Duration.ofMillis(5);
 
-  /** The requests end a second after the last {@link #hurry}, such as after a change of leader. */
+  /**
+   * The maximum number of pauses in a row. The requests end a second after the last {@link #hurry},
+   * such as after a change of leader.
+   */
   private static final int PASSES = 200;
 
   private final IdleTicker.Timer timer;

@@ -40,8 +40,9 @@ final class CutOffWatch {
     }
 
     /**
-     * A non-member or a diverged replica treats all peers as ended, so it never counts as cut off.
-     * It keeps its clients, and tells them why it does not serve.
+     * Returns whether the peer's process counts as ended. A non-member or a diverged replica treats
+     * all peers as ended, so it never counts as cut off. It keeps its clients, and tells them why
+     * it does not serve.
      */
     @Override
     public boolean hasEnded(ReplicaId replica) {

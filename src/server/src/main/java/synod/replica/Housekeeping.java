@@ -19,13 +19,16 @@ import synod.store.KvStateMachine;
 final class Housekeeping {
   private static final long RESOURCES_CHECK_MS = 100;
 
-  /** So long former members are told about the change. */
+  /** How long links to former members are kept, so that they learn of their removal. */
   private static final long FAREWELL_MS = 3_000;
 
-  /** A replica outside the quorum has its slots on disk after this time. */
+  /** The interval at which a replica syncs the slots that it has learned outside the quorum. */
   private static final long LEARNED_SYNC_MS = 1_000;
 
-  /** Clients hear of a key that has expired within a second. Waiters for locks do with a tick. */
+  /**
+   * The interval between checks for expired keys, so that clients hear of an expiry within a
+   * second. While a lock has waiters, each tick checks.
+   */
   private static final long EXPIRY_CHECK_MS = 400;
 
   private final ReplicaParts parts;
@@ -98,7 +101,10 @@ final class Housekeeping {
     return lacksLeader() || board.openSlots() > 0 || parts.isWakingUp();
   }
 
-  /** A replica that was removed hears of no leader, and needs none. */
+  /**
+   * Returns whether this replica is a member and knows no leader. A replica that was removed hears
+   * of no leader, and needs none.
+   */
   private boolean lacksLeader() {
     return board.leader().isEmpty() && parts.membership().isMember();
   }
@@ -132,8 +138,9 @@ final class Housekeeping {
   }
 
   /**
-   * Keys end with the next slot after their time, and an idle cluster has none for seconds. So the
-   * leader's replica asks for empty ones if a key or an orphan is due, or the state has a backlog.
+   * Returns whether this replica leads and should ask for an empty slot: a key or a holder of pops
+   * is due to expire, or the state has a backlog. Only a slot removes them, and an idle cluster has
+   * none for seconds.
    */
   private boolean needsCleanup() {
     long now = parts.storage().clock().time();
@@ -142,7 +149,10 @@ final class Housekeeping {
         && (machine.nextExpiry() < now || machine.hasDueHolder(now) || machine.hasBacklog());
   }
 
-  /** The change history shrinks when a growing state needs its part of the heap. */
+  /**
+   * Updates the size limit of the change history, which shrinks when a growing state needs the
+   * heap.
+   */
   private void limitHistory() {
     long limit = parts.maxHistory();
     if (limit != maxHistory) {

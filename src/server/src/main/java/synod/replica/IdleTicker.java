@@ -81,7 +81,7 @@ final class IdleTicker {
     this.tick = tick;
   }
 
-  /** The first tick comes after one interval. */
+  /** Starts ticking. The first tick comes after one interval. */
   void start() {
     timer.run(this::schedule);
   }

@@ -41,7 +41,10 @@ final class ReplicaHealth {
   private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
 
-  /** {@code certificateEnds} supplies the expiry time of the certificate: see {@link Upkeep}. */
+  /**
+   * Creates the health checks, and starts any scheduled backups. {@code certificateEnds} supplies
+   * the expiry time of the certificate: see {@link Upkeep}.
+   */
   ReplicaHealth(
       ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
     this.loop = parts.loop();

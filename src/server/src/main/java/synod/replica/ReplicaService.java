@@ -59,7 +59,10 @@ import synod.store.tables.StateSummary;
  * the state, the log and the diagnostics, so a role that hangs does not delay it.
  */
 final class ReplicaService implements Replica, AutoCloseable {
-  /** The elector answers in half of this time, unless it crashes and forgets the request. */
+  /**
+   * How long a takeover may last before its outcome is reported as unknown. The elector answers in
+   * half of this time, unless it crashes and forgets the request.
+   */
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofSeconds(10);
 
   private final ReplicaParts parts;

@@ -43,8 +43,8 @@ public final class RunningReplica implements AutoCloseable {
   private static final int REMOTING_SECONDS = 5;
 
   /**
-   * Joining Akka Cluster costs a tenth of the start-up, so it is postponed in favour of the
-   * election and the first clients.
+   * The longest delay before the replica joins Akka Cluster. Joining costs a tenth of the start-up,
+   * so the election and the first clients go first.
    */
   private static final long JOIN_AFTER_START_MS = 10_000;
 

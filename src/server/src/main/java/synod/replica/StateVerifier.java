@@ -20,7 +20,10 @@ final class StateVerifier implements KvStateMachine.ApplyListener, AutoCloseable
   private boolean isRunning;
   private boolean closed;
 
-  /** {@code fatal} is called with the reason when the store cannot be read. */
+  /**
+   * Creates a verifier that runs audits on {@code worker}. {@code fatal} is called with the reason
+   * when the store cannot be read.
+   */
   StateVerifier(KvStateMachine machine, Executor worker, Consumer<String> fatal) {
     this.worker = worker;
     this.machine = machine;
@@ -69,7 +72,10 @@ final class StateVerifier implements KvStateMachine.ApplyListener, AutoCloseable
     return closed;
   }
 
-  /** An audit that fails afterwards is no error: the store was closed while it ran. */
+  /**
+   * Marks the verifier as closed. An audit that fails afterwards is no error: the store was closed
+   * while it ran.
+   */
   @Override
   public synchronized void close() {
     closed = true;

@@ -34,7 +34,7 @@ final class AcceptanceCount {
     this.acceptors = new SlotRing<>(capacity);
   }
 
-  /** Returns whether this acceptance completes the quorum of its slot. */
+  /** Counts an acceptance, and returns whether it completes the quorum of its slot. */
   boolean add(ReplicaId acceptor, Message.Accepted accepted) {
     int order = accepted.ballot().compareTo(ballot);
     if (order < 0) {

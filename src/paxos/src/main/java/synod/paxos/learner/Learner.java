@@ -313,7 +313,10 @@ public final class Learner implements Role<Message.ToLearner> {
         .ifPresent(next -> out.emit(new Event.EpochBegan(next, machine.applied() >= known)));
   }
 
-  /** A snapshot has replaced the state. */
+  /**
+   * Continues after a snapshot has replaced the state: drops the batches that it covers, and
+   * applies the chosen slots that follow.
+   */
   public void installed(Outbox out) {
     journaled.removeUpTo(machine.applied());
     proposed.removeUpTo(machine.applied());

@@ -30,12 +30,18 @@ public final class LeaseGrants implements Lease.Grantor {
     this.silentUntil = silentUntil;
   }
 
-  /** For an acceptor that has never answered in its epoch. */
+  /**
+   * Creates the grantor of an acceptor that has never answered in its epoch, and so has granted no
+   * lease.
+   */
   public static LeaseGrants first(LogClock.Source clock) {
     return new LeaseGrants(clock, Long.MIN_VALUE);
   }
 
-  /** For an acceptor whose last incarnation may have granted a lease just now. */
+  /**
+   * Creates the grantor of a restarted acceptor. It delays promises for the duration of one grant,
+   * since the last incarnation may have granted a lease just now.
+   */
   public static LeaseGrants restarted(LogClock.Source clock) {
     return new LeaseGrants(clock, clock.elapsed() + LeaseTimes.GRANT_MS);
   }

@@ -32,7 +32,7 @@ final class BatchingPolicy {
     this.delay = delay;
   }
 
-  /** A slot is proposed at this time. An earlier alarm no longer counts: it may have been lost. */
+  /** Records the time of a proposal, and forgets any earlier alarm, which may have been lost. */
   void proposed(long time) {
     lastProposal = time;
     hasAlarm = false;

@@ -14,8 +14,8 @@ final class CommandQueue {
   }
 
   /**
-   * Returns whether the commands fit. An empty queue takes one element of any size. An element
-   * without commands is not queued, since the bound would not limit it.
+   * Queues the commands if they fit, and returns whether they do. An empty queue takes one element
+   * of any size. An element without commands is not queued, since the bound would not limit it.
    */
   boolean offer(Bytes commands) {
     if (commands.size() == 0) {

@@ -30,7 +30,10 @@ final class Followers {
   /** The followers, sorted by id. They include non-members that send requests. */
   private Follower[] all = {};
 
-  /** {@code maxBytes}: the maximum bytes of commands that are deferred for a replica. */
+  /**
+   * Creates the followers of a ballot. A replica's deferred accepts are sent once their commands
+   * reach {@code maxBytes}.
+   */
   Followers(Ballot ballot, int maxBytes) {
     this.ballot = ballot;
     this.maxBytes = maxBytes;
@@ -97,12 +100,18 @@ final class Followers {
       this.id = id;
     }
 
-    /** The replica has sent commands or reads, and waits for their slot. */
+    /**
+     * Marks the replica as waiting for the slot of its commands or reads, so that it gets accepts
+     * at once.
+     */
     void waits() {
       isWaiting = true;
     }
 
-    /** The replica counts as waiting until this time, also after its slot. */
+    /**
+     * Keeps a waiting replica marked as waiting until the time {@code until}, in ms, even if its
+     * requests are answered earlier. Meanwhile it gets each accept at once.
+     */
     void listens(long until) {
       listensUntil = until;
     }

@@ -113,7 +113,12 @@ final class Leader {
     return reads.add(gateway, id);
   }
 
-  /** Phase 1 of another ballot begins. Commands go on waiting, and gateways repeat their reads. */
+  /**
+   * Resets the leader for phase 1 of a new ballot. Commands stay queued. Reads are dropped, and the
+   * gateways repeat them.
+   *
+   * @param silent the unresponsive replicas, which the next quorum should avoid
+   */
   void prepare(List<ReplicaId> silent, Outbox out) {
     lease.giveUp(out);
     selector.avoid(silent);
@@ -121,7 +126,7 @@ final class Leader {
     successor = Optional.empty();
   }
 
-  /** Phase 1 of this ballot is complete. */
+  /** Starts phase 2 of the ballot {@code next}, from the results of its completed phase 1. */
   void begin(Ballot next, Phase1 complete, long time, Outbox out) {
     ballot = next;
     phase1 = complete;
@@ -140,9 +145,9 @@ final class Leader {
   }
 
   /**
-   * The proposer no longer tries to lead. The gateways still own the waiting commands, and send
-   * them to the next leader. Waiting reads are not answered any more, and {@link #prepare} drops
-   * them.
+   * Gives up the lease and drops the queued commands when the proposer stops trying to lead. The
+   * gateways still own these commands, and send them to the next leader. Waiting reads are not
+   * answered any more, and {@link #prepare} drops them.
    */
   void end(Outbox out) {
     lease.giveUp(out);
@@ -197,7 +202,10 @@ final class Leader {
 
   // ---------------------------------------------------------------- slots
 
-  /** A replica has sent these commands, which are queued. */
+  /**
+   * Proposes the batches that are ready after a replica's commands were queued. If {@code arrived}
+   * is empty, the replica asks for a no-op.
+   */
   void submitted(ReplicaId from, Bytes arrived, Outbox out) {
     if (arrived.size() == 0) {
       proposeNoOp(out);
@@ -285,7 +293,10 @@ final class Leader {
     }
   }
 
-  /** These acceptors, a quorum, have accepted this slot at this ballot. */
+  /**
+   * Records that this quorum has accepted the slot. If the chosen prefix grows, announces it and
+   * proposes further batches.
+   */
   void chosen(long slot, List<ReplicaId> acceptors, Outbox out) {
     selector.chosenBy(out.self(), acceptors, now);
     reads.chosen(slot, out);
@@ -318,7 +329,9 @@ final class Leader {
     reads.serve(state(), out);
   }
 
-  /** No slot is open, and none will be for now. */
+  /**
+   * Serves waiting reads and continues a hand-over, once no slot is open or about to be proposed.
+   */
   private void becomeIdle(Outbox out) {
     phase2.noneWaits(now);
     if (serving && reads.areWaiting()) {
@@ -354,7 +367,7 @@ final class Leader {
     return !stamper.tellsTime() && now - phase2.lastProposal() >= OLD_MS;
   }
 
-  /** A replica has sent a read, which is queued. */
+  /** Starts to confirm a replica's queued read, unless this leader does not serve yet. */
   void readArrived(ReplicaId from, Outbox out) {
     if (!serving) {
       return;
@@ -367,7 +380,10 @@ final class Leader {
     phase2.tellWaiting(out);
   }
 
-  /** An acceptor has confirmed the ballot. */
+  /**
+   * Counts an acceptor's answer to the confirmation with this number, for the lease and for waiting
+   * reads.
+   */
   void confirmed(ReplicaId acceptor, long confirmation, Outbox out) {
     if (!serving) {
       return;

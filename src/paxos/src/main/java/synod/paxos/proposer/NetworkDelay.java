@@ -48,7 +48,10 @@ final class NetworkDelay {
 
   private long slowSince;
 
-  /** {@code distantMs}: see {@link ProposerSettings.Timing}. */
+  /**
+   * Creates an estimate in which a quorum is distant from a round trip of {@code distantMs} on: see
+   * {@link ProposerSettings.Timing}.
+   */
   NetworkDelay(LogClock.Source clock, long distantMs) {
     this.clock = clock;
     this.distantMs = distantMs;
@@ -60,7 +63,10 @@ final class NetworkDelay {
     return clock.elapsed();
   }
 
-  /** A quorum has answered a confirmation that began at this time. */
+  /**
+   * Records the round trip of a confirmation that was sent at {@code began} and has just reached a
+   * quorum.
+   */
   void confirmationEnded(long began) {
     long now = now();
     if (confirmations >= PERIOD_CONFIRMATIONS && now - periodBegan >= PERIOD_MS) {
@@ -73,7 +79,9 @@ final class NetworkDelay {
     shortest = Math.min(shortest, now - began);
   }
 
-  /** A slot that was proposed at this time is chosen. */
+  /**
+   * Records the round trip of a slot that was proposed at {@code began} and has just been chosen.
+   */
   void slotChosen(long began) {
     long took = now() - began;
     shortest = Math.min(shortest, took);

@@ -56,7 +56,7 @@ final class Phase2 {
     this.window = new Window(1, settings.sizes().window());
   }
 
-  /** Phase 1 of this ballot is complete; this slot is the first to be proposed. */
+  /** Starts phase 2 of a ballot, with an empty window that begins at slot {@code first}. */
   void begin(Ballot next, long first) {
     ballot = next;
     window = new Window(first, settings.sizes().window());
@@ -88,7 +88,7 @@ final class Phase2 {
     send(open, now, out);
   }
 
-  /** A quorum has accepted the slot. Returns whether the chosen prefix grew. */
+  /** Marks the slot as chosen. Returns whether the chosen prefix grew. */
   boolean choose(long slot) {
     if (window.isOpen(slot)) {
       delay.slotChosen(proposedAt[place(slot)]);
@@ -169,14 +169,14 @@ final class Phase2 {
 
   // ---------------------------------------------------------------- the chosen prefix
 
-  /** The replica has sent commands, and waits for their slot. */
+  /** Marks the replica as waiting for the slot of the commands that it has sent. */
   void waits(ReplicaId replica) {
     followers.of(replica).waits();
   }
 
   /**
-   * The replica has sent a read. Its client may now wait for a change, such as for the next job of
-   * a queue, so it hears of each slot at once for a while.
+   * Records a read of this replica, which then hears of each slot at once for a while. Its client
+   * may now wait for a change, such as for the next job of a queue.
    */
   void hasRead(ReplicaId replica, long now) {
     Follower reader = followers.of(replica);
@@ -191,7 +191,10 @@ final class Phase2 {
     followers.tellWaiting(window.chosen(), out);
   }
 
-  /** Every command that a replica has sent is chosen. */
+  /**
+   * Clears the waiting flags of the replicas without a recent read. Called when the leader becomes
+   * idle.
+   */
   void noneWaits(long now) {
     followers.noneWaits(now);
   }

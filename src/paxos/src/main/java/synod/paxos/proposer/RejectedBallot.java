@@ -55,7 +55,10 @@ final class RejectedBallot {
     return highest;
   }
 
-  /** Returns whether this is the first rejection. */
+  /**
+   * Records that an acceptor has rejected the ballot in favour of {@code promised}. Returns whether
+   * this is the first rejection.
+   */
   boolean rejected(ReplicaId acceptor, Ballot promised, long now) {
     boolean first = !open;
     if (first) {

@@ -96,7 +96,7 @@ final class Window {
     return slot;
   }
 
-  /** Returns whether the chosen prefix grew. */
+  /** Marks the slot as chosen. Returns whether the chosen prefix grew. */
   boolean choose(long slot) {
     int index = indexOf(slot);
     if (index >= 0) {

@@ -27,13 +27,14 @@ import synod.paxos.Run;
  * @param keeper the stamper of the unbroken run that ends in this slot, or {@link Ballot#NONE}
  */
 public record LogTime(long time, long timeOfDay, Ballot keeper) {
-  /** Before the first slot. */
+  /** The log time before the first slot. */
   public static final LogTime ZERO = new LogTime(0, TimeOfDay.UNKNOWN, Ballot.NONE);
 
   /**
-   * The time after the next slot, which holds this batch.
+   * Returns the log time that results from applying {@code batch} in the next slot.
    *
-   * @param level that of the log before the slot
+   * @param level the log's level before that slot. Below {@code Level.RUNS}, a batch advances the
+   *     time even if it belongs to no run
    */
   public LogTime after(Batch batch, int level) {
     if (counts(batch)) {

@@ -40,7 +40,10 @@ public final class RoleActor {
         : String.valueOf(cause);
   }
 
-  /** Akka runs the set-up again with each restart. */
+  /**
+   * Returns the behavior that passes each input to the role. Akka repeats its set-up at each
+   * restart, which rebuilds the role.
+   */
   private static <M extends Message> Behavior<RoleInput<M>> hosting(HostedRole<M> role) {
     return Behaviors.setup(
         context -> {

@@ -15,7 +15,10 @@ public final class GatheredRequests {
   private final Consumer<ControlMessage.Requests> gateway;
   private List<ClientRequest> gathered = new ArrayList<>();
 
-  /** {@code gateway} gets a message whenever a request finds no other one waiting. */
+  /**
+   * Creates an empty queue. {@code gateway} gets a message whenever a request finds no other one
+   * waiting.
+   */
   public GatheredRequests(Consumer<ControlMessage.Requests> gateway) {
     this.gateway = gateway;
   }
@@ -38,7 +41,7 @@ public final class GatheredRequests {
     return taken;
   }
 
-  /** The gateway has stopped, and takes none of these requests. */
+  /** Refuses all waiting requests, because the gateway has stopped. */
   public void refuseAll() {
     take().forEach(GatheredRequests::refuse);
   }

@@ -47,7 +47,10 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     return name;
   }
 
-  /** Drops all inputs before {@link ControlMessage.Start}: the other roles may not exist yet. */
+  /**
+   * Starts or rebuilds the role, or passes the input to it. Drops all inputs before {@link
+   * ControlMessage.Start}: the other roles may not exist yet.
+   */
   @Override
   public void handle(RoleInput<M> input, Mailbox<M> self) {
     if (current == null) {
@@ -154,7 +157,10 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
       }
     }
 
-    /** Only the acceptor may wait for the disk: the other roles share a thread with the sockets. */
+    /**
+     * Syncs the outbox: on this thread for the acceptor, and in the background for the other roles,
+     * which share a thread with the sockets.
+     */
     private void flush() {
       if (name == RoleName.ACCEPTOR) {
         flushing = false;

@@ -32,13 +32,13 @@ public record Roles(
     }
   }
 
-  /** Safe because the caller has checked the type of the message. */
+  /** Casts an input to the message type of its role. The caller must have checked that type. */
   @SuppressWarnings("unchecked")
   private static <M extends Message> RoleInput<M> typed(RoleInput<?> input) {
     return (RoleInput<M>) input;
   }
 
-  /** Safe because the caller has checked the type of the message. */
+  /** Casts an envelope to the type of its message. The caller must have checked that type. */
   @SuppressWarnings("unchecked")
   public static <M extends Message> Envelope<M> as(Envelope<?> envelope) {
     return (Envelope<M>) envelope;

@@ -59,7 +59,10 @@ public final class Isolation {
      */
     boolean reaches(ReplicaId replica);
 
-    /** Whether its machine has said that its process has ended. */
+    /**
+     * Returns whether the replica's process counts as ended, as when its machine refuses
+     * connections.
+     */
     boolean hasEnded(ReplicaId replica);
   }
 

@@ -76,7 +76,10 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return cluster.number();
   }
 
-  /** The first slot differs between clusters, so its hash becomes the cluster id. */
+  /**
+   * Offers the hash of slot 1 as the cluster id once that slot is applied. The first slot differs
+   * between clusters.
+   */
   public void applied(long slot) {
     if (slot == 1) {
       machine.summary(1).ifPresent(first -> cluster.firstSlotApplied(first.chain()));

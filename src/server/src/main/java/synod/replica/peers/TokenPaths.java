@@ -83,7 +83,7 @@ public final class TokenPaths {
         && Integer.bitCount(path.unanswered() - 1) == 1;
   }
 
-  /** The peer has answered a probe. */
+  /** Records that the peer has answered a probe, and schedules the next one. */
   public void answered(ReplicaId peer, long nowMs) {
     if (isBlocked(peer)) {
       LOG.info("replica {} answers on its artery-port again", peer);

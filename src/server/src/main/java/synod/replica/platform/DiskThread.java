@@ -283,7 +283,10 @@ public final class DiskThread implements Disk {
     return Optional.of(directory.backups());
   }
 
-  /** Does not interrupt the running task: an interrupt would close the files of the log. */
+  /**
+   * Shuts down the thread and closes the data directory. Does not interrupt the running task: an
+   * interrupt would close the files of the log.
+   */
   @Override
   public void close() {
     thread.shutdown();

@@ -53,7 +53,10 @@ public interface Links {
   /** See {@link synod.gateway.MemberView#askAt}. */
   default void askAt(Map<ReplicaId, Epoch.Address> addresses) {}
 
-  /** Whether the machine of the peer has said that its process has ended. */
+  /**
+   * Returns whether the peer's process seems to have ended: its connection was closed, the next one
+   * was refused, and it has not been heard since.
+   */
   default boolean hasEnded(ReplicaId peer) {
     return false;
   }

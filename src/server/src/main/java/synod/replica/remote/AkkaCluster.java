@@ -67,12 +67,15 @@ public final class AkkaCluster {
     return "akka://" + settings.cluster() + "@" + host(member) + ":" + member.arteryPort();
   }
 
-  /** In the form of a URI, since Akka compares addresses as text. */
+  /** Returns the member's host as a URI spells it, since Akka compares addresses as text. */
   private static String host(Settings.Member member) {
     return HostAddress.inUri(member.host());
   }
 
-  /** All replicas are seeds, in one order, so a replica that starts alone waits for the first. */
+  /**
+   * Joins Akka Cluster. All replicas are seeds, in one order, so a replica that starts alone waits
+   * for the first.
+   */
   public static void join(ActorSystem<?> system, Settings settings) {
     List<Address> seeds =
         settings.replicas().stream()

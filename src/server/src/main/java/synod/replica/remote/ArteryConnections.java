@@ -25,7 +25,10 @@ import java.util.function.IntSupplier;
 public final class ArteryConnections {
   public static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
-  /** One for control messages and one for the others, in each direction. */
+  /**
+   * The connections that a peer needs: one for control messages and one for the others, in each
+   * direction.
+   */
   private static final int PER_PEER = 4;
 
   private static final Object COUNT = "count";
@@ -35,7 +38,8 @@ public final class ArteryConnections {
   private int counted;
 
   /**
-   * Connections that return after a close belong to someone, such as a replica that waits to join.
+   * The number of connections that came back after all were closed. They are tolerated because they
+   * are in use, such as by a replica that waits to join.
    */
   private int returned;
 

@@ -20,7 +20,10 @@ import synod.transport.Tls;
  */
 public record ArteryTls(Tls tls, Supplier<Settings> settings) implements SSLEngineProvider {
 
-  /** For the ActorSystem of a replica. Akka ignores it if there is no TLS. */
+  /**
+   * Returns the setup that gives a replica's ActorSystem its TLS engines. Akka ignores it if there
+   * is no TLS.
+   */
   public static Setup setup(Supplier<Settings> settings, Optional<Tls> tls) {
     return SSLEngineProviderSetup.create(system -> new ArteryTls(tls.orElseThrow(), settings));
   }
@@ -30,7 +33,10 @@ public record ArteryTls(Tls tls, Supplier<Settings> settings) implements SSLEngi
     return tls.fromReplica();
   }
 
-  /** Akka writes an IPv6 address in brackets. */
+  /**
+   * Creates the engine for an outgoing connection. It strips the brackets that Akka puts around an
+   * IPv6 address.
+   */
   @Override
   public SSLEngine createClientSSLEngine(String host, int port) {
     return tls.toReplica(host.replaceAll("^\\[(.*)]$", "$1"), port);
@@ -41,7 +47,10 @@ public record ArteryTls(Tls tls, Supplier<Settings> settings) implements SSLEngi
     return verify(session);
   }
 
-  /** Akka 2.8.5 asks this about incoming connections, whatever the name says. */
+  /**
+   * Verifies the peer of a TLS session. Despite the name, Akka 2.8.5 calls this for incoming
+   * connections.
+   */
   @Override
   public Option<Throwable> verifyServerSession(String host, SSLSession session) {
     return verify(session);

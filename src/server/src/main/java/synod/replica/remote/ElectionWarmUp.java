@@ -40,7 +40,10 @@ public final class ElectionWarmUp {
         new Message.Learned(1, List.of(noOp), 1));
   }
 
-  /** Returns the decoded messages. It takes too long for the event loop. */
+  /**
+   * Encodes and decodes each message, and returns the copies. It takes too long to run on the event
+   * loop.
+   */
   public static List<Message> run(ActorSystem<?> system, WireCodec links) {
     Serialization akka = SerializationExtension.get(system);
     return messages().stream()

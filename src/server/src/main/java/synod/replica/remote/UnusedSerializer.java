@@ -17,7 +17,7 @@ public final class UnusedSerializer extends JSerializer {
     this.name = name;
   }
 
-  /** Akka demands a different one for each serializer. None of them is ever sent. */
+  /** Returns the serializer's id, which Akka requires to be unique. It is never sent. */
   @Override
   public int identifier() {
     return name.hashCode();

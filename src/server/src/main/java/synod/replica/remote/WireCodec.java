@@ -46,7 +46,9 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   private static final int PONG = 10;
   private static final int CHECKED_PING = 11;
 
-  /** Earlier versions know only the form without a time. */
+  /**
+   * The first byte of a read index with a time. Earlier versions know only the form without a time.
+   */
   private static final int TIMED_READ_INDEX = 12;
 
   private static final int BALLOT = Long.BYTES + Integer.BYTES;
@@ -106,7 +108,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
 
   // ---------------------------------------------------------------- the compact form
 
-  /** Empty if the message has no compact form. */
+  /** Encodes the message in its compact form. Returns empty if it has none. */
   private static Optional<byte[]> encodeCompact(Message message) {
     if (message instanceof Message.Accept accept) {
       Bytes commands = accept.batch().commands();
@@ -240,7 +242,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
     return new Ballot(from.getLong(), new ReplicaId(from.getInt()));
   }
 
-  /** Checks the length before it allocates memory. */
+  /** Reads a length and that many bytes. Checks the length before it allocates memory. */
   private static Bytes bytes(ByteBuffer from) {
     int size = from.getInt();
     if (size != from.remaining()) {

@@ -86,7 +86,7 @@ public final class DiskGuard {
     return free == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(free);
   }
 
-  /** With less free space, commands that add data are refused. */
+  /** Returns the free space, in bytes, below which commands that add data are refused. */
   public long reserve() {
     return neededSpace(lastReclaimable);
   }

@@ -165,8 +165,9 @@ public final class AgreedLimit {
   }
 
   /**
-   * Whether an excess over the limit endangers a large heap. There the limit may be so close to the
-   * heap's size that the usual excess of a third would not fit.
+   * Returns whether the heap is large, and a state that is {@code beyond} bytes over the memory
+   * limit takes more than half of the heap above that limit. In a large heap, the usual excess of a
+   * third of the limit may not fit.
    */
   private boolean endangersLargeHeap(long beyond) {
     long heap = agreed.heap();

@@ -75,7 +75,7 @@ abstract sealed class CachedRecord permits StagedKey {
     return record;
   }
 
-  /** The bytes that the {@link #header} lacks. */
+  /** Returns the length of the draft's value, or 0 if there is no draft. */
   int draftBytes() {
     return draft == null ? 0 : draft.length();
   }
@@ -129,8 +129,11 @@ abstract sealed class CachedRecord permits StagedKey {
   }
 
   /**
-   * Counts the memory of a draft and of the record that it will become. The sign is 1 for a new
-   * draft and -1 for a dropped one.
+   * Adds a draft, and the record that it will become, to the memory budget, or removes them.
+   *
+   * @param header the key's record without its value
+   * @param some the draft; if it is null, nothing is counted
+   * @param sign 1 to add a new draft, -1 to remove a dropped one
    */
   void countMemory(KeyRecord header, @Nullable Draft some, int sign) {
     if (some != null) {

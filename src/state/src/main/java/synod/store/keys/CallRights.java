@@ -222,8 +222,12 @@ final class CallRights {
   }
 
   /**
-   * Looks up the user. A read is not in the log, so it uses the newest level's check at every
-   * level.
+   * Returns the command's user, or the default user if it names none. Throws if the user is deleted
+   * or disabled, or if the default user would need a password.
+   *
+   * <p>At log levels without {@code Rules.checksUsers}, a slot accepts a named user that is
+   * disabled, so that old logs replay unchanged. A read is never replayed, so it always refuses
+   * that user.
    */
   private User findUser() {
     if (limits.user().size() == 0) {

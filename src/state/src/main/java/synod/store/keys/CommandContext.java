@@ -48,7 +48,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
   private int elementIds;
   private long version;
 
-  /** The collector is created on first use, since most reads have no events. */
+  /** Collects the slot's events. It is created on first use, since most reads have none. */
   private @Nullable EventCollector events;
 
   private @Nullable OutputMemory memory;
@@ -203,7 +203,7 @@ public abstract sealed class CommandContext implements ScriptHost permits Keyspa
 
   // ---------------------------------------------------------------- calls
 
-  /** The next changes get this version. */
+  /** Sets the version that keys get when they are changed from now on. */
   void useVersion(long next) {
     version = next;
   }

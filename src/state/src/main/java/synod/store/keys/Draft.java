@@ -102,7 +102,12 @@ final class Draft {
     return Bytes.of(buffer.read(0, length));
   }
 
-  /** Overwrites a part of the value. An undo of the first write drops the whole draft. */
+  /**
+   * Overwrites the value with {@code part}, starting at {@code offset}.
+   *
+   * @param isFirst whether this is the draft's first write. Undoing that write drops the whole
+   *     draft, so the old bytes need not be saved
+   */
   void write(int offset, byte[] part, Undo undo, boolean isFirst) {
     if (stored != null) {
       stored.willWrite(offset, part.length);

@@ -364,7 +364,7 @@ public final class Keyspace extends CommandContext {
     return (int) Long.remainderUnsigned(random, bound);
   }
 
-  /** A read draws its next random numbers from this seed. */
+  /** Sets the seed from which a read draws its next random numbers. */
   void useSeed(long seed) {
     random = seed;
   }

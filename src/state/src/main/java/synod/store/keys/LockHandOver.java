@@ -49,8 +49,8 @@ final class LockHandOver {
   }
 
   /**
-   * The waiters of dead clients must not take memory while their lock stays held. Returns whether
-   * the removal has stopped at its quota.
+   * Removes expired waiters, so that dead clients take no memory while a lock stays held. Returns
+   * whether it has stopped at its work quota, so that some may remain.
    */
   boolean removeExpiredWaiters() {
     long maxWork = keys.work() + MAX_STEPS;

@@ -68,8 +68,8 @@ public final class ParsedUsers {
   }
 
   /**
-   * A user whose rules this version does not understand counts as disabled, as it does at the
-   * server.
+   * Parses a user's stored rules. Returns empty if the user is disabled. A user whose rules this
+   * version does not understand counts as disabled, as it does at the server.
    */
   private static Optional<User> parse(Bytes name, Bytes rules) {
     try {

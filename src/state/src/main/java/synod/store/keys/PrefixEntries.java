@@ -47,6 +47,7 @@ public record PrefixEntries(Bytes prefix, Usage shownBy) implements Query {
   }
 
   /**
+   * Builds the reply with the name, version and value of each readable string with the prefix.
    * Scans the records directly, since {@link Keyspace#scan} would also walk over the expired keys
    * that follow the prefix.
    */

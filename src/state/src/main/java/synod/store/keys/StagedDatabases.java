@@ -151,7 +151,7 @@ final class StagedDatabases implements Databases {
     return content.elements;
   }
 
-  /** Null until a command has asked for {@link #elements}. */
+  /** Returns the element tables, or null if no command has asked for {@link #elements} yet. */
   @Nullable ElementTables usedElements() {
     return content.elements;
   }

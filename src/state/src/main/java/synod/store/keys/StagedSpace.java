@@ -110,13 +110,19 @@ final class StagedSpace {
     return isCleared || keys.get(name) != null;
   }
 
-  /** The {@linkplain StagedKey#header header} of a key that the slot has, or the stored record. */
+  /**
+   * Returns the key's staged {@linkplain StagedKey#header header} if the slot has one. Otherwise
+   * returns {@code stored}, the record that the caller has found in the tables.
+   */
   KeyRecord newest(Bytes name, KeyRecord stored) {
     StagedKey staged = keys.get(name);
     return staged == null || !staged.header().isPresent() ? stored : staged.header();
   }
 
-  /** The bytes that the record of a key lacks in a scan of the {@link #order}. */
+  /**
+   * Returns the length of the key's draft, or 0 without one. A scan of the {@link #order} sees only
+   * the header of a key with a draft.
+   */
   int draftBytes(Bytes name) {
     StagedKey staged = keys.get(name);
     return staged == null ? 0 : staged.draftBytes();
@@ -142,7 +148,8 @@ final class StagedSpace {
   long versionOf(Bytes name) {
     boolean isKept = !slot.rules().boundsSlots() || isStaged(name);
     StagedKey key = isKept ? key(name) : stored(name);
-    // Such a hash has changed, but gets its next version only when a slot removes the fields.
+    // A hash with expired fields counts as changed, although its stored version rises only when a
+    // slot removes the fields.
     return key.exists() && key.hasExpiredFields() ? slot.nextVersion() : key.version();
   }
 
@@ -177,7 +184,8 @@ final class StagedSpace {
     }
 
     /**
-     * Only unchanged small records are unloaded. Each further call would copy a large one again.
+     * Returns whether to unload the key as soon as the current call ends: only if it is unchanged
+     * and small. A large record stays staged, or each later call on the key would copy it again.
      */
     @Override
     protected boolean isDue() {

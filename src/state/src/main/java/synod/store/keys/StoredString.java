@@ -16,7 +16,7 @@ final class StoredString implements StringParts {
 
   /** The record of one key. */
   interface Source {
-    /** Empty if there is no record. */
+    /** Reads a range of the record's bytes. Returns empty if there is no record. */
     Optional<Part> read(int from, int to);
   }
 

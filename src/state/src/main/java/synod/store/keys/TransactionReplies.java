@@ -93,7 +93,8 @@ final class TransactionReplies extends Reply.LazyItems {
       if (denial.isPresent()) {
         return denial.get();
       }
-      keys.rights().check(command.usage(), arguments); // the only check below level 8
+      // Check the user's rights here too: below log level 8, refusalOfQueued refuses nothing.
+      keys.rights().check(command.usage(), arguments);
     } catch (CommandError mistake) {
       return mistake.reply(keys.dialect());
     }

@@ -54,7 +54,8 @@ final class Transactions {
       maxWork += NestedCalls.workOf(call, keys.prices()) + (long) allowed * call.size();
       Reply reply =
           keys.rights().refusalOfQueued(call, keys.rules()).orElseGet(() -> keys.call(call, false));
-      // As in Redis. Otherwise a move of a job could remove it without having added it.
+      // Refuse the whole transaction if the store is full, as Redis does. Otherwise a move of a job
+      // could remove it without having added it.
       if (keys.rules().abortsWithoutRoom() && isOutOfSpace(reply, keys)) {
         throw RefusalCode.NO_ROOM.error();
       }

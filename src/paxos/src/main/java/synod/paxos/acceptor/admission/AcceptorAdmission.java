@@ -115,7 +115,8 @@ final class AcceptorAdmission {
   }
 
   /**
-   * A replica that votes goes on asking until all others have met its incarnation, or one objects.
+   * Sends a hello to each peer whose opinion on this disk is still needed. A replica that votes
+   * goes on asking until all others have met its incarnation, or one objects.
    */
   private void ask(Kind kind, Outbox out) {
     if (kind == Kind.QUARANTINED) {

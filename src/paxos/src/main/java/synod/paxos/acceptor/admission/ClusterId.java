@@ -38,7 +38,10 @@ import synod.paxos.ReplicaId;
  * is applied between a decision and its effect. Any thread may call the other methods.
  */
 public final class ClusterId {
-  /** Replicas ping each other all the time. One that was silent for this long is down. */
+  /**
+   * The silence after which a replica counts as down. Running replicas ping each other all the
+   * time.
+   */
   private static final long EXPIRY_MS = 3_000;
 
   /** A message without effect, which is sent only for the cluster id in its envelope. */
@@ -81,7 +84,7 @@ public final class ClusterId {
    */
   public record ForeignReplica(ReplicaId replica, long cluster, int epoch, long since, long last) {}
 
-  /** {@code number} is the stored cluster id, or 0 if it is not known yet. */
+  /** Starts from {@code number}, the stored cluster id, which is 0 if it is not known yet. */
   public ClusterId(long number, Host host) {
     this.number = number;
     this.host = host;

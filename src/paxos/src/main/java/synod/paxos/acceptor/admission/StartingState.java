@@ -65,7 +65,10 @@ public final class StartingState {
     void stop(Divergence found);
   }
 
-  /** Must be called after the host has loaded its state, and before it applies any slot. */
+  /**
+   * Records the host's applied slot as the starting slot. Must be called after the host has loaded
+   * its state, and before it applies any slot.
+   */
   public StartingState(Incarnation process, Host host) {
     this.host = host;
     this.slot = host.applied();

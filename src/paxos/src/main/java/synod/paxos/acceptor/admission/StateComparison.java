@@ -66,7 +66,10 @@ public final class StateComparison {
 
   private record Compared(Verdict verdict, long at) {}
 
-  /** {@code divergence} is the one that an earlier process has stored on this disk, if any. */
+  /**
+   * Creates the comparison for this replica. {@code divergence} is the one that an earlier process
+   * has stored on this disk, if any.
+   */
   public StateComparison(ReplicaId self, Optional<Divergence> divergence, Host host) {
     this.self = self;
     this.divergence = divergence;
@@ -99,8 +102,8 @@ public final class StateComparison {
   }
 
   /**
-   * Admission messages pass even at a diverged replica, because peers may need its opinion on their
-   * disks before they can vote.
+   * Returns whether this is an admission message. These pass even at a diverged replica, because
+   * peers may need its opinion on their disks before they can vote.
    */
   private static boolean isAboutDisks(Message message) {
     return message instanceof Message.Hello || message instanceof Message.Met;
@@ -160,7 +163,7 @@ public final class StateComparison {
     }
   }
 
-  /** This replica is diverged from now on, unless it is already. */
+  /** Marks this replica as diverged and tells the host, unless it is diverged already. */
   public synchronized void stop(Divergence found) {
     if (divergence.isEmpty()) {
       divergence = Optional.of(found);

@@ -80,8 +80,8 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   /**
-   * While it hears no leader, the learner also asks these replicas, which are not members of its
-   * epoch. That epoch may be long over, and all its members gone.
+   * Sets the replicas outside its epoch that the learner also asks while it hears no leader. That
+   * epoch may be long over, and all its members gone.
    */
   public void addContacts(List<ReplicaId> replicas) {
     contacts = replicas.isEmpty() ? Optional.empty() : Optional.of(new PeerRotation(replicas));
@@ -149,7 +149,8 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   }
 
   /**
-   * After a restart of the role, the local disk may hold the batch that the leader has announced.
+   * Reads the next slot's acceptance from the journal, and sends it to this learner. After a
+   * restart of the role, the local disk may hold the batch that the leader has announced.
    */
   private void recallFromDisk(Outbox out) {
     long slot = machine.applied() + 1;
@@ -286,7 +287,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
       this.replicas = replicas;
     }
 
-    /** Returns {@code self} only if there is no other replica. */
+    /** Returns the next peer to ask, or {@code self} if there is no other replica. */
     ReplicaId next(ReplicaId self) {
       next = (next + 1) % replicas.size();
       if (replicas.get(next).equals(self)) {

@@ -185,7 +185,10 @@ final class SnapshotTransfer {
     }
   }
 
-  /** The next replica is asked at once. The transfer ends if no replica has the snapshot. */
+  /**
+   * Records that the peer does not have the snapshot. The next replica is asked at once. The
+   * transfer ends if no replica has the snapshot.
+   */
   private void lacks(ReplicaId peer, Outbox out) {
     source = source.filter(sender -> !sender.equals(peer));
     if (lacking.add(peer)) {
@@ -196,7 +199,7 @@ final class SnapshotTransfer {
     }
   }
 
-  /** Returns whether the state has been replaced. */
+  /** Advances the incoming transfer, if any. Returns whether the state has been replaced. */
   boolean tick(long time, Outbox out) {
     now = time;
     Optional<Snapshot> incoming = snapshots().incoming();
@@ -275,8 +278,9 @@ final class SnapshotTransfer {
   }
 
   /**
-   * A second snapshot is refused while one is being received, however slowly. Each replica offers
-   * its own, and the pieces of one are of no use for another.
+   * Returns whether to accept an offer: if no transfer is in progress, or if that of this snapshot
+   * has stalled. A second snapshot is refused while one is being received, however slowly. Each
+   * replica offers its own, and the pieces of one are of no use for another.
    */
   private boolean isWanted(Snapshot snapshot) {
     boolean stuck = isIncoming(snapshot) && unanswered > 0;
