@@ -109,6 +109,10 @@ final class Requests {
     return switch (words[0]) {
       case "none" -> Optional.empty();
       case "initial" -> Optional.of(ScriptGrant.initial(Long.parseLong(words[1])));
+      case "seeded" ->
+          Optional.of(
+              ScriptGrant.INITIAL.with(
+                  new ScriptGrant.Terms(Long.parseLong(words[1]), Long.parseLong(words[2]))));
       case "answer" ->
           Optional.of(ScriptGrant.answered(new Answer.Replied(new Reply.Bulk(argument(words[1])))));
       default -> Optional.of(ScriptGrant.of(Long.parseLong(words[0]), Long.parseLong(words[1])));
