@@ -96,6 +96,10 @@ public final class HeldLock implements AutoCloseable {
     return delivery.compareAndExchange(Delivery.PENDING, Delivery.RECEIVED) != Delivery.WITHDRAWN;
   }
 
+  boolean isReceived() {
+    return delivery.get() == Delivery.RECEIVED;
+  }
+
   /** Releases the lock unless the application has received it. Returns whether it did. */
   boolean withdraw() {
     boolean isWithdrawn = delivery.compareAndSet(Delivery.PENDING, Delivery.WITHDRAWN);

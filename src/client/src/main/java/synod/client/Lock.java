@@ -17,6 +17,8 @@ import synod.client.core.LockTerms;
  * unless the application has received it. The application has received a lock once it has read it
  * from this future, got it in a continuation of this future, or called a method of the {@link
  * HeldLock}. The winner of an {@code anyOf} among waiting requests of one client is received too.
+ * The client cannot see what other combined futures pass on, so behind those it releases the lock a
+ * second after the cancellation, unless it is used by then.
  *
  * <p>If a {@code get} on the future is interrupted or times out, the request stays active. The
  * client then releases the lock unless the application receives it within one time to live.

@@ -23,6 +23,11 @@ import synod.client.host.ClientFuture;
  * says what counts as receiving.
  */
 final class LockFuture<T> extends ClientFuture<T> {
+  /**
+   * After a cancellation, the application has so long to use a lock that it may have got unseen.
+   */
+  private static final long TIME_TO_USE = TimeUnit.SECONDS.toNanos(1);
+
   private final Context context;
   private final BiFunction<Locks, Claim.Listener, Claim> newClaim;
   private final Function<HeldLock, T> withLock;
@@ -46,8 +51,11 @@ final class LockFuture<T> extends ClientFuture<T> {
   /** A future of the JDK may have passed the lock on, so only {@link #cancel} takes it back. */
   private boolean isCombined;
 
-  /** That future is being completed, and its continuations may be using the lock. */
-  private boolean isPassingOn;
+  /** Whether such a future was waiting for this one when its request ended. */
+  private Optional<Boolean> endedWithCombiner = Optional.empty();
+
+  /** During the completion: the other requests for which such futures were waiting before it. */
+  private volatile List<LockFuture<?>> rivals = List.of();
 
   private final List<CompletableFuture<?>> stages = new ArrayList<>();
   private int waitingThreads;
@@ -123,6 +131,9 @@ final class LockFuture<T> extends ClientFuture<T> {
   }
 
   private void endWait() {
+    synchronized (guard) {
+      endedWithCombiner = Optional.of(hasCombiner());
+    }
     context.pendingLocks.remove(this);
     end.complete(true);
   }
@@ -155,37 +166,38 @@ final class LockFuture<T> extends ClientFuture<T> {
   private void handOver(HeldLock lock) {
     endWait();
     boolean combined = hasCombiner();
-    List<LockFuture<?>> others =
-        combined
-            ? context.pendingLocks.stream().filter(LockFuture::hasCombiner).toList()
-            : List.of();
+    if (combined) {
+      rivals = context.pendingLocks.stream().filter(LockFuture::hasCombiner).toList();
+    }
     synchronized (guard) {
       if (stages.stream().anyMatch(stage -> !stage.isDone())) {
         lock.markReceived();
       }
       granted = Optional.of(lock);
       isCombined = combined;
-      isPassingOn = combined;
+
       wasLeft |= !stages.isEmpty();
     }
     if (!super.complete(withLock.apply(lock))) {
       lock.close();
-      return;
     }
-    // Unlike allOf, an anyOf that has taken this lock no longer waits for the other requests.
-    if (!others.stream().allMatch(LockFuture::hasCombiner)) {
-      lock.markReceived();
-    }
-    synchronized (guard) {
-      isPassingOn = false;
-    }
+    collectIfWinner();
+    rivals = List.of();
     withdrawLaterIfLeft();
+  }
+
+  /** Unlike an allOf, an anyOf that has taken this lock no longer waits for the other requests. */
+  private void collectIfWinner() {
+    if (!rivals.stream().allMatch(LockFuture::hasCombiner)) {
+      collect();
+    }
   }
 
   /** Whether a future such as that of {@link CompletableFuture#allOf} waits for this one. */
   private boolean hasCombiner() {
     synchronized (guard) {
-      return getNumberOfDependents() > waitingThreads + stages.size();
+      return endedWithCombiner.orElseGet(
+          () -> getNumberOfDependents() > waitingThreads + stages.size());
     }
   }
 
@@ -239,11 +251,9 @@ final class LockFuture<T> extends ClientFuture<T> {
    * cancelled.
    */
   private boolean withdraw(Optional<T> result) {
+    collectIfWinner();
     synchronized (guard) {
-      if (granted.isEmpty()
-          || isPassingOn
-          || isCompletedExceptionally()
-          || !granted.get().withdraw()) {
+      if (isCompletedExceptionally() || granted.filter(this::takeBack).isEmpty()) {
         return false;
       }
       result.ifPresentOrElse(
@@ -252,6 +262,14 @@ final class LockFuture<T> extends ClientFuture<T> {
     }
 
     return true;
+  }
+
+  private boolean takeBack(HeldLock lock) {
+    if (!isCombined) {
+      return lock.withdraw();
+    }
+    context.host.post(core -> core.after(TIME_TO_USE, lock::withdraw));
+    return !lock.isReceived();
   }
 
   // ---------------------------------------------------------------- receiving

@@ -78,7 +78,7 @@ final class UncollectedLocksTest extends ClientFixture {
 
     assertTrue(free.cancel(false));
     assertTrue(taken.cancel(false));
-    pass(300);
+    pass(1_300);
 
     assertEquals(List.of("l"), keys());
   }
@@ -100,6 +100,37 @@ final class UncollectedLocksTest extends ClientFixture {
     pass(300);
 
     assertInstanceOf(HeldLock.class, result.getClass().getMethod("resultNow").invoke(result));
+    assertHeldLater("l");
+  }
+
+  @Test
+  void aContinuationOfAFailedAllOfCanCancelIt() {
+    CompletableFuture<HeldLock> result = acquire();
+    CompletableFuture.allOf(result, CompletableFuture.failedFuture(new TimeoutException()))
+        .whenComplete((none, failure) -> result.cancel(false));
+
+    assertHeldLater();
+  }
+
+  @Test
+  void aLockFromAnyOfCanStillBeUsedAfterACleanUpHasCancelledIt() {
+    CompletableFuture<HeldLock> result = acquire();
+    var first = CompletableFuture.anyOf(result, new CompletableFuture<>());
+    pass(300);
+
+    result.cancel(false);
+
+    assertTrue(((HeldLock) first.join()).isHeld());
+    assertHeldLater("l");
+  }
+
+  @Test
+  void theWinnerOfAnyOfStaysUnusedIfAContinuationCancelsAll() {
+    CompletableFuture<HeldLock> winner = acquire();
+    CompletableFuture<HeldLock> loser = acquire();
+    CompletableFuture.anyOf(winner, loser)
+        .thenRun(() -> List.of(loser, winner).forEach(each -> each.cancel(false)));
+
     assertHeldLater("l");
   }
 }
