@@ -44,15 +44,19 @@ final class HeavyRequestsTest extends ClientFixture {
   void besideALongScript() throws Exception {
     HeldLock held = await(client.lock(LOCK, SHORT_TERM).acquire());
     try (Jedis operator = jedis()) {
-      long first = operator.clientId();
+      long before = connections(operator);
       var script = client.call("EVAL", "while true do end", 0);
       awaitUntil("ten seconds have passed", () -> wasRenewedForTenSeconds(held));
 
       assertFalse(script.isDone());
-      try (Jedis later = jedis()) {
-        assertTrue(later.clientId() - first <= 4, "the client reconnects to renew");
-      }
+      long added = connections(operator) - before;
+      assertTrue(added <= 3, added + " new connections");
       operator.scriptKill();
     }
+  }
+
+  private static long connections(Jedis jedis) {
+    return Long.parseLong(
+        jedis.info("stats").replaceAll("(?s).*total_connections_received:(\\d+).*", "$1"));
   }
 }
