@@ -82,6 +82,7 @@ final class LeaksTest extends SimulatedFixture {
           "synod.server.call.ServerStats.errors",
           "synod.server.monitoring.LockHolders.holders",
           "synod.server.monitoring.LockHolders.waiters",
+          "synod.store.scripts.TemporaryScripts.hashes",
           "synod.store.tables.StateSummary$History.ring",
           "table SCRIPTS",
           "table WATCHED");
