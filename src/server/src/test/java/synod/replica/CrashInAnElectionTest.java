@@ -135,10 +135,7 @@ class CrashInAnElectionTest {
 
   @Test
   void aNewTokenStartsWhenTheReplicaThatHoldsItEnds() {
-    TokenLoss loss = new TokenLoss(true, id -> {});
-    faults.lose(loss);
-
-    cluster.split(List.of(old), others);
+    TokenLoss loss = cutOffTheLeaderAndLoseAToken(id -> {});
     int holder = TestCluster.await(loss.holder);
     cluster.kill(holder);
 
@@ -150,10 +147,8 @@ class CrashInAnElectionTest {
 
   @Test
   void aNewTokenStartsWhenTheElectorThatHoldsItCrashes() {
-    TokenLoss loss = new TokenLoss(true, id -> cluster.replica(id).crash(RoleName.ELECTOR));
-    faults.lose(loss);
-
-    cluster.split(List.of(old), others);
+    TokenLoss loss =
+        cutOffTheLeaderAndLoseAToken(id -> cluster.replica(id).crash(RoleName.ELECTOR));
 
     cluster.put(cluster.awaitLeader(others), "after the elector", "crashed");
     assertNotEquals(loss.token, TestCluster.await(loss.announced));
@@ -171,6 +166,25 @@ class CrashInAnElectionTest {
           return holdsWithin(Duration.ofSeconds(5), loss.announced::isDone)
               && loss.announced.join().equals(loss.token);
         });
+  }
+
+  /**
+   * On a busy machine, another replica can take over just before the cut. The others then have a
+   * leader and need no token, so the cut is repeated.
+   */
+  private TokenLoss cutOffTheLeaderAndLoseAToken(IntConsumer then) {
+    for (int attempt = 0; attempt < 3; attempt++) {
+      TokenLoss loss = new TokenLoss(true, then);
+      faults.lose(loss);
+      cluster.split(List.of(old), others);
+      if (holdsWithin(Duration.ofSeconds(10), loss.holder::isDone)) {
+        return loss;
+      }
+      cluster.awaitLeader(others);
+      heal();
+      lead();
+    }
+    throw new AssertionError("no token starts although the leader is cut off");
   }
 
   private record Id(long round, ReplicaId initiator) {}
