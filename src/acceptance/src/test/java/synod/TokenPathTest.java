@@ -22,6 +22,7 @@ import synod.tools.certificates.Authority;
 
 /** The ring's token has a port of its own, which can fail while the links work. */
 @Tag("full")
+@Tag("protocol")
 class TokenPathTest {
   private static final String HOST = "127.0.0.1";
   private static final String NEW_HOST = "localhost";

@@ -23,8 +23,14 @@ class EncryptedProcessesIT extends ChangingLeaders {
     return List.of(1, 3, 2, 1, 2, 2);
   }
 
+  @Test
+  void everyAcknowledgedPutOutlivesALeaderAndThenAllThree() {
+    killLeadersAndThenAll(1);
+  }
+
   /** Without TLS, FiveProcessesIT kills two in each build, and SoakIT any replica. */
   @Test
+  @Tag("protocol")
   void everyAcknowledgedPutOutlivesTenLeadersAndThenAllThree() {
     killLeadersAndThenAll(10);
   }

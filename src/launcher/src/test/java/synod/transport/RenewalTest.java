@@ -28,6 +28,7 @@ import synod.tools.certificates.Authority;
 /** A running replica finds new files in the place of its certificate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
+@Tag("tools")
 class RenewalTest {
   private static final String HOST = "127.0.0.1";
 

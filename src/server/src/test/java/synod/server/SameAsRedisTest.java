@@ -21,6 +21,7 @@ import synod.fixtures.RedisServer;
 
 /** The server and a real Redis 7 give the same replies to the same requests. */
 @Tag("full")
+@Tag("limits")
 final class SameAsRedisTest extends ServerFixture {
   private static final long SEQUENCES = 200;
   private static final int LENGTH = 100;

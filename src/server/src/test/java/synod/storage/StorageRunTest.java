@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs many seeds of {@link StorageRun}. {@code -Dstorage.seed=N} runs one. */
 @Tag("slow")
+@Tag("disks")
 class StorageRunTest {
   private static final long SEEDS = 150;
 

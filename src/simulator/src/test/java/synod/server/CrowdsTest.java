@@ -38,6 +38,7 @@ final class CrowdsTest extends SimulatedFixture {
   @ParameterizedTest
   @CsvSource({"1000, 65536", "300, 655360"})
   @Tag("slow")
+  @Tag("limits")
   void eachSubscriberGetsALargeMessageBetweenItsOthers(int clients, int bytes) {
     connect(clients);
     for (int i = 0; i < clients; i++) {
@@ -154,6 +155,7 @@ final class CrowdsTest extends SimulatedFixture {
   /** Together they send twice the memory, and a refusal would come at once. */
   @Test
   @Tag("slow")
+  @Tag("limits")
   void largeWritesWaitUntilTheyCanBeRead() {
     connect(64);
     tap.hold();
@@ -168,6 +170,7 @@ final class CrowdsTest extends SimulatedFixture {
 
   @Test
   @Tag("slow")
+  @Tag("limits")
   void anArgumentThatIsOnlyAnnouncedTakesNoMemory() {
     connect(40);
     for (TestClient client : crowd) {
@@ -189,6 +192,7 @@ final class CrowdsTest extends SimulatedFixture {
 
   @Test
   @Tag("slow")
+  @Tag("limits")
   void threeThousandClientsLogInAtOnceAlthoughANeighbourHasFailed() {
     restartWithUser();
     connect(3000);
@@ -204,6 +208,7 @@ final class CrowdsTest extends SimulatedFixture {
   /** A check for each of them would take longer than the client waits. */
   @Test
   @Tag("slow")
+  @Tag("limits")
   void aCrowdWithAnOldPasswordHoldsUpNobody() {
     restartWithUser();
     connect(1000);

@@ -35,6 +35,7 @@ import synod.tools.transfer.TransferFixture;
 
 /** {@code import} of the files that real servers write. */
 @Tag("full")
+@Tag("tools")
 final class MovingFilesTest extends MovingFixture {
   private TransferFixture last;
 

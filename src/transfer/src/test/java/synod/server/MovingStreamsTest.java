@@ -21,6 +21,7 @@ import synod.server.call.ServerSettings;
 
 /** Streams move between a real Redis 7 and the store, with their groups and pending entries. */
 @Tag("full")
+@Tag("tools")
 final class MovingStreamsTest extends MovingFixture {
   private static final long HOUR = 3_600_000;
 

@@ -30,6 +30,7 @@ import synod.process.Processes;
 
 /** Replicas inside an application, which here is this test. */
 @Tag("full")
+@Tag("libraries")
 final class EmbeddedIT {
   private static final int TIMEOUT_MS = 60_000;
 

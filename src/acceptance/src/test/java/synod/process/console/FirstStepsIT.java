@@ -27,6 +27,7 @@ import synod.process.ClassArchive;
 
 /** Types the commands of the README in their order, in two terminals and a built checkout. */
 @Tag("full")
+@Tag("tools")
 class FirstStepsIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final List<String> LINKS =

@@ -29,6 +29,7 @@ import synod.tools.offline.directories.BackupRestore;
 
 /** A store that is lost as a whole comes back from the backup that was made while it served. */
 @Tag("full")
+@Tag("disks")
 class BackupIT {
   private static final int CANNOT_RESTORE = 3;
   private static final int ENOUGH = 200;

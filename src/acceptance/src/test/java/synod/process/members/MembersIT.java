@@ -17,6 +17,7 @@ import synod.process.Writers;
 
 /** Processes whose members change while clients write. */
 @Tag("full")
+@Tag("protocol")
 class MembersIT {
   private static final int ENOUGH = 50;
 

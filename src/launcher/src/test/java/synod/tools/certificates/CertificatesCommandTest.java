@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
+@Tag("tools")
 final class CertificatesCommandTest {
   @TempDir Path directory;
 

@@ -59,6 +59,7 @@ class LearnPagesTest {
 
   @Test
   @Tag("slow")
+  @Tag("tools")
   void showWhatTheirCommandsPrint(@TempDir Path drawn) throws IOException {
     String pages = pages();
     String printed =

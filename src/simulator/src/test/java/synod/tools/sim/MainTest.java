@@ -68,6 +68,7 @@ class MainTest {
 
   @Test
   @Tag("slow")
+  @Tag("protocol")
   void showsTheRunOfASeed() {
     assertEquals(0, simulate("--seed", "3", "--ladder"), this::errorOutput);
 
@@ -121,6 +122,7 @@ class MainTest {
 
   @Test
   @Tag("slow")
+  @Tag("protocol")
   void compareWritesATableAndThreePictures(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("a.svg");
 
@@ -178,6 +180,7 @@ class MainTest {
 
   @Test
   @Tag("slow")
+  @Tag("protocol")
   void exitsWithOneIfAPictureCannotBeWritten(@TempDir Path directory) throws IOException {
     Files.createDirectory(directory.resolve("a-2pc.svg"));
 

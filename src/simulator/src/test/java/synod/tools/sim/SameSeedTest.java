@@ -24,6 +24,7 @@ import synod.tools.sim.world.Observer;
 
 /** I17: the same seed gives the same run. */
 @Tag("slow")
+@Tag("protocol")
 class SameSeedTest {
   /** Its world has habits. */
   private static final String SEED = "283";

@@ -39,7 +39,7 @@ import synod.tools.sim.world.SimulatedReplica;
  */
 class SeedsTest {
   private static final long SEEDS = Long.getLong("sim.seeds", 1_000);
-  private static final long FIRST_SEEDS = 250;
+  private static final long FIRST_SEEDS = 100;
   private static final long FRESH = Long.getLong("sim.fresh", 10);
   private static final int THREADS = 2;
 

@@ -28,6 +28,7 @@ class TwoPhaseTest {
 
   @Test
   @Tag("slow")
+  @Tag("protocol")
   void aTransactionHasOneOutcomeOnAllParticipantsInAThousandSeeds() {
     long committed = 0;
     for (long seed = 1; seed <= 1_000; seed++) {
@@ -116,6 +117,7 @@ class TwoPhaseTest {
   /** Of the run that docs/internals/learn.md shows. */
   @Test
   @Tag("slow")
+  @Tag("protocol")
   void theDiagramsShowTheBlockedParticipantsAndTheAdoptedSlot() {
     Comparison runs =
         Comparison.of(new Comparison.Scenario(1, 2_000_000, Optional.of(3_000_000L), 7_000_000));

@@ -43,6 +43,7 @@ final class BenchCommandTest extends ConsoleFixture {
   }
 
   @Tag("full")
+  @Tag("tools")
   @Test
   void printsTheMachineAndTheStore() throws IOException {
     try (FakeReplica replica = new FakeReplica(BenchCommandTest::answer)) {
