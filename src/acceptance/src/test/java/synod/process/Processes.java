@@ -39,8 +39,7 @@ import synod.storage.DataDirectory;
 public final class Processes implements ClientPorts, AutoCloseable {
   public static final List<Integer> ALL = List.of(1, 2, 3, 4, 5);
   public static final List<Integer> THREE = List.of(1, 2, 3);
-  private static final List<String> ENVIRONMENT_ABROAD =
-      List.of("env", "LC_ALL=C", "TZ=Asia/Tehran");
+  private static final List<String> ENVIRONMENT_ABROAD = List.of("LC_ALL=C", "TZ=Asia/Tehran");
   private static final List<String> OPTIONS_ABROAD =
       List.of("-Duser.language=fa", "-Duser.country=IR");
   private static final int STARTS = 3;
@@ -271,7 +270,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
     List<String> program = new ArrayList<>(launcher);
     List<String> all = new ArrayList<>(List.of(options));
     if (id == abroad) {
-      program.addAll(ENVIRONMENT_ABROAD);
+      program.addAll(0, ENVIRONMENT_ABROAD);
       all.addAll(OPTIONS_ABROAD);
     }
     if (id == withoutEpoll) {
@@ -305,7 +304,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   /** Starts a replica that is no member yet, and only learns. */
   public void join(int id, Path configuration) {
     List<String> before = launcher;
-    launcher = List.of("env", "SYNOD_JOIN=true");
+    launcher = List.of("SYNOD_JOIN=true");
     start(id, configuration);
     launcher = before;
   }

@@ -49,7 +49,10 @@ public final class ReplicaProcess implements AutoCloseable {
     return start(conf, id, data, command(conf, id, List.of(options), main));
   }
 
-  /** As above; {@code launcher} is a program that becomes the one that its last words name. */
+  /**
+   * As above; {@code launcher} is a program that becomes the one that its last words name. As in a
+   * shell, words such as {@code TZ=UTC} before it set variables.
+   */
   static ReplicaProcess startBy(
       List<String> launcher, Path conf, int id, Path data, String... options) {
     List<String> main = List.of("synod.Main", conf.toString(), Integer.toString(id));
@@ -74,13 +77,18 @@ public final class ReplicaProcess implements AutoCloseable {
 
   private static ReplicaProcess start(Path conf, int id, Path data, List<String> command) {
     Path output = conf.resolveSibling(id + ".out");
+    List<String> variables = command.stream().takeWhile(word -> word.matches("\\w+=.*")).toList();
     ProcessBuilder builder =
-        new ProcessBuilder(command)
+        new ProcessBuilder(command.subList(variables.size(), command.size()))
             .directory(conf.resolveSibling(".").toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().keySet().removeIf(name -> name.startsWith("SYNOD_"));
     builder.environment().put("SYNOD_DATA", data.toString());
+    for (String variable : variables) {
+      String[] sides = variable.split("=", 2);
+      builder.environment().put(sides[0], sides[1]);
+    }
     try {
       return new ReplicaProcess(id, output, builder);
     } catch (IOException e) {
