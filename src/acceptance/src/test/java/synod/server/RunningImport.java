@@ -31,8 +31,8 @@ final class RunningImport implements AutoCloseable {
     PrintStream out =
         new PrintStream(output, true, UTF_8) {
           @Override
-          public void println(String line) {
-            super.println(line);
+          public void print(String line) {
+            super.print(line);
             listener.accept(line);
           }
         };
