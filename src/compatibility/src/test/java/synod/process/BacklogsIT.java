@@ -111,7 +111,10 @@ final class BacklogsIT {
             + "redis.call('zadd', 'bull:jobs:completed', i, 'old' .. i)",
         "");
 
-    Programs.run(directory, "node", program.toString(), "" + port);
+    // On a slow machine, the job's lock expires during a trial, and BullMQ repeats the job.
+    int timeoutSeconds = Math.max(180, entries(0) / 1000);
+    Programs.finish(
+        Programs.launch(directory, "node", program.toString(), "" + port), timeoutSeconds);
 
     assertEquals(1000, jedis.zcard("bull:jobs:completed"));
     assertEquals(999, jedis.keys("bull:jobs:old*").size());

@@ -107,9 +107,13 @@ final class Programs {
 
   /** Ends the input of the program, and returns its output when it has ended with code 0. */
   static String finish(Program program) {
+    return finish(program, TIMEOUT_SECONDS);
+  }
+
+  static String finish(Program program, int timeoutSeconds) {
     try (program) {
       program.process().getOutputStream().close();
-      assertTrue(program.process().waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), program::lastLines);
+      assertTrue(program.process().waitFor(timeoutSeconds, TimeUnit.SECONDS), program::lastLines);
       String said = Files.readString(program.output());
       assertEquals(0, program.process().exitValue(), said);
       return said;
