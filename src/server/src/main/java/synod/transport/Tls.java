@@ -103,10 +103,10 @@ public final class Tls implements AutoCloseable {
    */
   public static Tls forClients(PemFiles files, String host) {
     SSLContext context = files.load();
-    boolean canCheck = refusalByClient(context, host).isEmpty();
+    Check check =
+        next -> refusalByClient(next, host).filter(why -> refusalByClient(context, host).isEmpty());
     warn(files);
-    return new Tls(
-        files, context, next -> canCheck ? refusalByClient(next, host) : Optional.empty());
+    return new Tls(files, context, check);
   }
 
   private static void require(Check check, SSLContext context, PemFiles files) {
