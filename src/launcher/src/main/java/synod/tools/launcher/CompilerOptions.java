@@ -122,27 +122,11 @@ enum CompilerOptions {
 
   /**
    * Prefixes of libraries that stay in the interpreter eight times as long on shared cores. Many of
-   * their methods run a few hundred times during a start, and then never again.
+   * their methods run a few hundred times during a start, and then never again. Keep the list
+   * short: the JVM searches it whenever it considers a method for compiling.
    */
   private static final List<String> COMPILED_LATER =
-      List.of(
-          "akka.cluster.",
-          "akka.io.",
-          "akka.remote.",
-          "akka.serialization.",
-          "akka.stream.",
-          "ch.qos.",
-          "com.fasterxml.",
-          "com.typesafe.",
-          "java.io.",
-          "java.lang.",
-          "java.net.",
-          "java.time.",
-          "jdk.",
-          "scala.",
-          "sun.invoke.",
-          "sun.reflect.",
-          "sun.util.");
+      List.of("com.", "jdk.", "java.lang.", "scala.", "akka.");
 
   private final int calls;
   private final int minCalls;
@@ -196,14 +180,17 @@ enum CompilerOptions {
     if (this == SHARED_CORES) {
       options.addAll(CHEAP);
       notOptimized.addAll(ONLY_INLINED);
-      for (String prefix : COMPILED_LATER) {
-        options.add("-XX:CompileCommand=CompileThresholdScaling," + prefix + "*::*,8.0");
-      }
     }
     // The optimizing compiler gives up at once, and leaves the method to the first compiler.
     // The command "exclude" would leave it to the interpreter.
     for (String prefix : notOptimized) {
       options.add("-XX:CompileCommand=MaxNodeLimit," + prefix + "*::*,1");
+    }
+    // The JVM searches the last commands first.
+    if (this == SHARED_CORES) {
+      for (String prefix : COMPILED_LATER) {
+        options.add("-XX:CompileCommand=CompileThresholdScaling," + prefix + "*::*,8.0");
+      }
     }
     return options;
   }
