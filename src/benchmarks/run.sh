@@ -10,6 +10,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   stores [STORE...]    throughput, latency, CPU and memory of replicated stores
   start [STORE...]     the first put after a start and after kill -9, and the rate of young servers
   failover [STORE...]  the longest time without a put when the leader is killed
+  young                Synod's start with and without TLS, its first 40 s, and a new leader
   tls                  Synod with and without TLS
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
   disk                 bytes written, and waits during snapshots; needs redis-cli
@@ -34,8 +35,8 @@ A PART is valkey or three (the default is both, with nine million keys), one (a 
 40 million) or full (three replicas that may take 4 GiB each).
 
 Options of all benchmarks but counts, hits, jmh and scripts:
-  --seconds N   length of a turn
-  --warm-up N   seconds of load before the first turn (not for start and queues)
+  --seconds N   length of a turn (not for young)
+  --warm-up N   seconds of load before the first turn (not for start, young and queues)
   --rounds N    turns of each store (not for disk and queues)
   --keys N      size of the large data set of redis and disk (900000), and of scale
   --rtt N       round-trip time between zones in ms (10)
@@ -96,7 +97,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn)
+  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -17,6 +17,7 @@ final class Main {
           case "endless" -> new EndlessScripts();
           case "churn" -> new Churn();
           case "sizes" -> new Sizes();
+          case "young" -> new YoungReplicas();
           case "hits" -> new HitRate();
           case "shapes" -> BesideValkey::onOneHost;
           case "zones" -> BesideValkey::inZones;

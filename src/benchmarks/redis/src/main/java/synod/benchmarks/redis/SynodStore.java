@@ -194,7 +194,11 @@ public sealed class SynodStore implements Store, Servers {
 
   @Override
   public int leader() throws Exception {
-    return cluster.await(() -> Integer.parseInt(call(0, "SYNOD", "LEADER"))) - 1;
+    return leaderKnownTo(0);
+  }
+
+  int leaderKnownTo(int server) throws Exception {
+    return cluster.await(() -> Integer.parseInt(call(server, "SYNOD", "LEADER"))) - 1;
   }
 
   @Override
