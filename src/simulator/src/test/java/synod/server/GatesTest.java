@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.RawClient.frame;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -148,22 +149,36 @@ public final class GatesTest extends SimulatedFixture {
   public void theWritesOfClientsThatLeaveDoNotPileUp() {
     startAnew(worldSettings().with(Knob.PENDING_BYTES, 4 * MIB));
 
-    assertTrue(bytesKeptOf(12, MEGABYTE) < 6 * MIB);
+    assertTrue(bytesKeptOf(12, MEGABYTE, TestClient::reset) < 6 * MIB);
   }
 
   @Test
   public void norDoTheirLargeWrites() {
     startAnew(worldSettings().with(Knob.HEAP, 64));
 
-    assertTrue(bytesKeptOf(8, MEGABYTE.repeat(3)) < 10 * MIB);
+    assertTrue(bytesKeptOf(8, MEGABYTE.repeat(3), TestClient::reset) < 10 * MIB);
+  }
+
+  /**
+   * After a reset, a client keeps its account until its requests have run. A kill ends it at once.
+   */
+  @Test
+  public void norDoTheLargeWritesOfKilledClients() {
+    startAnew(worldSettings().with(Knob.HEAP, 64));
+    TestClient operator = connect();
+    Consumer<TestClient> kill =
+        client -> assertEquals(":1", operator.ask("CLIENT KILL TYPE normal"));
+    operator.ask("CLIENT KILL TYPE normal");
+
+    assertTrue(bytesKeptOf(8, MEGABYTE.repeat(3), kill) < 10 * MIB);
   }
 
   /** So many clients write and leave while the disk hangs. Returns what the log gets afterwards. */
-  private long bytesKeptOf(int clients, String value) {
+  private long bytesKeptOf(int clients, String value, Consumer<TestClient> leave) {
     LongSupplier logged = watchTheLog();
     machine.hang();
     for (int i = 0; i < clients; i++) {
-      connect().call("SET", "k", value).reset();
+      leave.accept(connect().call("SET", "k", value));
     }
     world.calm();
     pass(5_000);
