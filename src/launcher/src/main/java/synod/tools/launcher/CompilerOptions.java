@@ -144,7 +144,7 @@ enum CompilerOptions {
     boolean isShared =
         told.isEmpty()
             ? isCrowded(replicasOnHost(installation, id), cores)
-            : !told.equalsIgnoreCase("false");
+            : !told.matches("(?i)false|no|off|0");
     if (isShared) {
       return SHARED_CORES;
     }

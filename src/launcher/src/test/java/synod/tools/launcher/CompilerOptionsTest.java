@@ -34,6 +34,9 @@ class CompilerOptionsTest {
     "1, 64, true, SHARED_CORES",
     "2, 3, '', SHARED_CORES",
     "2, 3, false, FEW_CORES",
+    "2, 3, 0, FEW_CORES",
+    "2, 3, No, FEW_CORES",
+    "1, 64, 1, SHARED_CORES",
     "2, 64, '', SPARE_CORES"
   })
   void onlyAReplicaWithCoresOfItsOwnOptimizesThoroughly(
