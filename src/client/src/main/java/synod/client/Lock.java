@@ -16,9 +16,13 @@ import synod.client.core.LockTerms;
  * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile,
  * unless the application has received it. The application has received a lock once it has read it
  * from this future, got it in a continuation of this future, or called a method of the {@link
- * HeldLock}. The winner of an {@code anyOf} among waiting requests of one client is received too.
- * The client cannot see what other combined futures pass on, so behind those it releases the lock a
- * second after the cancellation, unless it is used by then.
+ * HeldLock}. Cancelling a derived future, such as that of {@code allOf} or {@code thenCompose},
+ * does not end the request.
+ *
+ * <p>The client cannot see what a combined future passes on. So if you get a lock through {@code
+ * anyOf} or {@code thenCompose}, call {@link HeldLock#token} before you cancel the requests.
+ * Otherwise that lock may be released too: at once if it was granted before the futures were
+ * combined, and else after a second.
  *
  * <p>If a {@code get} on the future is interrupted or times out, the request stays active. The
  * client then releases the lock unless the application receives it within one time to live.
