@@ -100,6 +100,9 @@ public final class SynodClient implements AutoCloseable {
    * such as {@code BLPOP}, {@code SELECT} and {@code CONFIG SET}. In place of {@code MULTI}, use a
    * {@link Transaction}. This needs replicas of version 0.5 or later.
    *
+   * <p>The command runs as a transaction, in which {@code SCRIPT KILL} finds no script. Send that
+   * with a Redis client.
+   *
    * @param arguments strings, numbers and byte arrays
    * @return the reply. If that is an error, the future fails with a {@link CommandException}
    */
