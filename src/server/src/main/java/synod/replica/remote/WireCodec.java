@@ -1,10 +1,9 @@
 package synod.replica.remote;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
+import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
@@ -27,8 +26,8 @@ import synod.transport.TcpNetwork;
  *       record in order, big-endian, byte strings behind their length. Only an accept begins with
  *       its last field, {@code requestsVote}. As CBOR, with the name of each field, they took a
  *       tenth of the time of a put.
- *   <li>All others are CBOR, with the same module and the same strictness as Akka's serializer,
- *       which encodes the messages of an election.
+ *   <li>All others have their {@link CborForm}. So do the messages of an election, which go through
+ *       Akka's serializer.
  * </ul>
  */
 public final class WireCodec implements TcpNetwork.MessageCodec {
@@ -53,33 +52,22 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
 
   private static final int BALLOT = Long.BYTES + Integer.BYTES;
 
-  private final ObjectMapper mapper;
-
-  public WireCodec() {
-    this.mapper = CBORMapper.builder().addModule(new CborModule()).build();
-    Config strict =
-        ConfigFactory.parseResources(AkkaCluster.class, "replica.conf")
-            .getConfig("akka.serialization.jackson.deserialization-features");
-    strict
-        .entrySet()
-        .forEach(
-            feature ->
-                mapper.configure(
-                    DeserializationFeature.valueOf(feature.getKey()),
-                    strict.getBoolean(feature.getKey())));
-  }
+  private final CBORFactory cbor = new CBORFactory();
 
   @Override
   public byte[] encode(Message message) {
     return encodeCompact(message).orElseGet(() -> encodeCbor(message));
   }
 
-  private byte[] encodeCbor(Message message) {
-    try {
-      return mapper.writerFor(Message.class).writeValueAsBytes(message);
+  /** Encodes a message as CBOR, even if it has a compact form. */
+  public byte[] encodeCbor(Message message) {
+    ByteArrayBuilder bytes = new ByteArrayBuilder();
+    try (JsonGenerator to = cbor.createGenerator(bytes)) {
+      CborForm.write(message, to);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot encode " + message, e);
     }
+    return bytes.toByteArray();
   }
 
   /**
@@ -102,8 +90,10 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   }
 
   private Message decodeCbor(byte[] bytes) throws IOException {
-    return Optional.ofNullable(mapper.readValue(bytes, Message.class))
-        .orElseThrow(() -> new IOException("null"));
+    try (JsonParser from = cbor.createParser(bytes)) {
+      from.nextToken();
+      return CborForm.read(Message.class, from);
+    }
   }
 
   // ---------------------------------------------------------------- the compact form

@@ -1,8 +1,5 @@
 package synod.benchmarks.jmh;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
-import java.io.IOException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -21,7 +18,6 @@ import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.replica.remote.CborModule;
 import synod.replica.remote.WireCodec;
 
 /**
@@ -52,13 +48,12 @@ public class CodecBenchmark {
   @Param public Sample message;
 
   private final WireCodec codec = new WireCodec();
-  private final ObjectMapper mapper = CBORMapper.builder().addModule(new CborModule()).build();
   private Message sent;
   private byte[] shortForm;
   private byte[] cbor;
 
   @Setup
-  public void encodeOnce() throws IOException {
+  public void encodeOnce() {
     sent = sample();
     shortForm = codec.encode(sent);
     cbor = encodeCbor();
@@ -75,8 +70,8 @@ public class CodecBenchmark {
   }
 
   @Benchmark
-  public byte[] encodeCbor() throws IOException {
-    return mapper.writerFor(Message.class).writeValueAsBytes(sent);
+  public byte[] encodeCbor() {
+    return codec.encodeCbor(sent);
   }
 
   /** The codec takes what begins as no short form for CBOR. */
