@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.tls.CertificateFileException;
 import synod.tls.PemFiles;
 import synod.tools.certificates.Authority;
+import synod.tools.console.shell.Await;
 
 /** A running replica finds new files in the place of its certificate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -87,6 +90,37 @@ class RenewalTest {
       renew("renewed", links);
 
       assertEquals("renewed", shown(peer, links.fromReplica()));
+    }
+  }
+
+  @Test
+  void theClientPortStillChecksARenewalAfterItsFirstCertificateHasExpired() throws Exception {
+    try (Tls peer = Tls.forReplicas(files(), HOST, () -> true)) {
+      // This certificate has 15 seconds of its day left.
+      new OddCertificates(made)
+          .issue("ending", "-signer", "authority", "-startdate", "-86385S", "-validity", "1");
+      install("ending");
+      try (Tls clients = Tls.forClients(files(), HOST)) {
+        Instant end = clients.expires();
+        assertTrue(
+            new Await(Duration.ofMinutes(1), 100)
+                .until(() -> Instant.now().isAfter(end.plusSeconds(1))));
+        renew("renewed", clients);
+
+        renew("other-host", clients);
+
+        assertEquals("renewed", shown(peer, clients.fromClient()));
+      }
+    }
+  }
+
+  @Test
+  void aRenewalNeedNotPassACheckThatTheFirstCertificateFailed() throws IOException {
+    install("other-host");
+    try (Tls clients = Tls.forClients(files(), HOST)) {
+      renew("self-signed", clients);
+
+      assertEquals(files().expires(), clients.expires());
     }
   }
 

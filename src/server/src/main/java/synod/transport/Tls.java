@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +24,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.tls.CertificateFileException;
@@ -41,6 +43,7 @@ public final class Tls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
   private static final String[] NEWEST = {"TLSv1.3"};
   private static final int RELOAD_SECONDS = 5;
+  private static final int TRIAL_DELAY_SECONDS = 60;
 
   /** The types of alternative names in a certificate: RFC 5280, 4.2.1.6. */
   private static final int DNS_NAME = 2;
@@ -103,10 +106,38 @@ public final class Tls implements AutoCloseable {
    */
   public static Tls forClients(PemFiles files, String host) {
     SSLContext context = files.load();
-    Check check =
-        next -> refusalByClient(next, host).filter(why -> refusalByClient(context, host).isEmpty());
+    RenewalCheck check = new RenewalCheck(context, host);
     warn(files);
-    return new Tls(files, context, check);
+    Tls tls = new Tls(files, context, check);
+    // The trial must not delay the start, but has to come before these certificates expire.
+    long halfLife = Duration.between(Instant.now(), tls.expires).toSeconds() / 2;
+    tls.thread.schedule(
+        check::firstPasses, Math.min(TRIAL_DELAY_SECONDS, halfLife), TimeUnit.SECONDS);
+    return tls;
+  }
+
+  /** Refuses certificates that fail a trial handshake, provided that the first ones passed it. */
+  private static final class RenewalCheck implements Check {
+    private final SSLContext first;
+    private final String host;
+    private @Nullable Boolean firstPasses;
+
+    RenewalCheck(SSLContext first, String host) {
+      this.first = first;
+      this.host = host;
+    }
+
+    synchronized boolean firstPasses() {
+      if (firstPasses == null) {
+        firstPasses = refusalByClient(first, host).isEmpty();
+      }
+      return firstPasses;
+    }
+
+    @Override
+    public Optional<String> refusal(SSLContext next) {
+      return firstPasses() ? refusalByClient(next, host) : Optional.empty();
+    }
   }
 
   private static void require(Check check, SSLContext context, PemFiles files) {
