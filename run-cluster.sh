@@ -91,9 +91,9 @@ show_progress() {
 say() { printf '%s\n' "$1" >&2; }
 
 # Becomes the JVM that does a command. Its heap begins small, and grows for the large values of a
-# backup, an import or an export.
+# backup, an import or an export. Most commands end before early compiling would pay off.
 launch() {
-  set -- -XX:TieredStopAtLevel=1 -Xms96m -XX:-UsePerfData -Xlog:disable \
+  set -- -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -Xms96m -XX:-UsePerfData -Xlog:disable \
     "-Dsynod.script=$script" "-Dsynod.called=$called" -cp "$jar:${jar%/*}/lib/*" synod.tools.launcher.Main "$@"
   # Two collectors would stop the JVM.
   case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in *GC*) ;; *) set -- -XX:+UseSerialGC "$@" ;; esac
