@@ -28,6 +28,7 @@ import synod.replica.platform.Hooks;
 import synod.replica.platform.Platform;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.AkkaDefaults;
 import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.ArteryTls;
 import synod.replica.remote.ElectionWarmUp;
@@ -67,10 +68,12 @@ public final class RunningReplica implements AutoCloseable {
     Settings settings = parts.settings();
     this.links = new RemoteLinks(assembly, codec, loop);
     this.guardian = new Guardian(settings.supervision(), this::fail);
+    AkkaDefaults defaults = AkkaDefaults.ofProcess();
     ActorSystemSetup setup =
         ActorSystemSetup.create(
             BootstrapSetup.create(
-                AkkaCluster.config(parts.membership().configured(), parts.self())),
+                    AkkaCluster.config(parts.membership().configured(), parts.self(), defaults))
+                .withClassloader(defaults.classLoader()),
             new EventLoopExecutor.On(loop),
             new AcceptorThreads(loop, settings.links().maxMailbox()),
             ArteryTls.setup(parts::settings, links.tls()));

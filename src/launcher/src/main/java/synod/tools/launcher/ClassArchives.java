@@ -8,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import synod.replica.remote.AkkaDefaults;
 import synod.storage.files.DurableFiles;
 
 /**
@@ -26,7 +27,10 @@ import synod.storage.files.DurableFiles;
  * serializable, and {@code java.lang.invoke.LambdaProxyClassArchive} skips those.
  */
 final class ClassArchives {
-  private static final List<String> NAMES = List.of("replica.jsa", "console.jsa");
+  /** The file of the {@link AkkaDefaults}, which also fit only one build. */
+  static final String AKKA_DEFAULTS = "akka.cbor";
+
+  private static final List<String> NAMES = List.of("replica.jsa", "console.jsa", AKKA_DEFAULTS);
   private static final String USES =
       Training.HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
   private static final Pattern OWN_ARCHIVE = Pattern.compile("-Xshare|SharedArchiveFile|AOTCache");
@@ -60,9 +64,20 @@ final class ClassArchives {
     Path archive = directory.resolve("replica.jsa");
     // The JVM refuses to start with both kinds of option.
     boolean hasOwn = OWN_ARCHIVE.matcher(Jvm.given(installation)).find();
-    return !hasOwn && doFit() && Files.exists(archive)
-        ? Stream.concat(layout.stream(), Stream.of(USES + archive)).toList()
-        : List.of();
+    if (hasOwn || !doFit() || !Files.exists(archive)) {
+      return List.of();
+    }
+    List<String> options = new ArrayList<>(layout);
+    options.add(USES + archive);
+    // Other settings may refer to one that the user overrides, so they must be resolved again.
+    if (!Jvm.given(installation).contains("-Dakka.")) {
+      options.add(akkaDefaultsIn(directory));
+    }
+    return options;
+  }
+
+  static String akkaDefaultsIn(Path directory) {
+    return "-D" + AkkaDefaults.FILE_PROPERTY + "=" + directory.resolve(AKKA_DEFAULTS);
   }
 
   private String wanted() throws IOException {

@@ -23,7 +23,7 @@ record Clean(Path run) {
   private static final String DATA = "[0-9]+(\\.format-3|\\.migrated)?";
   private static final String LOGS = "replica-[0-9]+\\..*|hs_err_.*|archives\\.out";
   private static final String ARCHIVES =
-      "fits|archives\\.lock|(replica|console)\\.jsa|training\\.\\d+";
+      "fits|akka\\.cbor|archives\\.lock|(replica|console)\\.jsa|training\\.\\d+";
 
   /**
    * Returns if the data may be deleted. A script gets no question for the data of replicas that

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import synod.config.Settings;
+import synod.replica.remote.AkkaDefaults;
 import synod.system.Signals;
 import synod.tools.certificates.Authority;
 import synod.tools.console.shell.Await;
@@ -107,6 +108,7 @@ final class Training implements AutoCloseable {
     requireOpen();
     Files.createDirectory(directory);
     Files.writeString(directory.resolve("two.conf"), settings + tlsSettings());
+    AkkaDefaults.save(directory.resolve(ClassArchives.AKKA_DEFAULTS));
   }
 
   /** Clusters on several hosts use TLS. The links load the same classes as its clients would. */
@@ -142,6 +144,7 @@ final class Training implements AutoCloseable {
                 CompilerOptions.QUICK_START));
     options.addAll(layout);
     options.addAll(more);
+    options.add(ClassArchives.akkaDefaultsIn(directory));
     options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
     return start(id, options, "synod.Main", directory.resolve("two.conf").toString(), id);
   }

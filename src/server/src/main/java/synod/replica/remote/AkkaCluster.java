@@ -38,7 +38,7 @@ public final class AkkaCluster {
    * The file {@code replica.conf} of this package, with addresses and bounds from the settings. The
    * {@code application.conf} of an application around the replica does not count.
    */
-  public static Config config(Settings settings, ReplicaId id) {
+  public static Config config(Settings settings, ReplicaId id, AkkaDefaults defaults) {
     Settings.Member self =
         settings
             .member(id)
@@ -51,7 +51,7 @@ public final class AkkaCluster {
         .withValue("synod.mailbox.bound", value(settings.links().maxMailbox()))
         .withValue("akka.remote.artery.transport", value(transport(settings)))
         .withFallback(ConfigFactory.parseResources(AkkaCluster.class, "replica.conf"))
-        .withFallback(ConfigFactory.defaultReference())
+        .withFallback(defaults.config())
         .resolve();
   }
 

@@ -35,6 +35,7 @@ import synod.replica.hosting.HostedRole;
 import synod.replica.hosting.RoleContext;
 import synod.replica.hosting.TraceRecorder;
 import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.AkkaDefaults;
 import synod.ring.Elector;
 import synod.ring.ElectorSettings;
 import synod.ring.Ring;
@@ -116,7 +117,8 @@ class TokenRingTest {
       id = new ReplicaId(number);
       kit =
           ActorTestKit.create(
-              settings.cluster(), TEST_KIT.withFallback(AkkaCluster.config(settings, id)));
+              settings.cluster(),
+              TEST_KIT.withFallback(AkkaCluster.config(settings, id, AkkaDefaults.ofProcess())));
       probe = kit.createTestProbe();
       var role =
           new HostedRole<>(RoleName.ELECTOR, Message.ToElector.class, this::newElector, context());
