@@ -12,8 +12,10 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.URL;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.zip.CRC32;
 
 /**
  * The resolved {@code reference.conf} files of Akka. Parsing their several thousand lines delays a
@@ -37,9 +40,16 @@ public record AkkaDefaults(Config config, ClassLoader classLoader) {
 
   private static final ClassLoader OWN = AkkaDefaults.class.getClassLoader();
 
+  /** Writes a CRC-32 as four bytes, and then the settings as CBOR. */
   public static void save(Path file) throws IOException {
-    Config resolved = ConfigFactory.defaultReferenceUnresolved(OWN).resolve();
-    new CBORMapper().writeValue(file.toFile(), resolved.root().unwrapped());
+    save(ConfigFactory.defaultReferenceUnresolved(OWN).resolve(), file);
+  }
+
+  static void save(Config resolved, Path file) throws IOException {
+    byte[] cbor = new CBORMapper().writeValueAsBytes(resolved.root().unwrapped());
+    Files.write(
+        file,
+        ByteBuffer.allocate(Integer.BYTES + cbor.length).putInt(checksum(cbor)).put(cbor).array());
   }
 
   /** Returns the saved defaults if this process was given usable ones. Otherwise it parses them. */
@@ -57,7 +67,7 @@ public record AkkaDefaults(Config config, ClassLoader classLoader) {
 
   /** Returns empty if the file is missing, damaged, or was saved by another version of Akka. */
   static Optional<AkkaDefaults> read(Path file) {
-    try (JsonParser parser = new CBORFactory().createParser(Files.readAllBytes(file))) {
+    try (JsonParser parser = new CBORFactory().createParser(checkedContent(file))) {
       parser.nextToken();
       if (value(parser) instanceof ConfigObject saved
           && saved.toConfig().getString("akka.version").equals(Version.current())) {
@@ -68,6 +78,23 @@ public record AkkaDefaults(Config config, ClassLoader classLoader) {
     } catch (IOException | ConfigException unusable) {
       return Optional.empty();
     }
+  }
+
+  private static byte[] checkedContent(Path file) throws IOException {
+    try (var in = new DataInputStream(Files.newInputStream(file))) {
+      int expected = in.readInt();
+      byte[] cbor = in.readAllBytes();
+      if (checksum(cbor) != expected) {
+        throw new IOException(file + " is damaged");
+      }
+      return cbor;
+    }
+  }
+
+  private static int checksum(byte[] bytes) {
+    CRC32 checksum = new CRC32();
+    checksum.update(bytes);
+    return (int) checksum.getValue();
   }
 
   private static ConfigValue value(JsonParser parser) throws IOException {

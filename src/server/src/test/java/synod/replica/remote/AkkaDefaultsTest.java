@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import akka.Version;
 import akka.actor.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -55,9 +54,16 @@ class AkkaDefaultsTest {
   }
 
   @Test
-  void theFileOfAnotherVersionOfAkkaIsNotUsed() throws IOException {
+  void aFileWithAFlippedBitIsNotUsed() throws IOException {
     String saved = Files.readString(file, ISO_8859_1);
-    Files.writeString(file, saved.replace(Version.current(), "2.7.0"), ISO_8859_1);
+    Files.writeString(file, saved.replace("LightArray", "MightArray"), ISO_8859_1);
+
+    assertEquals(Optional.empty(), AkkaDefaults.read(file));
+  }
+
+  @Test
+  void theFileOfAnotherVersionOfAkkaIsNotUsed() throws IOException {
+    AkkaDefaults.save(ConfigFactory.parseString("akka.version = 2.7.0"), file);
 
     assertEquals(Optional.empty(), AkkaDefaults.read(file));
   }
