@@ -153,6 +153,20 @@ class LauncherIT {
     assertTrue(Files.readString(fits).startsWith(copy.toRealPath().toString()), made);
     assertTrue(Files.size(copy.resolve("target/replica.jsa")) > 1 << 20, made);
     assertFalse(launch(0, List.of("archives")).contains("preparing"));
+
+    assertTrue(Files.exists(copy.resolve("target/akka.cbor")), made);
+    assertTrue(startsWithSavedDefaults());
+    assertFalse(startsWithSavedDefaults("JAVA_TOOL_OPTIONS", "-Dakka.logger-startup-timeout=30s"));
+  }
+
+  private boolean startsWithSavedDefaults(String... environment)
+      throws IOException, InterruptedException {
+    try {
+      launch(0, List.of("start"), environment);
+      return runs("-Dsynod.akka-defaults=");
+    } finally {
+      launch(0, List.of("stop"));
+    }
   }
 
   /** Whether a process of the copy has this in its command line. */
