@@ -24,7 +24,7 @@ enum CompilerOptions {
    * Optimizes less thoroughly, since several JVMs compile the same code on the same cores. The
    * replica is fast much sooner, but its warm code takes more processor time.
    */
-  SHARED_CORES(600, 600, 15_000),
+  SHARED_CORES(2_000, 2_000, 40_000),
 
   /** For the several replicas of {@code start}, whose first seconds matter most. */
   QUICK_START(15_000, 2_000, 50_000);
@@ -121,12 +121,19 @@ enum CompilerOptions {
           "sun.util.");
 
   /**
-   * Prefixes of libraries that stay in the interpreter eight times as long on shared cores. Many of
-   * their methods run a few hundred times during a start, and then never again. Keep the list
-   * short: the JVM searches it whenever it considers a method for compiling.
+   * Keeps the methods of libraries in the interpreter for longer. Many run a few hundred times
+   * during a start, and then never again. Synod's own methods get a quarter of all thresholds,
+   * since most of them run only once a slot. Keep to one pattern: the JVM matches it whenever it
+   * considers a method for compiling.
    */
   private static final List<String> COMPILED_LATER =
-      List.of("com.", "jdk.", "java.lang.", "scala.", "akka.");
+      List.of(
+          "-XX:Tier3InvocationThreshold=500",
+          "-XX:Tier3MinInvocationThreshold=200",
+          "-XX:Tier3CompileThreshold=6000",
+          "-XX:Tier0InvokeNotifyFreqLog=8",
+          "-XX:Tier3InvokeNotifyFreqLog=10",
+          "-XX:CompileCommand=CompileThresholdScaling,synod.*::*,0.25");
 
   private final int calls;
   private final int minCalls;
@@ -179,18 +186,13 @@ enum CompilerOptions {
     List<String> notOptimized = new ArrayList<>(ONLY_AT_THE_START);
     if (this == SHARED_CORES) {
       options.addAll(CHEAP);
+      options.addAll(COMPILED_LATER);
       notOptimized.addAll(ONLY_INLINED);
     }
     // The optimizing compiler gives up at once, and leaves the method to the first compiler.
     // The command "exclude" would leave it to the interpreter.
     for (String prefix : notOptimized) {
       options.add("-XX:CompileCommand=MaxNodeLimit," + prefix + "*::*,1");
-    }
-    // The JVM searches the last commands first.
-    if (this == SHARED_CORES) {
-      for (String prefix : COMPILED_LATER) {
-        options.add("-XX:CompileCommand=CompileThresholdScaling," + prefix + "*::*,8.0");
-      }
     }
     return options;
   }
