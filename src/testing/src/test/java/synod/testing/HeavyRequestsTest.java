@@ -44,6 +44,8 @@ final class HeavyRequestsTest extends ClientFixture {
   void besideALongScript() throws Exception {
     HeldLock held = await(client.lock(LOCK, SHORT_TERM).acquire());
     try (Jedis operator = jedis()) {
+      // A fast machine uses up the default budget in less than ten seconds.
+      operator.configSet("commands.max-steps", "1000000000");
       long before = connections(operator);
       var script = client.call("EVAL", "while true do end", 0);
       awaitUntil("ten seconds have passed", () -> wasRenewedForTenSeconds(held));
