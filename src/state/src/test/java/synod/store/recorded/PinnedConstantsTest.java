@@ -34,7 +34,8 @@ import synod.store.recorded.Mutation.Change;
  * recorded/values.txt}. If the constant affects no result of a recorded level, add it to {@code
  * recorded/unpinned.txt} with the reason. The test ignores unnamed literals.
  */
-@Tag("soak")
+@Tag("slow")
+@Tag("variant")
 class PinnedConstantsTest {
   private static final Path UNPINNED = RecordedLog.DIRECTORY.resolve("unpinned.txt");
 
