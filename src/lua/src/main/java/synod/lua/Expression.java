@@ -182,7 +182,7 @@ public abstract class Expression extends Node {
      */
     TableExpression(
         Expression[] keys, Expression[] values, Expression[] rest, int listed, Position position) {
-      super(new Several(keys), new Several(values), new Several(rest));
+      super(new Group(keys), new Group(values), new Group(rest));
       this.keys = keys;
       this.values = values;
       this.rest = rest;

@@ -9,7 +9,7 @@ abstract class Loop extends Statement {
   final Block body;
 
   private Loop(Block body, Node... children) {
-    super(new Several(children), body);
+    super(new Group(children), body);
     this.body = body;
   }
 

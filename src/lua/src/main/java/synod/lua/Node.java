@@ -46,9 +46,9 @@ abstract class Node {
     return this;
   }
 
-  /** Several nodes that count as one. */
-  static final class Several extends Node {
-    Several(Node... children) {
+  /** Combines nodes into one child of a parent, without adding to the height of the tree. */
+  static final class Group extends Node {
+    Group(Node... children) {
       super(0, children);
     }
   }

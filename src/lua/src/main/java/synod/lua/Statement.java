@@ -122,7 +122,7 @@ abstract class Statement extends Node {
     private final Expression[] values;
 
     Assignment(Variable[] variables, Expression[] values) {
-      super(new Several(variables), new Several(values));
+      super(new Group(variables), new Group(values));
       this.variables = variables;
       this.values = values;
     }
@@ -179,7 +179,7 @@ abstract class Statement extends Node {
     private final Block[] blocks;
 
     If(Expression[] conditions, Block[] blocks) {
-      super(new Several(conditions), new Several(blocks));
+      super(new Group(conditions), new Group(blocks));
       this.conditions = conditions;
       this.blocks = blocks;
     }

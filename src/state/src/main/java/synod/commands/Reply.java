@@ -21,7 +21,7 @@ public sealed interface Reply {
   Reply NO_ARRAY = new NoArray();
 
   /** No byte is written for it. */
-  Reply NOTHING = new Several(List.of());
+  Reply NOTHING = new Sequence(List.of());
 
   /**
    * A read has met a key that is due, and that no slot has ended yet. The read has to run again
@@ -109,7 +109,7 @@ public sealed interface Reply {
   record Message(List<Reply> items) implements Reply {}
 
   /** Several replies to one request, one after the other. */
-  record Several(List<Reply> replies) implements Reply {}
+  record Sequence(List<Reply> replies) implements Reply {}
 
   /** A reply that is read when the client can receive it, so that it does not wait in memory. */
   record Deferred(Supplier<Reply> read) implements Reply {}
@@ -190,8 +190,8 @@ public sealed interface Reply {
       return values.flat();
     } else if (reply instanceof Message message) {
       return message.items();
-    } else if (reply instanceof Several several) {
-      return several.replies();
+    } else if (reply instanceof Sequence sequence) {
+      return sequence.replies();
     }
     return reply instanceof Push push ? push.items() : List.of();
   }

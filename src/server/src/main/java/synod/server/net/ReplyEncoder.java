@@ -70,7 +70,7 @@ final class ReplyEncoder {
   static List<Reply> begin(ByteBuf out, Reply reply, int protocol) {
     List<Reply> items = Reply.itemsOf(reply);
     boolean isResp3 = protocol == 3;
-    if (reply instanceof Reply.Several) {
+    if (reply instanceof Reply.Sequence) {
       return items;
     }
     if (reply instanceof Reply.Push && !isResp3) {

@@ -165,7 +165,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
             messages.written();
           }
         });
-    Runnable answer = () -> call.answer(new Reply.Several(replies));
+    Runnable answer = () -> call.answer(new Reply.Sequence(replies));
     if (namesOnlySentinelEvents(call)) {
       answer.run();
     } else {

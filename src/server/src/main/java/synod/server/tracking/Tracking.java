@@ -149,7 +149,7 @@ public final class Tracking implements StoreEvents.Listener {
     while (queue != null && queue.hasNext()) {
       last.add(queue.next());
     }
-    return new Reply.Several(last);
+    return new Reply.Sequence(last);
   }
 
   // ---------------------------------------------------------------- changes
