@@ -19,15 +19,14 @@ import synod.transport.EventLoop;
  * Tells a service manager when this replica is ready, and in a line who leads.
  *
  * <p>A replica is ready when the store serves through it and it votes: then the next one may be
- * restarted. It is ready as well if the store does not serve after some patience. The others may
- * run on machines that start later, and a start that waits for them would hold up this machine.
+ * restarted. It is ready as well if the store does not serve after a timeout. The others may run on
+ * machines that start later, and a start that waits for them would hold up this machine.
  */
 final class ServiceReport {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The patience while another replica leads: the next one must not restart before this one is
-   * back.
+   * The timeout while another replica leads: the next one must not restart before this one is back.
    */
   private static final Duration CATCH_UP = Duration.ofMinutes(10);
 
@@ -100,7 +99,7 @@ final class ServiceReport {
   private void report() {
     List<String> news = new ArrayList<>();
     Status status = replica.status();
-    if (!isReady && ((isServing && votesOrLearns(status)) || isPatienceOver(status))) {
+    if (!isReady && ((isServing && votesOrLearns(status)) || hasTimedOut(status))) {
       isReady = true;
       news.add("READY=1");
     }
@@ -114,7 +113,7 @@ final class ServiceReport {
     }
   }
 
-  private boolean isPatienceOver(Status status) {
+  private boolean hasTimedOut(Status status) {
     boolean catchesUp =
         !isServing
             && voters().contains(replica.self())

@@ -32,7 +32,7 @@ final class WaitingLines {
   private static final int REMEMBERED_SWEEPS = 10;
 
   private static final long FIRST_YIELD_MS = 3;
-  private static final long LONGEST_YIELD_MS = 32 * FIRST_YIELD_MS;
+  private static final long MAX_YIELD_MS = 32 * FIRST_YIELD_MS;
 
   private final Map<DatabaseKey, Map<Source, Line>> lines = new LinkedHashMap<>();
   private final Set<Waiter> silent = new LinkedHashSet<>();
@@ -198,7 +198,7 @@ final class WaitingLines {
     if (line.yielding.isEmpty() && line.hasWon && line.othersMissed) {
       Runnable resume =
           () -> {
-            endYield(line, Math.min(LONGEST_YIELD_MS, 2 * line.yieldMs));
+            endYield(line, Math.min(MAX_YIELD_MS, 2 * line.yieldMs));
             offer.accept(key);
           };
       line.yielding = Optional.of(timers.after(line.yieldMs, resume));

@@ -22,7 +22,7 @@ import synod.base.Rules;
  */
 public class Budget {
   /** No string and no table is larger, whatever the budget. */
-  private static final long LARGEST = 1 << 30;
+  private static final long MAX_OBJECT_BYTES = 1 << 30;
 
   /** The steps between two reports. */
   private static final long LAP = 1 << 18;
@@ -62,7 +62,7 @@ public class Budget {
     this.rules = rules;
     this.prices = rules.prices();
     this.freeProbes = prices.scripts().freeProbes();
-    this.largest = Math.min(memory, LARGEST);
+    this.largest = Math.min(memory, MAX_OBJECT_BYTES);
     this.limit = memory;
     this.maxSteps = steps;
     this.steps = Math.min(steps, LAP);

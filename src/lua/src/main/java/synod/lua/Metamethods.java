@@ -9,7 +9,7 @@ import synod.base.Bytes;
  */
 public final class Metamethods {
   /** The longest chain of {@code __index} tables, as in Lua. */
-  private static final int LONGEST_CHAIN = 100;
+  private static final int MAX_CHAIN_LENGTH = 100;
 
   /** Strings up to this size are keys without extra steps. */
   private static final int SHORT = 64;
@@ -64,7 +64,7 @@ public final class Metamethods {
   public static Object index(LuaRun run, Object from, Object key, Expression source) {
     payFor(run, key);
     Object current = from;
-    for (int link = 0; link < LONGEST_CHAIN; link++) {
+    for (int link = 0; link < MAX_CHAIN_LENGTH; link++) {
       Object handler = handler(run, current, Event.INDEX);
       if (current instanceof LuaTable table) {
         Object value = table.get(key);
@@ -88,7 +88,7 @@ public final class Metamethods {
     Object key = place[1];
     payFor(run, key);
     Object current = place[0];
-    for (int link = 0; link < LONGEST_CHAIN; link++) {
+    for (int link = 0; link < MAX_CHAIN_LENGTH; link++) {
       Object handler = handler(run, current, Event.NEWINDEX);
       if (current instanceof LuaTable table) {
         if (table.readOnly) {

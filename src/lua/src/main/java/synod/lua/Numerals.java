@@ -17,7 +17,7 @@ public final class Numerals {
   static final int COST_OF_FRACTION = 20;
 
   /** Longer texts are no numbers. It bounds the time of a conversion. */
-  private static final int LONGEST = 1000;
+  private static final int MAX_LENGTH = 1000;
 
   private static final double LOG_OF_2 = 0.30102999566398120;
 
@@ -45,7 +45,7 @@ public final class Numerals {
   static int costOfParsing(Bytes text) {
     int size = text.size();
     boolean isPlain = size <= SHORT && !Double.isNaN(plain(text.array(), 0, size));
-    return isPlain ? 3 : size > LONGEST ? 0 : 60 + 3 * size;
+    return isPlain ? 3 : size > MAX_LENGTH ? 0 : 60 + 3 * size;
   }
 
   /** The steps of a run for {@link #format}. Small and large numbers have long exact values. */
@@ -57,7 +57,7 @@ public final class Numerals {
   /** The number that the text denotes, with blanks around it; null if it is none. */
   static @Nullable Double parse(Bytes text) {
     byte[] bytes = text.array();
-    if (bytes.length > LONGEST) {
+    if (bytes.length > MAX_LENGTH) {
       return null;
     }
     int end = 0;

@@ -7,7 +7,7 @@ import java.lang.ref.Reference;
 /** The Java heap of this process, with its garbage. */
 public final class ProcessHeap {
   /** A full collection stops the replica for an eighth of a second with such a state. */
-  private static final long LARGEST_COLLECTED = 512L << 20;
+  private static final long MAX_COLLECTED_BYTES = 512L << 20;
 
   /** The young generation, the libraries, and the history of changes. */
   private static final long BESIDE_THE_STATE = 144L << 20;
@@ -46,7 +46,7 @@ public final class ProcessHeap {
    */
   public static void shrinkTo(long state) {
     long needed = BESIDE_THE_STATE + 2 * state;
-    if (state <= LARGEST_COLLECTED && Runtime.getRuntime().totalMemory() > needed) {
+    if (state <= MAX_COLLECTED_BYTES && Runtime.getRuntime().totalMemory() > needed) {
       collectLeavingFree(0, 10);
     }
   }

@@ -212,8 +212,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Command.SpacePressure room() {
-    return space.room().tighter(oldLimit.room());
+  public Command.SpacePressure pressure() {
+    return space.pressure().tighter(oldLimit.pressure());
   }
 
   @Override

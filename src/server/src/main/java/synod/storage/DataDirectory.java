@@ -83,7 +83,7 @@ public final class DataDirectory implements AutoCloseable {
    * @param fatal receives the reason of a failure on a background thread. The process must end
    *     then, even if some of its threads hang in the store.
    * @param warn receives messages for the operator about damage that the directory survives
-   * @param patience how long writes wait for a directory that was moved away, before they fail
+   * @param moveTimeout how long writes wait for a directory that was moved away, before they fail
    */
   public record Options(
       boolean sync,
@@ -91,7 +91,7 @@ public final class DataDirectory implements AutoCloseable {
       long retainedBytes,
       Consumer<String> fatal,
       Consumer<String> warn,
-      Duration patience) {
+      Duration moveTimeout) {
     public Options(boolean sync, int reserveMebibytes, Consumer<String> fatal) {
       this(sync, reserveMebibytes, 0, fatal, why -> {}, Duration.ZERO);
     }
@@ -203,7 +203,7 @@ public final class DataDirectory implements AutoCloseable {
       reserve.makeRoom();
       Optional<String> repaired = DivergedDirectory.repair(path);
       DirectoryCheck check = DirectoryCheck.run(path, owner);
-      DirectoryWatch watch = new DirectoryWatch(path, options.patience(), options.warn());
+      DirectoryWatch watch = new DirectoryWatch(path, options.moveTimeout(), options.warn());
       FailureLatch latch = new FailureLatch(reserve::release, options.fatal(), watch::awaitInPlace);
       DataDirectory directory =
           new DataDirectory(

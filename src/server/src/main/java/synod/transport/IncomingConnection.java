@@ -64,7 +64,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
    * A slot that was accepted must reach every replica, whatever the limits were when it was
    * proposed. So only the heap bounds a message of a peer. It takes memory as its bytes arrive.
    */
-  private static final int LARGEST_FRAME =
+  private static final int MAX_FRAME_BYTES =
       (int) Math.min(HeapPlan.largestMessage(Runtime.getRuntime().maxMemory()), 1 << 30);
 
   /** Splits a stream into frames of at most {@code maxLength} bytes. */
@@ -120,7 +120,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
         .replace(
             LengthFieldBasedFrameDecoder.class,
             "frames",
-            framing(Math.max(LARGEST_FRAME, network.maxMessage() + MESSAGE_OVERHEAD)));
+            framing(Math.max(MAX_FRAME_BYTES, network.maxMessage() + MESSAGE_OVERHEAD)));
     check();
   }
 

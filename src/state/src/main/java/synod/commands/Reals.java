@@ -16,13 +16,13 @@ import synod.lua.Lua;
  */
 public final class Reals {
   /** Longer texts are no numbers: to read them would take more time than their length is worth. */
-  private static final int LONGEST = 400;
+  private static final int MAX_LENGTH = 400;
 
   /** So many digits tell any two doubles apart. */
   public static final int DIGITS = 17;
 
   /** Redis writes all digits of an integer up to this size. */
-  private static final double LARGEST_INTEGER = 0x1p62;
+  private static final double MAX_PLAIN_INTEGER = 0x1p62;
 
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+[.]?[0-9]*|[.][0-9]+)(e[+-]?[0-9]{1,3})?");
@@ -64,7 +64,7 @@ public final class Reals {
   }
 
   private static String lowerCase(Bytes text) {
-    return text.size() > LONGEST ? "" : text.utf8().toLowerCase(Locale.ROOT);
+    return text.size() > MAX_LENGTH ? "" : text.utf8().toLowerCase(Locale.ROOT);
   }
 
   /** Decimals have no -0. */
@@ -92,7 +92,7 @@ public final class Reals {
     if (Double.isInfinite(number)) {
       return number > 0 ? "inf" : "-inf";
     }
-    if (number == Math.rint(number) && Math.abs(number) <= LARGEST_INTEGER) {
+    if (number == Math.rint(number) && Math.abs(number) <= MAX_PLAIN_INTEGER) {
       return number == 0 && 1 / number < 0 ? "-0" : Long.toString((long) number);
     }
     return compact(shortest(number));

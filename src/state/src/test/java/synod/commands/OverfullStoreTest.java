@@ -30,8 +30,8 @@ class OverfullStoreTest {
     state.call("rpush q a b");
   }
 
-  private String call(SpacePressure room, String request) {
-    CallLimits limits = new CallLimits(1000, 1000, room, Bytes.EMPTY);
+  private String call(SpacePressure pressure, String request) {
+    CallLimits limits = new CallLimits(1000, 1000, pressure, Bytes.EMPTY);
     Answer answer =
         state.applyOne(new Command.Call(StateMachineFixture.argumentsOf(request), limits));
     return answer instanceof Answer.Refused refused
@@ -98,9 +98,9 @@ class OverfullStoreTest {
   @ParameterizedTest
   @EnumSource(names = {"RESERVE", "FULL"})
   @Tag("slow")
-  void newWorkersEmptyAStoreThatIsMerelyFull(SpacePressure room) {
-    call(room, "xreadgroup group g new streams s >");
+  void newWorkersEmptyAStoreThatIsMerelyFull(SpacePressure pressure) {
+    call(pressure, "xreadgroup group g new streams s >");
     assertEquals(1500, pending());
-    assertEquals("a", call(room, "lmove q new left left"));
+    assertEquals("a", call(pressure, "lmove q new left left"));
   }
 }

@@ -11,7 +11,7 @@ final class Replies {
   private static final int MIN_BUFFER = 512;
   private static final int MAX_BUFFER = 16 << 10;
   private static final int MAX_ERROR_LENGTH = 200;
-  private static final int LONGEST_LINE = 64 << 10;
+  private static final int MAX_LINE_BYTES = 64 << 10;
 
   private final RespReader reader;
   private String error = "";
@@ -28,7 +28,7 @@ final class Replies {
   /** {@code valueBytes}: the expected size of a value. Longer ones are read in pieces. */
   Replies(InputStream in, int valueBytes) {
     int buffer = Math.min(MAX_BUFFER, valueBytes + MIN_BUFFER);
-    this.reader = new RespReader(new BufferedInputStream(in, buffer), LONGEST_LINE);
+    this.reader = new RespReader(new BufferedInputStream(in, buffer), MAX_LINE_BYTES);
   }
 
   /** The text of the last error reply. */

@@ -28,10 +28,10 @@ record HeapOptions(String given, LongSupplier machine) {
    * The serial collector costs the least time and memory. But it sometimes stops a replica for a
    * quarter of a second for each GiB of the state, so a larger heap gets G1.
    */
-  private static final long LARGEST_SERIAL = 2L << 30;
+  private static final long MAX_SERIAL_HEAP = 2L << 30;
 
   /** References of 32 bits reach a little less than 32 GiB. */
-  private static final long LARGEST_COMPRESSED = (32L << 30) - (64 << 20);
+  private static final long MAX_COMPRESSED_HEAP = (32L << 30) - (64 << 20);
 
   private static final long SMALL_START = 96 << 20;
   private static final long MIN_ADVISED = 512 << 20;
@@ -100,8 +100,8 @@ record HeapOptions(String given, LongSupplier machine) {
       options.add(0, "-Xms" + (SMALL_START >> 20) + "m");
     }
     if (!COLLECTOR.matcher(given).find()) {
-      options.addAll(heap <= LARGEST_SERIAL ? serial() : garbageFirst());
-    } else if (heap > LARGEST_SERIAL && hasLargeYoungGeneration()) {
+      options.addAll(heap <= MAX_SERIAL_HEAP ? serial() : garbageFirst());
+    } else if (heap > MAX_SERIAL_HEAP && hasLargeYoungGeneration()) {
       options.add(YOUNG_SIZE);
     }
     if (replacesTheJvmsStart && options.contains(SERIAL)) {
@@ -143,7 +143,7 @@ record HeapOptions(String given, LongSupplier machine) {
   /** Options for an unusual layout of objects. A class-data archive fits only one layout. */
   List<String> layout(Share share) {
     List<String> options = new ArrayList<>();
-    if (bytes(share) > LARGEST_COMPRESSED || given.contains("-XX:+UseZGC")) {
+    if (bytes(share) > MAX_COMPRESSED_HEAP || given.contains("-XX:+UseZGC")) {
       options.add("-XX:-UseCompressedOops");
     }
     LAYOUT.matcher(given).results().map(MatchResult::group).forEach(options::add);

@@ -18,7 +18,7 @@ final class JsonLexer {
           Pattern.CASE_INSENSITIVE);
 
   /** The characters of a number that are read at most. */
-  private static final int LONGEST = 1000;
+  private static final int MAX_NUMBER_LENGTH = 1000;
 
   private final LuaRun run;
   private final byte[] text;
@@ -146,7 +146,7 @@ final class JsonLexer {
     int length = plainNumber();
     if (length == 0) {
       run.charge(run.prices().scripts().unusualNumber());
-      Matcher matcher = NUMBER.matcher(slice(0, LONGEST));
+      Matcher matcher = NUMBER.matcher(slice(0, MAX_NUMBER_LENGTH));
       if (!matcher.lookingAt()) {
         return error("invalid number");
       }

@@ -15,8 +15,8 @@ import synod.lua.LuaTable;
 
 /** The table {@code struct}: packs values like the fields of a structure in C. */
 final class Struct {
-  private static final int LARGEST_INTEGER = 32;
-  private static final int LARGEST_ALIGNMENT = 8;
+  private static final int MAX_INTEGER_BYTES = 32;
+  private static final int MAX_ALIGNMENT = 8;
 
   private final byte[] format;
   private int at;
@@ -76,9 +76,9 @@ final class Struct {
       case 'c' -> readNumber(1);
       case 'i', 'I' -> {
         int size = readNumber(4);
-        if (size > LARGEST_INTEGER) {
+        if (size > MAX_INTEGER_BYTES) {
           throw LuaException.message(
-              "integral size " + size + " is larger than limit of " + LARGEST_INTEGER);
+              "integral size " + size + " is larger than limit of " + MAX_INTEGER_BYTES);
         }
         yield size;
       }
@@ -100,7 +100,7 @@ final class Struct {
       case ' ' -> {}
       case '<', '>' -> isBigEndian = option == '>';
       case '!' -> {
-        alignment = readNumber(LARGEST_ALIGNMENT);
+        alignment = readNumber(MAX_ALIGNMENT);
         if (Integer.bitCount(alignment) != 1) {
           throw LuaException.message("alignment " + alignment + " is not a power of 2");
         }

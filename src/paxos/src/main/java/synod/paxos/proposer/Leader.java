@@ -91,7 +91,7 @@ final class Leader {
     this.stamper = new Stamper(settings, clock);
     this.selector =
         new QuorumSelector(
-            settings.replicas(), settings.quorums().phase2(), settings.timing().timeoutMs());
+            settings.replicas(), settings.quorums().phase2(), settings.timing().quorumTimeoutMs());
     this.delay = new NetworkDelay(clock.source(), settings.timing().distantMs());
     this.phase2 = new Phase2(settings, selector, delay);
     this.reads =

@@ -100,7 +100,7 @@ public record ProposerSettings(
    * @param keepAliveMs an idle leader has its ballot confirmed this often, which needs no disk
    * @param retransmitMs a message that is unanswered for this long is sent again
    * @param leaderTimeoutMs a leader that gets nothing chosen for this long stands down
-   * @param timeoutMs a bare quorum may take this long before all acceptors are asked ({@link
+   * @param quorumTimeoutMs a bare quorum may take this long before all acceptors are asked ({@link
    *     QuorumSelector}); 0: all are always asked
    * @param tellMs while slots are chosen, all replicas are told so this often; 0: with each tick
    * @param distantMs from this round trip to the quorum on, requests do not wait for earlier ones
@@ -111,7 +111,7 @@ public record ProposerSettings(
       long keepAliveMs,
       long retransmitMs,
       long leaderTimeoutMs,
-      long timeoutMs,
+      long quorumTimeoutMs,
       long tellMs,
       long distantMs) {
     /** Creates a timing without separate keep-alives, in which all acceptors are always asked. */

@@ -11,7 +11,7 @@ final class SnapshotTask {
   /** Attempts that fail take at most one part in so many of the time. */
   private static final int PAUSE_FACTOR = 10;
 
-  private static final long LONGEST_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
+  private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
 
   private final SourceReplica source;
   private final Destination destination;
@@ -80,7 +80,7 @@ final class SnapshotTask {
   }
 
   private void pause() {
-    long pause = Math.min(PAUSE_FACTOR * (now() - begunAt), LONGEST_PAUSE_MS);
+    long pause = Math.min(PAUSE_FACTOR * (now() - begunAt), MAX_PAUSE_MS);
     retryAt = now() + Math.max(BackupWriter.RETRY_MS, pause);
   }
 

@@ -82,7 +82,7 @@ public interface ReplicatedStore {
   Accounts accounts();
 
   /** Which commands may add data, by the memory and the disk space of this replica. */
-  Command.SpacePressure room();
+  Command.SpacePressure pressure();
 
   /** Passes the events of every applied slot to the listener until the subscription is closed. */
   Subscription followStore(KvStateMachine.ApplyListener listener);

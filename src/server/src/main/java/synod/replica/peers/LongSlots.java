@@ -31,7 +31,7 @@ public final class LongSlots implements BusyReplicas {
    * A gap between two queries uses up at most this much of the recovery time. Otherwise a garbage
    * collection after a long slot could consume all of it before the elector checks.
    */
-  static final long LONGEST_PAUSE_MS = 100;
+  static final long MAX_PAUSE_MS = 100;
 
   private final LongSupplier clock;
   private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
@@ -107,7 +107,7 @@ public final class LongSlots implements BusyReplicas {
       hasBegun = false;
       recoveryLeftMs = RECOVERY_MS;
     } else if (recoveryLeftMs > 0) {
-      recoveryLeftMs -= Math.min(now - askedAt, LONGEST_PAUSE_MS);
+      recoveryLeftMs -= Math.min(now - askedAt, MAX_PAUSE_MS);
     }
     askedAt = now;
     return recoveryLeftMs > 0;

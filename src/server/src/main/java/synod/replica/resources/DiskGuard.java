@@ -119,7 +119,7 @@ public final class DiskGuard {
   }
 
   /** Returns whether the free disk space lets the calls of a script or a transaction add data. */
-  public Command.SpacePressure room() {
+  public Command.SpacePressure pressure() {
     return isShort() ? Command.SpacePressure.FULL : Command.SpacePressure.FREE;
   }
 

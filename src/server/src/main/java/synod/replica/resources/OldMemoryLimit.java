@@ -15,14 +15,14 @@ import synod.store.log.Outcome.NotDone;
  * From {@link Level#APPLIED_LIMITS} on it refuses nothing.
  */
 public record OldMemoryLimit(KvStateMachine machine, LongSupplier limit) {
-  public SpacePressure room() {
+  public SpacePressure pressure() {
     return machine.summary().level() < Level.APPLIED_LIMITS
         ? SpacePressure.of(machine.footprint(), limit.getAsLong())
         : SpacePressure.FREE;
   }
 
   public Optional<NotDone> refusal(Command command) {
-    return room() != SpacePressure.FREE && Growth.mayAddData(command)
+    return pressure() != SpacePressure.FREE && Growth.mayAddData(command)
         ? Optional.of(NotDone.of(Cause.NO_MEMORY))
         : Optional.empty();
   }

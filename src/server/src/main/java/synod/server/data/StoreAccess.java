@@ -172,7 +172,7 @@ public final class StoreAccess {
     return new CallLimits(
         limits.maxKeyBytes(),
         requestLimits(level).maxValue(),
-        replica.room(),
+        replica.pressure(),
         isRead ? access.userOfRead(client, level) : access.userOfWrite(client, level),
         call.database(),
         Databases.DEFAULT_COUNT);

@@ -24,7 +24,7 @@ public final class MonitoringCommands {
   /** The last bucket of LATENCY HISTOGRAM ends at 2^27 microseconds, about two minutes. */
   private static final int MAX_EXPONENT = 27;
 
-  private static final int LONGEST_BAR = 40;
+  private static final int MAX_BAR_LENGTH = 40;
 
   private static final String ADVICE =
       "SYNOD COSTS tells whether one client holds up the others. SLOWLOG GET lists the slow commands,"
@@ -123,7 +123,7 @@ public final class MonitoringCommands {
     StringBuilder text = new StringBuilder();
     for (LatencySpikes.Spike spike : spikes) {
       Instant at = Instant.ofEpochSecond(spike.unixSeconds());
-      String bar = "#".repeat((int) (LONGEST_BAR * spike.ms() / worst));
+      String bar = "#".repeat((int) (MAX_BAR_LENGTH * spike.ms() / worst));
       text.append(String.format(Locale.ROOT, "%s %6d ms %s\n", at, spike.ms(), bar));
     }
     call.answer(new Reply.Verbatim(text.toString()));

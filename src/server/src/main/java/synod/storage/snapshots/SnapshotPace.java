@@ -15,7 +15,7 @@ final class SnapshotPace implements Job {
   static final int BYTES_PER_REST = 4 << 20;
 
   /** A stop waits for the end of a rest. */
-  private static final long LONGEST_REST = TimeUnit.SECONDS.toNanos(1);
+  private static final long MAX_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Job job;
   private final BooleanSupplier isUrgent;
@@ -47,7 +47,7 @@ final class SnapshotPace implements Job {
     bytesSinceRest += bytes;
     if (bytesSinceRest >= BYTES_PER_REST) {
       if (!isUrgent.getAsBoolean()) {
-        timer.rest().accept(Math.min(LONGEST_REST, timer.now().getAsLong() - workedSince));
+        timer.rest().accept(Math.min(MAX_REST_NANOS, timer.now().getAsLong() - workedSince));
       }
       bytesSinceRest = 0;
       workedSince = timer.now().getAsLong();

@@ -70,7 +70,7 @@ class DiskGuardTest {
     }
     assertEquals(Optional.empty(), refusal(inSession(DELETE)));
     assertEquals(Optional.empty(), refusal(Command.Call.of("getdel", "k")));
-    assertEquals(Command.SpacePressure.FULL, guard.room());
+    assertEquals(Command.SpacePressure.FULL, guard.pressure());
   }
 
   @Test
@@ -82,7 +82,7 @@ class DiskGuardTest {
     used--;
 
     assertFalse(guard.isShort());
-    assertEquals(Command.SpacePressure.FREE, guard.room());
+    assertEquals(Command.SpacePressure.FREE, guard.pressure());
   }
 
   @Test

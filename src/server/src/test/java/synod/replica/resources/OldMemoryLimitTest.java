@@ -28,7 +28,7 @@ class OldMemoryLimitTest {
 
     assertEquals(Optional.of(Cause.NO_MEMORY), old.refusal(PUT).map(NotDone::cause));
     assertEquals(Optional.empty(), old.refusal(Command.Call.of("del", "k")));
-    assertEquals(SpacePressure.RESERVE, old.room());
+    assertEquals(SpacePressure.RESERVE, old.pressure());
   }
 
   @Test
@@ -36,6 +36,6 @@ class OldMemoryLimitTest {
     state.applyAt(Level.APPLIED_LIMITS, PUT);
 
     assertEquals(Optional.empty(), old.refusal(PUT));
-    assertEquals(SpacePressure.FREE, old.room());
+    assertEquals(SpacePressure.FREE, old.pressure());
   }
 }

@@ -75,7 +75,7 @@ final class LogScript {
       case "as" -> limits = withUser(Bytes.utf8(rest));
       case "idle" -> log.send(List.of());
       case "acknowledge" -> log.acknowledge(rest.equals("on"));
-      case "room" -> limits = withRoom(Command.SpacePressure.valueOf(rest));
+      case "room" -> limits = withPressure(Command.SpacePressure.valueOf(rest));
       case "grant" -> limits = limits.with(Requests.grant(words));
       case "announce" -> announce(words[0], Long.parseLong(words[1]));
       case "patterns" -> send(List.of(patterns(calls(rest).get(0))));
@@ -179,11 +179,11 @@ final class LogScript {
   }
 
   private CallLimits withUser(Bytes user) {
-    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), limits.room(), user);
+    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), limits.pressure(), user);
   }
 
-  private CallLimits withRoom(Command.SpacePressure room) {
-    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), room, limits.user());
+  private CallLimits withPressure(Command.SpacePressure pressure) {
+    return new CallLimits(limits.maxKeyBytes(), limits.maxValueBytes(), pressure, limits.user());
   }
 
   private void announce(String setting, long value) {

@@ -171,12 +171,12 @@ final class RandomSlots {
 
   private CallLimits limits() {
     boolean hasReserve = log.level() >= Level.STREAMS;
-    SpacePressure room =
+    SpacePressure pressure =
         isOneIn(20)
             ? (hasReserve ? oneOf(List.of(SpacePressure.values())) : SpacePressure.FULL)
             : SpacePressure.FREE;
     Bytes user = isOneIn(20) ? Bytes.utf8("user") : Bytes.EMPTY;
-    return new CallLimits(isOneIn(30) ? 2 : 1024, isOneIn(20) ? 8 : 1 << 20, room, user)
+    return new CallLimits(isOneIn(30) ? 2 : 1024, isOneIn(20) ? 8 : 1 << 20, pressure, user)
         .in(database);
   }
 

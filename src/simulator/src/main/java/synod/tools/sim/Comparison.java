@@ -112,7 +112,7 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
 
   /** Clients that write two keys at a time in a loop. Both stores get the same writes. */
   static final class Writers {
-    private static final long LONGEST_PAUSE = 20_000;
+    private static final long MAX_PAUSE = 20_000;
     private static final long RETRY = 5_000;
 
     private final Timeline timeline;
@@ -133,7 +133,7 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
     }
 
     private void writeNext(String client, SplittableRandom random) {
-      long pause = 1 + random.nextLong(LONGEST_PAUSE);
+      long pause = 1 + random.nextLong(MAX_PAUSE);
       List<String> keys = twoKeys(random);
       timeline.in(pause, () -> attempt(client, keys, random));
     }

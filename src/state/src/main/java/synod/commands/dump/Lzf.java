@@ -16,7 +16,7 @@ final class Lzf {
   /** Three bytes stand for 264 at most. */
   static final long MAX_GROWTH = 88;
 
-  private static final int LONGEST_SHORT = 7;
+  private static final int MAX_SHORT_LENGTH = 7;
 
   private Lzf() {}
 
@@ -35,8 +35,8 @@ final class Lzf {
         to += length;
         continue;
       }
-      check(packed.length - from > (length == LONGEST_SHORT ? 1 : 0));
-      length += 2 + (length == LONGEST_SHORT ? packed[from++] & 0xff : 0);
+      check(packed.length - from > (length == MAX_SHORT_LENGTH ? 1 : 0));
+      length += 2 + (length == MAX_SHORT_LENGTH ? packed[from++] & 0xff : 0);
       int distance = 1 + ((control & 0x1f) << 8 | (packed[from++] & 0xff));
       check(distance <= to && length <= size - to);
       for (int i = 0; i < length; i++, to++) {

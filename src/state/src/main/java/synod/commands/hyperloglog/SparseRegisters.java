@@ -19,8 +19,8 @@ import java.util.List;
  */
 final class SparseRegisters {
   private static final int MAX_VALUE = 32;
-  private static final int LONGEST_OF_VALUE = 4;
-  private static final int LONGEST_SHORT = 64;
+  private static final int MAX_VALUE_RUN = 4;
+  private static final int MAX_SHORT_RUN = 64;
 
   /** The default of {@code hll-sparse-max-bytes} in Redis, without the header. */
   private static final int MAX_GROWN = 3000 - HyperLogLog.HEADER;
@@ -82,7 +82,7 @@ final class SparseRegisters {
     }
     if (value > 0) {
       to.put((byte) (0x80 | (value - 1) << 2 | (length - 1)));
-    } else if (length <= LONGEST_SHORT) {
+    } else if (length <= MAX_SHORT_RUN) {
       to.put((byte) (length - 1));
     } else {
       to.putShort((short) (0x4000 | (length - 1)));
@@ -128,7 +128,7 @@ final class SparseRegisters {
       int value = valueAt(at);
       if (value > 0
           && value == valueAt(at + 1)
-          && lengthAt(at) + lengthAt(at + 1) <= LONGEST_OF_VALUE) {
+          && lengthAt(at) + lengthAt(at + 1) <= MAX_VALUE_RUN) {
         ByteBuffer run = ByteBuffer.allocate(1);
         putRun(value, lengthAt(at) + lengthAt(at + 1), run);
         replace(at, at + 2, run);

@@ -30,7 +30,7 @@ final class CallRights {
 
   private final Keyspace keys;
   private CallLimits limits = NO_CALLS;
-  private SpacePressure pressure = NO_CALLS.room();
+  private SpacePressure pressure = NO_CALLS.pressure();
   private boolean usesReserve;
   private boolean adds;
   private boolean writes;
@@ -54,7 +54,7 @@ final class CallRights {
    */
   void use(CallLimits ofCommand, SpacePressure ofState) {
     limits = ofCommand;
-    pressure = ofCommand.room().tighter(ofState);
+    pressure = ofCommand.pressure().tighter(ofState);
     adds = false;
     writes = false;
     user = null;

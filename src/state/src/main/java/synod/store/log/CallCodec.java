@@ -167,7 +167,7 @@ final class CallCodec {
     boolean hasDatabase = limits.database() != 0;
     boolean hasCount = limits.databases() != Databases.DEFAULT_COUNT;
     to.putByte(
-        flagOf(limits.room())
+        flagOf(limits.pressure())
             + (hasUser ? HAS_USER : 0)
             + (hasDatabase ? HAS_DATABASE : 0)
             + (hasCount ? HAS_COUNT : 0)
@@ -211,15 +211,15 @@ final class CallCodec {
     return new CallLimits(
         maxKeyBytes,
         maxValueBytes,
-        roomOf(flags),
+        pressureOf(flags),
         (flags & HAS_USER) != 0 ? from.readBytes() : Bytes.EMPTY,
         (flags & HAS_DATABASE) != 0 ? upTo(Databases.MAX_COUNT - 1, from) : 0,
         (flags & HAS_COUNT) != 0 ? upTo(Databases.MAX_COUNT, from) : Databases.DEFAULT_COUNT,
         (flags & HAS_GRANT) != 0 ? Optional.of(grant(from, flags)) : Optional.empty());
   }
 
-  private static int flagOf(SpacePressure room) {
-    return switch (room) {
+  private static int flagOf(SpacePressure pressure) {
+    return switch (pressure) {
       case FREE -> MAY_GROW;
       case RESERVE -> IN_RESERVE;
       case FULL -> 0;
@@ -227,7 +227,7 @@ final class CallCodec {
     };
   }
 
-  private static SpacePressure roomOf(int flags) {
+  private static SpacePressure pressureOf(int flags) {
     if ((flags & MAY_GROW) != 0) {
       return SpacePressure.FREE;
     }

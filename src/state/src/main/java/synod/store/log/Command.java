@@ -40,7 +40,7 @@ public sealed interface Command {
    *
    * @param maxKeyBytes longer keys are refused
    * @param maxValueBytes longer values are refused
-   * @param room at the client's replica
+   * @param pressure how short of space the client's replica was when it submitted the command
    * @param user the id of the user whose rights apply to the command and all that it calls; empty
    *     if nothing is checked, or for a client that has not logged in
    * @param database in which the command begins
@@ -49,7 +49,7 @@ public sealed interface Command {
   record CallLimits(
       int maxKeyBytes,
       int maxValueBytes,
-      SpacePressure room,
+      SpacePressure pressure,
       Bytes user,
       int database,
       int databases,
@@ -62,16 +62,16 @@ public sealed interface Command {
     public CallLimits(
         int maxKeyBytes,
         int maxValueBytes,
-        SpacePressure room,
+        SpacePressure pressure,
         Bytes user,
         int database,
         int databases) {
-      this(maxKeyBytes, maxValueBytes, room, user, database, databases, Optional.empty());
+      this(maxKeyBytes, maxValueBytes, pressure, user, database, databases, Optional.empty());
     }
 
     /** Limits for database 0. */
-    public CallLimits(int maxKeyBytes, int maxValueBytes, SpacePressure room, Bytes user) {
-      this(maxKeyBytes, maxValueBytes, room, user, 0, Databases.DEFAULT_COUNT);
+    public CallLimits(int maxKeyBytes, int maxValueBytes, SpacePressure pressure, Bytes user) {
+      this(maxKeyBytes, maxValueBytes, pressure, user, 0, Databases.DEFAULT_COUNT);
     }
 
     /** Limits without a reserve. */
@@ -91,17 +91,17 @@ public sealed interface Command {
 
     /** The same for another database. */
     public CallLimits in(int other) {
-      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, other, databases, grant);
+      return new CallLimits(maxKeyBytes, maxValueBytes, pressure, user, other, databases, grant);
     }
 
     /** The same for another number of databases. */
     public CallLimits withDatabases(int count) {
-      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, database, count, grant);
+      return new CallLimits(maxKeyBytes, maxValueBytes, pressure, user, database, count, grant);
     }
 
     /** The same with another grant. */
     public CallLimits with(Optional<ScriptGrant> other) {
-      return new CallLimits(maxKeyBytes, maxValueBytes, room, user, database, databases, other);
+      return new CallLimits(maxKeyBytes, maxValueBytes, pressure, user, database, databases, other);
     }
   }
 
@@ -116,7 +116,7 @@ public sealed interface Command {
     /** A group gets no new consumer, and a consumer only a limited number of pending entries. */
     OVERFULL;
 
-    /** The room of a state that takes so many bytes. Scripts alone cannot make it overfull. */
+    /** The pressure of a state that takes so many bytes. Scripts alone cannot make it overfull. */
     public static SpacePressure of(long used, long limit) {
       long beyond = used - limit;
       if (beyond <= limit / 8) {

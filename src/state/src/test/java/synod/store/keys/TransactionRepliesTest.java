@@ -52,7 +52,7 @@ final class TransactionRepliesTest {
         level,
         command("set secret 1"),
         new Command.ChangeUser(bytes("bob"), Optional.empty(), rules));
-    CallLimits bob = new CallLimits(100, 100, CallLimits.NONE.room(), bytes("bob"));
+    CallLimits bob = new CallLimits(100, 100, CallLimits.NONE.pressure(), bytes("bob"));
 
     assertInstanceOf(Reply.Failure.class, exec(1, "get secret", bob).get(0));
     assertEquals(List.of(Reply.NIL), exec(1, "get other", bob));

@@ -34,10 +34,10 @@ import synod.tools.sim.world.World;
  * </ol>
  */
 public final class ExpiryClient implements Observer {
-  private static final int LONGEST_LIFE_MS = 200;
+  private static final int MAX_TIME_TO_LIVE_MS = 200;
 
   /** In microseconds. A key is read for about twice its longest life. */
-  private static final long LONGEST_PAUSE = 80_000;
+  private static final long MAX_PAUSE = 80_000;
 
   private static final int READS_PER_KEY = 10;
 
@@ -82,7 +82,7 @@ public final class ExpiryClient implements Observer {
   // ---------------------------------------------------------------- the client
 
   public void pause() {
-    world.timeline().in(1 + random.nextLong(LONGEST_PAUSE), this::act);
+    world.timeline().in(1 + random.nextLong(MAX_PAUSE), this::act);
   }
 
   private void act() {
@@ -105,7 +105,7 @@ public final class ExpiryClient implements Observer {
   private void setNext(RedisConnection connection) {
     Key next = new Key("t" + steps);
     key = next;
-    String ms = String.valueOf(1 + random.nextInt(LONGEST_LIFE_MS));
+    String ms = String.valueOf(1 + random.nextInt(MAX_TIME_TO_LIVE_MS));
     connection.send(
         List.of("SET", next.name, "v", "PX", ms), reply -> next.isSet = reply.equals(Reply.OK));
   }

@@ -18,7 +18,7 @@ public final class LockClients {
   static final String KEY = "lock:fair";
 
   /** In microseconds. */
-  private static final long LONGEST_PAUSE = 30_000;
+  private static final long MAX_PAUSE = 30_000;
 
   private final ClientNetwork network;
   private final World world;
@@ -50,7 +50,7 @@ public final class LockClients {
   }
 
   private void afterPause(Runnable step) {
-    after(1 + random.nextLong(LONGEST_PAUSE), step);
+    after(1 + random.nextLong(MAX_PAUSE), step);
   }
 
   private void after(long micros, Runnable step) {
@@ -119,7 +119,7 @@ public final class LockClients {
       } else if (reply instanceof Reply.Array) {
         watchFrom(Replies.text(reply, 3));
       }
-      after(Replies.isError(reply) ? LONGEST_PAUSE : 1_000L * ms / 3, this::ask);
+      after(Replies.isError(reply) ? MAX_PAUSE : 1_000L * ms / 3, this::ask);
     }
 
     private void watchFrom(String version) {

@@ -20,7 +20,7 @@ final class Program implements AutoCloseable {
   private static final long TIMEOUT = 5_000_000;
 
   /** The most bytes that a habit stores or sends in one step, if the plan has room for more. */
-  private static final int LARGEST_VOLUME = 600_000;
+  private static final int MAX_VOLUME = 600_000;
 
   private final ClientNetwork network;
   private final World world;
@@ -158,7 +158,7 @@ final class Program implements AutoCloseable {
   /** Bytes for which the replica has memory without doubt: a quarter of its plan for clients. */
   int volume() {
     long plan = new HeapPlan(world.settings().heapOf(home.self()), 0).clients();
-    int most = (int) Math.min(LARGEST_VOLUME, plan / 4);
+    int most = (int) Math.min(MAX_VOLUME, plan / 4);
     return between(most / 2, most);
   }
 

@@ -10,7 +10,7 @@ public final class Replies {
   /** Stands for the reply of a request whose connection has closed. */
   public static final Reply.Failure CLOSED = new Reply.Failure("CLOSED the connection has closed");
 
-  private static final int LONGEST_SHOWN = 200;
+  private static final int MAX_SHOWN_LENGTH = 200;
 
   private Replies() {}
 
@@ -61,7 +61,7 @@ public final class Replies {
   public static String show(Reply reply) {
     List<Reply> items = Reply.itemsOf(reply);
     if (!items.isEmpty()) {
-      return shorten(items.stream().limit(LONGEST_SHOWN).map(Replies::show).toList().toString());
+      return shorten(items.stream().limit(MAX_SHOWN_LENGTH).map(Replies::show).toList().toString());
     } else if (reply instanceof Reply.Failure error) {
       return "-" + error.text();
     }
@@ -69,8 +69,8 @@ public final class Replies {
   }
 
   public static String shorten(String text) {
-    return text.length() <= LONGEST_SHOWN
+    return text.length() <= MAX_SHOWN_LENGTH
         ? text
-        : text.substring(0, LONGEST_SHOWN) + "... (" + text.length() + " letters)";
+        : text.substring(0, MAX_SHOWN_LENGTH) + "... (" + text.length() + " letters)";
   }
 }

@@ -20,10 +20,10 @@ import synod.transport.EventLoop;
  */
 public final class SimulatedLoop implements EventLoop {
   /** In microseconds. */
-  private static final int LONGEST_TASK = 8;
+  private static final int MAX_TASK_MICROS = 8;
 
-  private static final int LONGEST_HICCUP = 5_000;
-  static final int LONGEST_WORK = 2_000;
+  private static final int MAX_HICCUP_MICROS = 5_000;
+  static final int MAX_WORK_MICROS = 2_000;
 
   private final Scheduler scheduler;
   private final SkewedClock clock;
@@ -71,7 +71,7 @@ public final class SimulatedLoop implements EventLoop {
       whenIdle.run();
     } else {
       boolean isHiccup = random.nextInt(10_000) < hiccups.getAsLong();
-      long took = 1L + random.nextInt(isHiccup ? LONGEST_HICCUP : LONGEST_TASK);
+      long took = 1L + random.nextInt(isHiccup ? MAX_HICCUP_MICROS : MAX_TASK_MICROS);
       workedMicros += took;
       scheduler.in(took, step);
     }
@@ -182,7 +182,7 @@ public final class SimulatedLoop implements EventLoop {
 
       @Override
       public void execute(Runnable task) {
-        thread.addForDisk(random.nextInt(LONGEST_WORK), () -> runUnlessClosed(task));
+        thread.addForDisk(random.nextInt(MAX_WORK_MICROS), () -> runUnlessClosed(task));
       }
 
       private void runUnlessClosed(Runnable task) {
@@ -200,7 +200,7 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public Executor pool() {
-    return task -> scheduler.in(random.nextInt(LONGEST_WORK), task);
+    return task -> scheduler.in(random.nextInt(MAX_WORK_MICROS), task);
   }
 
   @Override

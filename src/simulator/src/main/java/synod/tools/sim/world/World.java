@@ -70,7 +70,7 @@ public final class World {
    * than the work beside an event loop.
    */
   public void runUntilIdle() {
-    timeline.runUntilQuiet(SimulatedLoop.LONGEST_WORK);
+    timeline.runUntilQuiet(SimulatedLoop.MAX_WORK_MICROS);
   }
 
   public WorldSettings settings() {

@@ -42,7 +42,7 @@ import synod.tools.transfer.values.StreamWrites;
 
 /** {@code export}: writes all keys as commands that {@code redis-cli --pipe} sends to a Redis. */
 public final class ExportCommand {
-  private static final int LONGEST = KeyDump.LONGEST;
+  private static final int MAX_VALUE_BYTES = KeyDump.MAX_VALUE_BYTES;
 
   private final ClusterClient client;
   private final Screen screen;
@@ -284,7 +284,7 @@ public final class ExportCommand {
       }
       Dumped value;
       try {
-        value = Payload.read(Bytes.of(RawText.toBytes(payload.raw())), LONGEST);
+        value = Payload.read(Bytes.of(RawText.toBytes(payload.raw())), MAX_VALUE_BYTES);
       } catch (CommandError tooMany) {
         return false;
       }

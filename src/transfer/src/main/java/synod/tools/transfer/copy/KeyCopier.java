@@ -124,7 +124,7 @@ public final class KeyCopier {
   }
 
   private void copyLarge(KeyReader.Entry key) throws ConsoleCommand.Failed {
-    if (key.type().equals("string") && key.bytes() > KeyDump.LONGEST) {
+    if (key.type().equals("string") && key.bytes() > KeyDump.MAX_VALUE_BYTES) {
       tally.refuse(ImportTally.LONG_VALUES, key.name());
       return;
     }

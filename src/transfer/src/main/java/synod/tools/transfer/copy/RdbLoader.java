@@ -136,8 +136,8 @@ public final class RdbLoader {
   static int maxValueBytes(CommandSender store) throws ConsoleCommand.Failed {
     return store.callOne("CONFIG", "GET", "proto-max-bulk-len") instanceof RespReply.Items pair
             && pair.items().size() == 2
-        ? (int) Math.min(KeyDump.LONGEST, Long.parseLong(pair.items().get(1).text()))
-        : KeyDump.LONGEST;
+        ? (int) Math.min(KeyDump.MAX_VALUE_BYTES, Long.parseLong(pair.items().get(1).text()))
+        : KeyDump.MAX_VALUE_BYTES;
   }
 
   /** Returns false if the store does not have the database. */

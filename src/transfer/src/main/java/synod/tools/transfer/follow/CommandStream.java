@@ -17,13 +17,13 @@ final class CommandStream {
   private static final int BATCH_BYTES = 512 << 10;
 
   /** A transaction of the source stays whole, up to so many times the size of a batch. */
-  private static final int LARGEST_TRANSACTION = 16;
+  private static final int MAX_TRANSACTION_BATCHES = 16;
 
   /** A command is in memory several times on its way to the store. */
-  private static final long LARGEST_COMMAND = Runtime.getRuntime().maxMemory() / 8;
+  private static final long MAX_COMMAND_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
   private static final int ARGUMENT_OVERHEAD = 48;
-  static final int LONGEST_LINE = 4096;
+  static final int MAX_LINE_BYTES = 4096;
 
   /** A server sends these also while no program writes: for expiry, sentinels and its replicas. */
   private static final List<String> OF_AN_IDLE_SOURCE =
@@ -97,19 +97,19 @@ final class CommandStream {
           next.name().equals("MULTI") || (isInTransaction && !next.name().equals("EXEC"));
       long size =
           Math.max(commands.size() / BATCH_COMMANDS, (position.offset() - start) / BATCH_BYTES);
-      hasMore = isInTransaction ? size < LARGEST_TRANSACTION : size == 0 && in.available() > 0;
+      hasMore = isInTransaction ? size < MAX_TRANSACTION_BATCHES : size == 0 && in.available() > 0;
     }
     return commands;
   }
 
   private Received next() throws IOException {
-    RespReader reader = new RespReader(in, LONGEST_LINE);
+    RespReader reader = new RespReader(in, MAX_LINE_BYTES);
     long count = length(reader.header(), '*');
     List<String> arguments = new ArrayList<>();
     for (long i = 0; i < count; i++) {
       long length = length(reader.header(), '$');
       long size = reader.position() + length + i * ARGUMENT_OVERHEAD;
-      if (size <= LARGEST_COMMAND && arguments.size() == i) {
+      if (size <= MAX_COMMAND_BYTES && arguments.size() == i) {
         arguments.add(RawText.fromBytes(reader.string((int) Math.min(length, 1 << 30))));
       } else {
         reader.skipString(length);

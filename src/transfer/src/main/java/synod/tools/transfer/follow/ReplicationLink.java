@@ -186,7 +186,7 @@ final class ReplicationLink implements AutoCloseable {
   private String nextLine() throws IOException {
     String line = "";
     while (line.isEmpty()) {
-      line = new RespReader(in, CommandStream.LONGEST_LINE).line().stripTrailing();
+      line = new RespReader(in, CommandStream.MAX_LINE_BYTES).line().stripTrailing();
     }
     return line;
   }

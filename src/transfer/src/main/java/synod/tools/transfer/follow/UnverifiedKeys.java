@@ -34,7 +34,7 @@ final class UnverifiedKeys {
   /** As a precaution, so many keys are compared again after changes that were applied. */
   private static final int MAX_RECENT = 2000;
 
-  private static final int LONGEST_RECENT = 4096;
+  private static final int MAX_RECENT_LENGTH = 4096;
 
   private final FencedStore fence;
   private final Set<SourceKey> doubted = new LinkedHashSet<>();
@@ -111,7 +111,7 @@ final class UnverifiedKeys {
   }
 
   private void remember(SourceKey key) {
-    if (recent.size() < MAX_RECENT && key.name().length() <= LONGEST_RECENT) {
+    if (recent.size() < MAX_RECENT && key.name().length() <= MAX_RECENT_LENGTH) {
       recent.add(key);
     }
   }

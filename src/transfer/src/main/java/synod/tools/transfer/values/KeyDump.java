@@ -21,7 +21,7 @@ import synod.tools.console.shell.RawText;
  */
 public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
   /** The longest value that a store can be configured for. Longer ones are not even read. */
-  public static final int LONGEST = 512 << 20;
+  public static final int MAX_VALUE_BYTES = 512 << 20;
 
   /** The difference of two clocks is measured anew each time. */
   private static final long SAME_MS = 5;
@@ -72,7 +72,7 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
   /** Redis has several encodings for one value. Empty if the store could not read it either. */
   private Optional<Dumped> value() {
     try {
-      return Optional.of(Payload.read(Bytes.of(RawText.toBytes(payload)), LONGEST));
+      return Optional.of(Payload.read(Bytes.of(RawText.toBytes(payload)), MAX_VALUE_BYTES));
     } catch (CommandError unknown) {
       return Optional.empty();
     }
