@@ -113,6 +113,7 @@ final class RemoteLinks implements Links, AutoCloseable {
     network.send(envelope);
   }
 
+  /** Sends a ring message, such as the token, to a replica's elector by Akka remoting. */
   @Override
   public void sendToElector(Envelope<Message.ToElector> envelope) {
     ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());

@@ -42,7 +42,7 @@ public final class EventFeed<T> implements Feed {
   @GuardedBy("this")
   private long dropped;
 
-  /** Those that {@link #totalDropped} lacks. */
+  /** The dropped events that are not yet added to {@link #totalDropped}. */
   @GuardedBy("this")
   private long uncounted;
 

@@ -163,7 +163,7 @@ public final class Recovery {
     applied = StateSummary.read(tables).applied();
   }
 
-  /** A state that differed from those of a majority is better only than none. */
+  /** Reads the directories. Uses a diverged state only as a last resort. */
   private void readAll(List<Path> directories, CloseStack closing) {
     directories.stream().filter(DirectoryContent::isDiverged).forEach(diverged::add);
     directories.stream()
