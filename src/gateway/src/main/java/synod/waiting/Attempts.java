@@ -69,8 +69,9 @@ final class Attempts {
   }
 
   /**
-   * Offers only the sources of this client, because a stream may have thousands of other consumer
-   * groups that it does not affect.
+   * Marks the keys of this client for the next {@link #serve}, but only for the {@linkplain
+   * Wait.Source sources} that it waits on, such as its consumer group. A stream may have thousands
+   * of other consumer groups that this client does not affect.
    */
   void offerKeysOf(Waiter waiter) {
     for (Wait.Source source : waiter.sources()) {
@@ -78,7 +79,10 @@ final class Attempts {
     }
   }
 
-  /** Begins an attempt for each element of the offered keys that a client waits for. */
+  /**
+   * Checks the keys that were marked by {@link #offer} or {@link #offerKeysOf}, and begins an
+   * attempt for each element in them that a client waits for.
+   */
   void serve() {
     while (!offered.isEmpty()) {
       Iterator<Offer> first = offered.iterator();
@@ -236,7 +240,10 @@ final class Attempts {
     return waiter.hasFoundNothing && areKeysEmpty(waiter);
   }
 
-  /** Whether the local state has nothing for the client, nor for those ahead of it. */
+  /**
+   * Returns whether the client's keys have no data for it in the local state. Elements that are
+   * reserved for clients ahead of it count as data.
+   */
   boolean areKeysEmpty(Waiter waiter) {
     return waiter.sources().stream()
         .allMatch(source -> supply(waiter.request().database(), source) == 0);

@@ -93,7 +93,10 @@ final class Deliveries {
         outcome -> then.accept(take, outcome));
   }
 
-  /** Whether the elements may have gone back to their key already. */
+  /**
+   * Returns whether the pop was sent so long ago that the log may have put its elements back into
+   * their key.
+   */
   boolean isTooOld(Take take) {
     return take.isHeld() && timers.now() - take.sentAt() > LATEST_REPLY_MS;
   }
@@ -149,7 +152,11 @@ final class Deliveries {
 
   // ---------------------------------------------------------------- reports
 
-  /** Keeps the session from lapsing while a client is slow to take its reply. */
+  /**
+   * Schedules a report if a reply is still waiting for a slow socket. Without reports, this
+   * replica's session would time out as a {@link Holder}, and the log would treat its pops as
+   * abandoned.
+   */
   void renew() {
     if (!unsent.isEmpty() && host.level() >= Level.HELD_POPS) {
       reportWithin(GATHER_MS);

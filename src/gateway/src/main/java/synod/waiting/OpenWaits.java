@@ -84,8 +84,10 @@ final class OpenWaits {
   }
 
   /**
-   * Ends a wait, after the attempt that is in flight. A queued attempt ends at once, and its
-   * element is offered to the next client when its turn comes.
+   * Ends a wait with this reply. If an attempt is in flight, the wait ends only when that attempt
+   * has its outcome. An attempt that is still queued in the {@link AttemptWindow} is cancelled at
+   * once. When it reaches the head of that queue, the element reserved for it goes to the next
+   * client.
    */
   void stop(Waiter waiter, Reply reply) {
     waiter.end = Optional.of(reply);

@@ -64,7 +64,10 @@ final class Waiter {
     return client;
   }
 
-  /** Whether an element may be taken for the client. */
+  /**
+   * Returns whether an element may be popped for the client: its machine is responsive, and it has
+   * not {@linkplain #hasLeft left}.
+   */
   boolean isPresent() {
     return client.presence() != Presence.SILENT && !hasLeft();
   }
@@ -88,7 +91,7 @@ final class Waiter {
     return sources;
   }
 
-  /** The key of one of its sources. */
+  /** Returns the key of one of this client's {@link #sources}, in the database of its request. */
   DatabaseKey keyOf(Wait.Source source) {
     return new DatabaseKey(wait.database(), source.key());
   }

@@ -175,7 +175,8 @@ public final class Waiters {
   // ---------------------------------------------------------------- elements
 
   /**
-   * Returns whether the host may skip the events of slots. If so, that holds until {@link #begin}.
+   * Returns whether the role is idle, so that the host need not pass it the events of slots. An
+   * idle role stays idle until the next call of {@link #begin}.
    */
   public boolean isUnused() {
     return !isCheckPlanned;
@@ -228,16 +229,17 @@ public final class Waiters {
   }
 
   /**
-   * Returns whether each pop has been reported to the log. An earlier shutdown may deliver jobs
-   * twice.
+   * Returns whether the delivery of each pop has been reported to the log. If the server shuts down
+   * before that, jobs may be delivered twice.
    */
   public boolean isSettled() {
     return deliveries.isSettled();
   }
 
   /**
-   * Frees the pops that an earlier process of this replica has left. Any command of the new session
-   * does that, but no client may come to send one. The host calls this from time to time.
+   * Makes the log release the popped elements that it still holds for an earlier process of this
+   * replica. Any command of this replica's new session has that effect, but there may be no client
+   * to send one. The host therefore calls this method from time to time.
    */
   public void endEarlierPops() {
     if (!isEndingEarlierPops && isSettled() && holdsPops()) {
@@ -270,7 +272,10 @@ public final class Waiters {
         waiter -> waiter.client().id() == clientId, isError ? OpenWaits.UNBLOCKED : Reply.NO_ARRAY);
   }
 
-  /** Ends the wait of a client with this error. An attempt in flight may end it otherwise. */
+  /**
+   * Ends the wait of a client with this error. If an attempt is in flight, the client may get the
+   * result of that attempt instead.
+   */
   public void refuse(long clientId, Reply error) {
     open.stopAll(waiter -> waiter.client().id() == clientId, error);
   }

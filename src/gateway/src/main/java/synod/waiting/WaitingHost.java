@@ -21,16 +21,18 @@ public interface WaitingHost {
   /** Returns the policy for popped elements whose delivery this replica never reports. */
   Orphans orphans();
 
-  /** The local state. It may be old. */
+  /** Returns this replica's copy of the state, which may be stale. */
   StoreReader state();
 
   /** Sends a command to the log. */
   void write(Command command, Consumer<Outcome> then);
 
-  /** Calls back when the local state has all that was acknowledged before this call. */
+  /**
+   * Calls back when the local state contains all writes that were acknowledged before this call.
+   */
   void read(Consumer<Outcome> then);
 
-  /** Calls back when the local state has a slot that was stamped after this call. */
+  /** Calls back when this replica has applied a slot that got its timestamp after this call. */
   void readAfterSlot(Consumer<Outcome> then);
 
   /** The reply that a client gets for this outcome. */

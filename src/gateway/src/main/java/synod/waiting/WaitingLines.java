@@ -27,7 +27,8 @@ import synod.waiting.WaitingClient.Presence;
  */
 final class WaitingLines {
   /**
-   * An empty line keeps its back-off for this many sweeps, because its client usually returns soon.
+   * The number of calls of {@link #sweep} for which an empty line keeps its back-off state. The
+   * client that has just left the line usually returns soon.
    */
   private static final int REMEMBERED_SWEEPS = 10;
 
@@ -63,8 +64,9 @@ final class WaitingLines {
   }
 
   /**
-   * {@code offer} is called with the key when a back-off ends, because its element may still be
-   * there.
+   * Creates an empty set of lines. When a back-off on a key ends, {@code offer} is called with that
+   * key so that it is checked again: the element that was left to other replicas may still be in
+   * the key.
    */
   WaitingLines(Timers timers, Consumer<DatabaseKey> offer) {
     this.timers = timers;
@@ -159,9 +161,10 @@ final class WaitingLines {
   // ---------------------------------------------------------------- elements
 
   /**
-   * Returns as many clients as the key has elements for. Their attempts have begun.
+   * Picks the next waiting clients for the key's unreserved elements, marks their attempts as
+   * begun, and returns those clients.
    *
-   * @param only empty for all sources of the key
+   * @param only the one source to serve, or empty for all sources of the key
    */
   List<Waiter> next(DatabaseKey key, Optional<Source> only, ToLongFunction<Source> supply) {
     List<Waiter> next = new ArrayList<>();
@@ -189,7 +192,8 @@ final class WaitingLines {
   }
 
   /**
-   * Returns whether a client may try for an element now. The back-off applies only to the last one.
+   * Returns whether a client may try for an element now. The back-off applies only if exactly one
+   * unreserved element is left.
    */
   private boolean mayTake(DatabaseKey key, Line line, long elements) {
     if (elements != 1) {

@@ -85,7 +85,10 @@ public final class AgreedLimit {
     return agreed.commands();
   }
 
-  /** The capacities after the commands so far. */
+  /**
+   * Returns the capacities that the members have announced, including the announcements that this
+   * slot has applied so far.
+   */
   public StoredCapacities capacities() {
     return capacities;
   }

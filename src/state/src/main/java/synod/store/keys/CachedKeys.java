@@ -40,7 +40,10 @@ final class CachedKeys implements EvictionView {
   /** The number of the slot's changes that have been reported to the caches. */
   private int reportedChanges;
 
-  /** The number of changes after the last call. */
+  /**
+   * The number of key changes that the slot had recorded when the last call or eviction ended. It
+   * shows whether the next call has changed a key.
+   */
   private int changesAtCall;
 
   private boolean hasEvicted;

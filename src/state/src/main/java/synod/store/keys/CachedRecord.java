@@ -218,7 +218,10 @@ abstract sealed class CachedRecord permits StagedKey {
     written = next;
   }
 
-  /** Writes the record for the last time, and returns what its change adds to the digest. */
+  /**
+   * Writes the key's final record to the tables, and returns the amount that its change adds to the
+   * digest of the state.
+   */
   long finish() {
     isListed = false;
     keys.budget().wrote();

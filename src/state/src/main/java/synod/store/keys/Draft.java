@@ -119,7 +119,7 @@ final class Draft {
     buffer.write(offset, part);
   }
 
-  /** The current value in a record. */
+  /** Returns a record that consists of this header and the draft's current value. */
   KeyRecord record(Bytes header) {
     return KeyRecord.ofString(header, buffer, length);
   }

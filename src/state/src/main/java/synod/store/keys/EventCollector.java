@@ -144,7 +144,9 @@ public final class EventCollector {
   }
 
   /**
-   * Gives the last change of each draft or large string its record. No command may be running.
+   * Fills in the records of the changes that were collected without one, because the value was a
+   * {@link Draft} or a large string. Only the last change of each key gets its record. No command
+   * may be running.
    *
    * @param isLast whether the slot ends. Until then, records are copied only up to {@link
    *     #MAX_RECORD_BYTES}

@@ -18,8 +18,9 @@ final class Grants {
   private Grants() {}
 
   /**
-   * Returns the answer that postpones a command whose generation is closed, or empty if the command
-   * may run.
+   * Returns the {@link Answer.Postponed} answer if an earlier command of the same replica has
+   * closed this command's {@linkplain ScriptGrant#generation generation}. Returns empty if the
+   * command may run.
    */
   static Optional<Bytes> skip(long session, ScriptGrant grant, Keyspace keys) {
     long closed = ScriptBarriers.closed(session, keys.tables());
@@ -28,15 +29,19 @@ final class Grants {
         : Optional.empty();
   }
 
-  /** Postpones a command that exceeded its grant and was undone, and closes its generation. */
+  /**
+   * Returns the {@link Answer.Postponed} answer for a command that exceeded its grant and was
+   * undone. It also closes the command's {@linkplain ScriptGrant#generation generation}, so that
+   * the later commands of its pipeline are postponed too.
+   */
   static Bytes postpone(long session, ScriptGrant grant, Keyspace keys) {
     keys.side().barriers().close(session, grant);
     return AnswerCodec.encode(new Answer.Postponed(true, grant.generation()));
   }
 
   /**
-   * Returns the answer that a trial has computed. The command does not run, but its scripts are
-   * stored for {@code EVALSHA}.
+   * Returns the answer that a {@link ScriptTrial} has computed in advance and the grant carries.
+   * The command does not run, but its scripts are stored for {@code EVALSHA}.
    */
   static Bytes answer(Command command, ScriptGrant grant, Keyspace keys) {
     Command.Transaction all =

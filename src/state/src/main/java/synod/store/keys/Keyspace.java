@@ -63,7 +63,10 @@ public final class Keyspace extends CommandContext {
   private final CallRights rights = new CallRights(this);
   private final ScriptAccounting accounting = new ScriptAccounting(this);
 
-  /** For a read between two commands: the memory that their slot holds. */
+  /**
+   * If this keyspace serves a read between two commands of a slot, the bytes of memory that this
+   * slot holds. Otherwise 0.
+   */
   private long takenBySlot;
 
   private long random;
@@ -302,8 +305,9 @@ public final class Keyspace extends CommandContext {
   }
 
   /**
-   * Counts the keys of the selected database. A read needs a slot first if a key of any database
-   * has expired, since the expiry index cannot quickly tell in which one.
+   * Counts the keys of the selected database. If a key of any database has expired since the last
+   * slot, a read must run again after the next slot, since the expiry index cannot quickly tell
+   * which database the key is in.
    */
   @Override
   public long count() {
@@ -381,7 +385,10 @@ public final class Keyspace extends CommandContext {
 
   // ---------------------------------------------------------------- caches
 
-  /** Sets the caches with which the slot begins. */
+  /**
+   * Connects this slot to the caches, so that it reports its reads and changes to them and they can
+   * evict keys. {@code stored} is the state of the caches before the slot.
+   */
   void beginCaches(Caches stored) {
     cached = new CachedKeys(this, stored, before.chain());
   }

@@ -99,7 +99,10 @@ final class LockHandOver {
         : queues.first(lock).map(waiter -> new Due(lock, waiter));
   }
 
-  /** Hands this lock over, and the others that are due. */
+  /**
+   * Gives this lock to its first waiter. It then does the same for the other locks that are due, as
+   * far as the slot's work and memory limits allow.
+   */
   void giveFrom(Due first) {
     long maxWork = keys.work() + MAX_STEPS;
     for (Optional<Due> due = Optional.of(first);

@@ -35,7 +35,10 @@ final class MissingKeys {
     this.prices = undo.prices();
   }
 
-  /** Returns the version of a missing key. It gets that of the current command if it has none. */
+  /**
+   * Starts or renews the watch of a missing key, and returns the key's version. A key that has no
+   * version yet gets {@code now}, the version of the current command.
+   */
   long watch(int database, Bytes name, long now) {
     long hash = Hash64.mix(database, name);
     long version = remove(hash).orElse(now);

@@ -24,10 +24,10 @@ public sealed interface Query permits Query.Single, Query.Transaction, PrefixEnt
   /** Runs the query. An error is returned as a reply. */
   Reply run(Keyspace keys);
 
-  /** The number of all arguments. */
+  /** Returns the total number of arguments in the query's commands. */
   int size();
 
-  /** The keys that it names. */
+  /** Returns the keys that the query's commands name in their arguments. */
   List<Bytes> keys();
 
   default boolean runsScript() {

@@ -38,8 +38,9 @@ public final class ReadView {
   }
 
   /**
-   * Runs a query while the caller holds the lock of the tables. The reading must not be frozen,
-   * since a paged reply would go on using the shared keyspace.
+   * Runs a query while the caller holds the lock of the tables. {@code reading.isFrozen()} must be
+   * false, since a frozen read may return its reply in pages, which would go on using the shared
+   * keyspace.
    */
   @SuppressWarnings("ReferenceEquality")
   public Reply read(Query query, CallLimits limits, Keyspace.Reading reading) {

@@ -32,15 +32,22 @@ final class SideTables {
   private @Nullable StoredLockQueues lockQueues;
   private @Nullable ScriptBarriers barriers;
 
-  /** Caches that the tables have no import, since each write checks for one. */
+  /**
+   * True once the tables were found to have no import. The result is cached because each write
+   * checks for one.
+   */
   private boolean isWithoutImports;
 
   /**
-   * Caches that the tables have no watched missing key, since each change of a key checks for one.
+   * True once the tables were found to have no watched missing key. The result is cached because
+   * each change of a key checks for one.
    */
   private boolean isUnwatched;
 
-  /** Caches that the tables have no lock waiter, since the slot checks after each command. */
+  /**
+   * True once the tables were found to have no lock waiter. The result is cached because the slot
+   * checks for one after each command.
+   */
   private boolean isWithoutWaiters;
 
   SideTables(Keyspace keys, Keyspace.Helpers helpers) {

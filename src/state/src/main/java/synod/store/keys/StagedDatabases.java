@@ -129,7 +129,10 @@ final class StagedDatabases implements Databases {
         && slot.side().isImporting(content.directory.ownerOf(space).database());
   }
 
-  /** The next space with a greater id that was dropped before this slot, and still has keys. */
+  /**
+   * Returns the next space after this id that a flush dropped before this slot, and that still has
+   * keys to delete. Returns empty if there is none.
+   */
   Optional<StagedSpace> droppedAfter(int id) {
     return content.directory.droppedAfter(id).map(this::in);
   }

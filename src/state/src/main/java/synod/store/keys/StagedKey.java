@@ -37,10 +37,16 @@ import synod.store.tables.Undo;
  * <p>The version of a key is 0, and its expiry {@link Expiry#NONE}, while it does not exist.
  */
 final class StagedKey extends CachedRecord implements Database.Key {
-  /** The number of an action in the undo log that restores this key, or -1. */
+  /**
+   * The {@linkplain Undo#nextNumber sequence number} of an undo log entry that restores this key,
+   * or -1 if none is known.
+   */
   private long logged = -1;
 
-  /** The index of the last change in {@link SlotEvents}, or -1. */
+  /**
+   * The index of this key's last change among the changes in {@link SlotEvents}, or -1 if it has
+   * none.
+   */
   private int lastChange = -1;
 
   private boolean wasChanged;
@@ -113,8 +119,8 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   /**
-   * Raises a version to that of the last swap. Before the swap, the database may have had a key of
-   * this name with a greater version.
+   * Returns this version, or that of the last {@code SWAPDB} of the key's database if that is
+   * greater. Before the swap, the database may have had a key of this name with a greater version.
    */
   private long sinceSwap(long version) {
     return Math.max(version, space.owner().minVersion());
@@ -319,7 +325,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     next.write(offset, part, keys.undo(), isFirst);
   }
 
-  /** The value as a draft of at least this length. */
+  /** Returns the value as a {@link Draft} that is at least {@code end} bytes long. */
   private Draft draftUpTo(int end) {
     StoredPages stored = storedPages();
     if (stored != null) {
@@ -374,7 +380,10 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return keys.tables().size(Table.HELD) > 0 && !space.isDropped();
   }
 
-  /** Deletes an expired key and its held pops, whose elements would have expired with it. */
+  /**
+   * Deletes an expired key. It also drops the elements that were popped from the key and are still
+   * held for delivery (see {@link Takes}), since they would have expired with it.
+   */
   void end() {
     if (mayHaveHeldPops()) {
       keys.heldPops().dropOf(database(), name);

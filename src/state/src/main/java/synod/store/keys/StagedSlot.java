@@ -49,7 +49,10 @@ public final class StagedSlot {
   private int commands;
   private boolean isDeferred;
 
-  /** Whether the last round of expiries, flushed keys or waiters has ended at its quota. */
+  /**
+   * Whether the last round of clean-up stopped at its quota, so that expired keys or fields may
+   * remain. The next two fields say the same of flushed keys and of expired lock waiters.
+   */
   private boolean hasExpiredLeft;
 
   private boolean hasDroppedLeft;
@@ -111,9 +114,9 @@ public final class StagedSlot {
   }
 
   /**
-   * Follows the commands, and removes further expired waiters and expired or flushed keys until
-   * they make up for twice the data that the commands have added. One transaction or script can add
-   * any number of keys, so no quota for each slot or command could keep pace.
+   * Runs after the slot's commands. It removes further expired lock waiters and expired or flushed
+   * keys, until it has freed twice as much memory as the commands have added. One transaction or
+   * script can add any number of keys, so no quota for each slot or command could keep pace.
    */
   public void cleanUpForWrites() {
     MemoryBudget budget = keys.budget();
@@ -156,7 +159,13 @@ public final class StagedSlot {
     countGarbage();
   }
 
-  /** The encoded answer of a command that must not run, since an earlier one is postponed. */
+  /**
+   * Checks whether a command must be skipped to keep a pipeline in order. That is so if an earlier
+   * command of the same replica and {@linkplain ScriptGrant#generation generation} exceeded its
+   * {@link ScriptGrant} and was postponed, so that its replica may send it again.
+   *
+   * @return the encoded answer that postpones this command too, or empty if the command may run
+   */
   public Optional<Bytes> skip(long session, Command command) {
     Optional<ScriptGrant> grant = ScriptGrant.in(command);
     return grant.isPresent() ? Grants.skip(session, grant.get(), keys) : Optional.empty();
@@ -171,10 +180,11 @@ public final class StagedSlot {
   }
 
   /**
-   * Ends the held pops whose replicas will not report on them. It follows the commands, since these
-   * may be such reports.
+   * Returns to their keys, or drops, the elements of blocking pops whose replica will never report
+   * whether it delivered them: see {@link Takes}. This runs after the slot's commands, since these
+   * may include such reports.
    *
-   * @param isSuperseded whether the replica of a session has begun a later one
+   * @param isSuperseded tells whether the replica of a session has begun a later session
    */
   public void endOrphans(LongPredicate isSuperseded) {
     if (keys.tables().size(Table.HELD) > 0 && commands < MAX_OWN_VERSIONS) {

@@ -44,13 +44,18 @@ final class StagedSpace {
 
   private final SmallMap<Bytes, StagedKey> keys = new SmallMap<>();
 
-  /** The keys that have changed since the last {@link #writeKeys}. Null before the first one. */
+  /**
+   * The keys that have changed since the last call of {@link #writeKeys}. It is null until the
+   * first call.
+   */
   private @Nullable List<StagedKey> unwritten;
 
   private Owner owner;
   private @Nullable KeyOrder order;
 
-  /** By how much the number of keys differs from that in the tables. */
+  /**
+   * The number of keys in this space as the slot sees it, minus the number that the tables have.
+   */
   private long added;
 
   StagedSpace(Keyspace slot, Space space, Owner owner, boolean isCleared) {
@@ -84,7 +89,10 @@ final class StagedSpace {
     return slot.side().isImporting(owner.database());
   }
 
-  /** Whether the key of a record exists now. */
+  /**
+   * Returns whether the key with this record counts as existing, which means that it has not
+   * expired. Keys do not expire while their database is being imported.
+   */
   boolean isAlive(Bytes record) {
     return StoredValue.isAlive(record, slot.now()) || isImporting() || slot.time().isAlive(record);
   }
@@ -336,7 +344,8 @@ final class StagedSpace {
   }
 
   /**
-   * Returns the counted memory of a key's elements. It takes two searches for any number of them.
+   * Returns the counted memory of a key's elements. The cost is two table searches, regardless of
+   * the number of elements.
    */
   long footprintOfElements(Bytes header) {
     return StoredValue.elements(header)

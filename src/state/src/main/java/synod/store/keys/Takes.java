@@ -140,8 +140,9 @@ final class Takes {
   // ---------------------------------------------------------------- orphans
 
   /**
-   * Ends the holders that have timed out. {@code isSuperseded} tells whether a session's replica
-   * has begun a later session.
+   * Checks each {@link Holder} for a timeout. If a holder has lapsed, its popped elements go back
+   * to their keys or are dropped. {@code isSuperseded} tells whether a session's replica has begun
+   * a later session, in which case the holder lapses at once.
    */
   void endHolders(LongPredicate isSuperseded) {
     long maxWork = keys.work() + STEPS_FOR_ORPHANS;

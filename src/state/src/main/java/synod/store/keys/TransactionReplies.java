@@ -15,18 +15,24 @@ import synod.store.log.ReplyCodec;
  * work for their size. The others are read again when the client takes them.
  */
 final class TransactionReplies extends Reply.LazyItems {
-  /** A reply is read again on the event loop if that takes at most this many steps a byte. */
+  /**
+   * The maximum work, in steps per byte of the reply, for which the first pass drops a reply. A
+   * dropped reply is computed again on the event loop when the client takes it.
+   */
   private static final int STEPS_PER_BYTE = 4;
 
-  /** The maximum steps of a reply that is read again, unless it only copies a string. */
+  /**
+   * The maximum total work, in steps, for which the first pass drops a reply. This limit does not
+   * apply to a reply that is a single string.
+   */
   private static final int MAX_STEPS_AGAIN = 150_000;
 
   /** The reply bytes that count as one step. This limits a read under the lock to about 1 MiB. */
   private static final int BYTES_PER_STEP = 8;
 
   /**
-   * The transaction's work limit, as a multiple of a command's step limit. It can be high because
-   * only other slow reads wait for this work.
+   * The work limit of the whole transaction, as a multiple of the step limit of one command. The
+   * limit can be high because such a long read delays only other slow reads, and not the log.
    */
   private static final int MAX_WORK = 16;
 
