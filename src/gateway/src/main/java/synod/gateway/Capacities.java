@@ -18,7 +18,8 @@ public final class Capacities {
   private final long oldMaxCommand;
 
   /**
-   * Caches the last capacity and stored capacities that needed no announcement. Both are immutable.
+   * Together with {@code foundIn}, caches the last pair of own capacity and stored capacities that
+   * needed no announcement. Both values are immutable.
    */
   private @Nullable Capacity found;
 

@@ -16,7 +16,7 @@ final class CongestionWindow {
   /** Once the window has grown to this size, it no longer limits sending. */
   private static final int UNLIMITED = 64;
 
-  /** The last command of each message in flight. */
+  /** The number of the last command in each message that is in flight. */
   private final Deque<Long> inFlight = new ArrayDeque<>();
 
   private int size = UNLIMITED;

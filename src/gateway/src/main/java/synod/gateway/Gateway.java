@@ -154,7 +154,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     /** Tells which replicas are busy. The gateway does not retry while the leader is busy. */
     BusyReplicas busyReplicas();
 
-    /** The time of the log, if a lease of this replica allows a read now. */
+    /**
+     * Returns the log time in ms if this replica holds a lease that allows a local read now.
+     * Otherwise it returns empty.
+     */
     OptionalLong timeUnderLease();
 
     boolean isShortOfMemoryForAnswers();
@@ -243,8 +246,9 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   /**
-   * Accepts a read that has got {@link Reply#NEEDS_SLOT}. The next {@link #flush} sends one empty
-   * command for all such reads. Its slot is stamped after they have arrived.
+   * Accepts a read that must run again after a new slot, because its reply was {@link
+   * Reply#NEEDS_SLOT}. The next {@link #flush} sends one empty command for all such reads. The
+   * leader timestamps that command's slot after the reads have arrived.
    */
   public void readAfterSlot(Consumer<Outcome> then) {
     if (isFull()) {
@@ -489,7 +493,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
   }
 
-  /** Ends the requests that have waited too long. A former member waits less long. */
+  /**
+   * Ends the requests that have timed out. The timeout is shorter if this replica is no longer a
+   * member.
+   */
   private void giveUp(boolean isMember) {
     Settings.Timing timing = settings.timing();
     long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());

@@ -19,7 +19,10 @@ public interface MemberView {
   /** Returns the latest incarnation of another replica that the local acceptor has recorded. */
   Optional<Incarnation> met(ReplicaId replica);
 
-  /** How the state of another replica compares with this one. */
+  /**
+   * Returns whether the state of another replica is known to equal this replica's state, is known
+   * to differ from it, or has not been compared recently.
+   */
   Verdict compared(ReplicaId replica);
 
   /**

@@ -134,7 +134,10 @@ final class PendingCommands implements InterimState.Observer {
     largeBytes += Batch.isLarge(size) ? size : 0;
   }
 
-  /** Adds a command ahead of all that were not sent. Deadlines stay in their order. */
+  /**
+   * Queues a command ahead of all unsent commands. It takes the deadline of the first of them, if
+   * there is one, so that the queue stays sorted by deadline.
+   */
   void addFirst(Command command, long deadline, Consumer<Outcome> then) {
     int size = CommandCodec.size(command);
     long first = unsent.isEmpty() ? deadline : unsent.getFirst().deadline();
@@ -188,7 +191,7 @@ final class PendingCommands implements InterimState.Observer {
     return sendAgainFrom - 1;
   }
 
-  /** All commands below this number are answered. */
+  /** Returns the lowest command number that has no answer yet. */
   long answeredBelow() {
     return sent.isEmpty() ? nextNumber : sent.first();
   }
@@ -212,7 +215,11 @@ final class PendingCommands implements InterimState.Observer {
     return CommandCodec.encode(taken, total);
   }
 
-  /** Whether the next command to send has a deadline, and a later one than this. */
+  /**
+   * Returns whether the next command to send times out after {@code time}. It is false for the
+   * command that opens the session and for a {@link SessionRequest.GiveUp}, which replaces a
+   * command that was given up. Neither has a timeout.
+   */
   boolean nextEndsAfter(long time) {
     return next().deadline() > time && next().deadline() < opening.deadline();
   }

@@ -10,7 +10,7 @@ import synod.store.log.Outcome;
  * Pipeline}, up to the one with the number {@code last}.
  */
 public final class PiggybackedReads {
-  /** For a write that belongs to no connection. */
+  /** The value for a write that belongs to no client connection. It contains no reads. */
   public static final PiggybackedReads NONE =
       new PiggybackedReads(new Pipeline(new Accounts(() -> 0).newClient()), 0);
 
@@ -49,7 +49,10 @@ public final class PiggybackedReads {
     pipeline.skip(last);
   }
 
-  /** Returns a callback for the write that first gives the answered reads their outcomes. */
+  /**
+   * Wraps the callback of the write. The returned callback first reports the outcomes of the
+   * piggybacked reads that have a result, and then passes the write's outcome to {@code ofWrite}.
+   */
   public Consumer<Outcome> before(Consumer<Outcome> ofWrite) {
     if (isEmpty()) {
       return ofWrite;

@@ -111,7 +111,11 @@ public final class Pipeline {
     return read;
   }
 
-  /** Whether a write may start now. If not, ask again when a read has ended. */
+  /**
+   * Returns whether a write may start now, ahead of the unfinished reads. It reserves memory for
+   * each read that the write would overtake. If it returns false, call it again when a read has
+   * ended.
+   */
   public boolean admitsWrite(StoreReader state) {
     while (!notOvertaken.isEmpty()) {
       Read read = notOvertaken.element();
@@ -133,7 +137,10 @@ public final class Pipeline {
         <= memory.accounts().capacity(Account.RIDING) / 2;
   }
 
-  /** The reads that the next write carries. Call it after {@link #admitsWrite} has agreed. */
+  /**
+   * Returns the reads that are piggybacked on the next write. Call it after {@link #admitsWrite}
+   * has returned true.
+   */
   public PiggybackedReads piggybacked() {
     return overtaken.isEmpty() ? noReads : new PiggybackedReads(this, overtaken.getLast().number);
   }
@@ -198,7 +205,7 @@ public final class Pipeline {
     }
   }
 
-  /** Refuses the piggybacked reads up to this one. */
+  /** Refuses the piggybacked reads up to number {@code last}. */
   void skip(long last) {
     for (Read read = poll(piggybacked, last); read != null; read = poll(piggybacked, last)) {
       arrive(read, SKIPPED, 0);
@@ -211,7 +218,10 @@ public final class Pipeline {
     arrived.add(read);
   }
 
-  /** Gives the reads up to this one their outcome, if they have a reply. Runs in the gateway. */
+  /**
+   * Reports the outcome of each read up to number {@code last} that has a result from its position
+   * in the log. The gateway calls it.
+   */
   void report(long last) {
     for (Read read = poll(arrived, last); read != null; read = poll(arrived, last)) {
       read.accept(Confirmation.BY_SLOT);
@@ -271,8 +281,9 @@ public final class Pipeline {
     }
 
     /**
-     * The reply was {@link Reply#NEEDS_SLOT}, so the read gets a second outcome. It keeps its place
-     * among the requests. The caller passes the result to {@link Gateway#readAfterSlot}.
+     * Prepares the read for a second outcome, after its reply was {@link Reply#NEEDS_SLOT}. The
+     * read keeps its place among the requests of the connection. The caller passes the returned
+     * callback to {@link Gateway#readAfterSlot}.
      */
     public Consumer<Outcome> again() {
       hasOutcome = false;
@@ -280,9 +291,10 @@ public final class Pipeline {
     }
 
     /**
-     * The reply from the read's place in the log, or else from the current state. It may be a
-     * {@link Reply.Slow}, and may be asked for again until {@link #end}. After {@link
-     * Reply#NEEDS_SLOT}, also from a slow read, call {@link #again}.
+     * Returns the reply from the read's position in the log if it has one, or else from the current
+     * state. The reply may be a {@link Reply.Slow}. The caller may call this method repeatedly
+     * until {@link #end}. If the reply, or the result of a slow read, is {@link Reply#NEEDS_SLOT},
+     * the caller must call {@link #again}.
      */
     public Reply reply(StoreReader state) {
       if (resultInLog instanceof Later later) {

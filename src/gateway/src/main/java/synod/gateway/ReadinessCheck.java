@@ -41,7 +41,7 @@ import synod.paxos.acceptor.admission.StateComparison.Verdict;
  * </ol>
  */
 final class ReadinessCheck {
-  /** A member that lacks more slots is behind. */
+  /** A member counts as behind if it lacks more than this many slots. */
   private static final long MAX_BEHIND = 1_000;
 
   private final MemberView view;
@@ -76,7 +76,10 @@ final class ReadinessCheck {
 
   // ---------------------------------------------------------------- asking
 
-  /** Asks all that have not answered yet. */
+  /**
+   * Sends {@link Message.AskDisk} to each replica that has not answered yet. It skips a replica
+   * whose address is new, until the replica has announced that address.
+   */
   void ask(Outbox out) {
     view.askAt(addresses);
     addresses.forEach(
@@ -202,7 +205,11 @@ final class ReadinessCheck {
             && directory.filter(known -> known != disk.incarnation().directory()).isPresent());
   }
 
-  /** Whether the member has left its old address already, for another one than the new one. */
+  /**
+   * Returns whether the change gives the member a new address, and the member has announced an
+   * address other than its old one. The caller has found that the member does not listen at the new
+   * address, so that address is probably mistyped.
+   */
   private boolean isMistyped(ReplicaId id, Address address) {
     return !isKnownAt(id, address)
         && view.announced(id).stream().anyMatch(other -> !isKnownAt(id, other));

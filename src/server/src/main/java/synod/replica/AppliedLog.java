@@ -27,7 +27,10 @@ public final class AppliedLog {
     return inLog ? journal.applied(slot, 0).stream().findFirst() : Optional.empty();
   }
 
-  /** At most {@code count} slots, from the first one that is still there. */
+  /**
+   * Describes at most {@code count} applied slots. It begins at slot {@code from}, or at the first
+   * slot in the log if {@code from} has been truncated.
+   */
   public List<LogLine> lines(long from, int count) {
     return LongStream.rangeClosed(Math.max(from, journal.truncated() + 1), machine.applied())
         .boxed()

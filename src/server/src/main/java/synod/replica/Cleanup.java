@@ -30,7 +30,11 @@ final class Cleanup {
   private final Runnable askForSlot;
   private int passesLeft;
 
-  /** The applied slot at the last request. A leader that gets nothing chosen asks only once. */
+  /**
+   * The last slot that was applied when an empty slot was last requested. {@link #goOn} requests
+   * another only after a later slot is applied, so it does not repeat a request that the leader
+   * cannot get chosen.
+   */
   private long askedAfter;
 
   Cleanup(IdleTicker.Timer timer, KvStateMachine machine, Runnable askForSlot) {

@@ -15,7 +15,7 @@ import synod.paxos.proposer.BusyReplicas;
 import synod.replica.hosting.Roles;
 import synod.store.KvStateMachine;
 
-/** All that a replica does by the clock. It runs on the event loop, with each tick of the roles. */
+/** Runs the periodic tasks of a replica. It runs on the event loop, with each tick of the roles. */
 final class Housekeeping {
   private static final long RESOURCES_CHECK_MS = 100;
 
@@ -41,10 +41,13 @@ final class Housekeeping {
   private final IdleTicker ticker;
   private final Cleanup cleanup;
 
-  /** The epoch whose members the outages are about. */
+  /** The epoch whose members {@link #outages} monitors. */
   private Epoch followed;
 
-  /** When an epoch began whose former members still have a link. */
+  /**
+   * The time in ms at which a tick noticed the current epoch. It is empty unless the links to
+   * former members have yet to be dropped.
+   */
   private OptionalLong enteredAt = OptionalLong.empty();
 
   private long resourcesCheckedAt;
@@ -138,9 +141,9 @@ final class Housekeeping {
   }
 
   /**
-   * Returns whether this replica leads and should ask for an empty slot: a key or a holder of pops
-   * is due to expire, or the state has a backlog. Only a slot removes them, and an idle cluster has
-   * none for seconds.
+   * Returns whether this replica leads and should ask for an empty slot. It should if a key, or a
+   * session that holds blocking pops, is due to expire, or if the state has a backlog of deferred
+   * work. Only a slot removes these, and an idle cluster chooses no slot for seconds.
    */
   private boolean needsCleanup() {
     long now = parts.storage().clock().time();

@@ -23,7 +23,10 @@ final class IdleTicker {
   private long quietTicks;
   private boolean stopped;
 
-  /** The thread that ticks. All methods but {@link #wake} do their work on it. */
+  /**
+   * Schedules tasks on the thread that ticks. All methods of the ticker except {@link #wake} do
+   * their work on that thread.
+   */
   interface Timer {
     /** Returns an action that cancels the task. */
     Runnable after(Duration delay, Runnable task);

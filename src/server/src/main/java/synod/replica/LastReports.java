@@ -23,8 +23,8 @@ final class LastReports {
   private LastReports() {}
 
   /**
-   * Blocks until no pop awaits its report and none has occurred for a moment, but at most two
-   * seconds.
+   * Blocks until no blocking pop awaits its delivery report, and the held pops have not changed for
+   * {@link #QUIET_MS}. It waits for two seconds at most.
    */
   static void await(StoreReader state) {
     try {

@@ -208,7 +208,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     }
   }
 
-  /** Whether the pong answers a probe of {@link TokenPaths}. Any other may cause the next probe. */
+  /**
+   * Returns whether the pong answers a probe of {@link TokenPaths}, and if so records the answer.
+   * Any other pong shows that the peer's link works, so this method sends the peer a probe if one
+   * is due.
+   */
   private boolean endsProbe(ReplicaId peer, Message.Pong pong) {
     long now = loop.nowMs();
     if (pong.at() == TokenPaths.PROBE.at()) {
@@ -224,7 +228,10 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return false;
   }
 
-  /** Whether the peer answers over its link, and the ring's token would not reach it. */
+  /**
+   * Returns whether the peer answers over its TCP link but not over Akka remoting, so that the
+   * ring's token would not reach it.
+   */
   boolean blocksToken(ReplicaId peer) {
     return tokenPaths.isBlocked(peer);
   }

@@ -103,7 +103,7 @@ final class RemoteLinks implements Links, AutoCloseable {
     electors = others;
   }
 
-  /** The epochs of the peers that are connected. */
+  /** Returns the epoch number that each connected peer announced when it connected. */
   Map<ReplicaId, Integer> announcedEpochs() {
     return network.announcedEpochs();
   }

@@ -67,7 +67,10 @@ public final class ReplicaAssembly {
     return recorder;
   }
 
-  /** Reads the wall clock once, and then follows the monotonic clock. */
+  /**
+   * Returns a clock that tells the microseconds since 1970. It reads the wall clock once, and then
+   * follows the monotonic clock.
+   */
   private static LongSupplier microsSince1970(Clock clock) {
     long startedAt = TimeUnit.MILLISECONDS.toMicros(clock.timeOfDayMs());
     long startNanos = clock.now();

@@ -143,7 +143,10 @@ final class ReplicaService implements Replica, AutoCloseable {
     }
   }
 
-  /** The refusal of a command for lack of disk space or memory. */
+  /**
+   * Returns a refusal if this replica lacks the disk space or the memory for the command, and empty
+   * otherwise.
+   */
   private Optional<NotDone> shortage(Command command) {
     Optional<NotDone> found = space.refusal(command);
     found = found.isPresent() ? found : oldLimit.refusal(command);

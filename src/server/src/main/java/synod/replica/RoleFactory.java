@@ -40,7 +40,10 @@ final class RoleFactory {
    */
   private static final long TELL_MS = 10;
 
-  /** The round trip from which a quorum counts as distant. A busy machine alone can cause 1 ms. */
+  /**
+   * A quorum counts as distant if its round trip takes at least this long. A busy machine alone can
+   * cause a round trip of 1 ms.
+   */
   private static final long DISTANT_MS = 2;
 
   private final ReplicaParts parts;
@@ -94,8 +97,9 @@ final class RoleFactory {
   }
 
   /**
-   * Creates the acceptor's side of leases. It assumes that an earlier incarnation has granted one,
-   * unless the membership change listed this very process and it now enters the epoch.
+   * Creates the acceptor's side of leases. It assumes that an earlier incarnation has granted a
+   * lease. The exception is an acceptor that enters the epoch now, in the very process that the
+   * membership change listed.
    */
   private Lease.Grantor grants(Epoch epoch) {
     if (!epoch.leases()) {

@@ -27,19 +27,20 @@ public final class StartedReplica implements AutoCloseable {
     return service;
   }
 
-  /** The id of its cluster; 0 if it knows none yet. */
+  /** Returns the id of the replica's cluster, or 0 if the replica does not know it yet. */
   public long clusterId() {
     return parts.checks().clusterId();
   }
 
-  /** Whether its state is not that of the cluster. */
+  /** Returns whether the replica's state has been found to differ from that of the cluster. */
   public boolean isDiverged() {
     return parts.checks().isDiverged();
   }
 
   /**
-   * Applies reloaded settings. The result completes when the log has the new limits, or cannot take
-   * them now. The gateway then announces them as soon as it can.
+   * Applies reloaded settings. The returned future completes when the log has recorded the new size
+   * limits, or cannot record them now. In the second case, the gateway announces them as soon as it
+   * can.
    */
   public CompletableFuture<?> apply(LiveSettings settings) {
     service.flightRecorder().setSlow(settings.latencyThreshold());
@@ -51,7 +52,10 @@ public final class StartedReplica implements AutoCloseable {
     return announced;
   }
 
-  /** The first step of a stop. The hosts of the roles end next, and then {@link #close} follows. */
+  /**
+   * Stops the ticks, as the first step of a shutdown. The caller then stops the hosts of the roles,
+   * and finally calls {@link #close}.
+   */
   public void stopTimers() {
     timers.ticker().stop();
   }

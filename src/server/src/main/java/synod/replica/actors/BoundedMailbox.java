@@ -122,7 +122,10 @@ public final class BoundedMailbox
       return !queue.isEmpty();
     }
 
-    /** Called when the actor has stopped. Requests that it has not taken are not done. */
+    /**
+     * Refuses the client requests that are still in the queue. Akka calls it when the actor has
+     * stopped.
+     */
     @Override
     public void cleanUp(ActorRef owner, MessageQueue deadLetters) {
       for (Envelope next = take(); next != null; next = take()) {

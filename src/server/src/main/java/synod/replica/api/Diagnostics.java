@@ -34,7 +34,7 @@ public interface Diagnostics {
   /** The present members, as the log has them. */
   Epoch members();
 
-  /** Where clients are told to find a member. */
+  /** Returns the address at which clients are told to connect to the member. */
   Epoch.Announced announced(Epoch.Member member);
 
   /** Replicas that are not members and ask this one for the log. */
@@ -72,7 +72,10 @@ public interface Diagnostics {
 
   LeaseUse leaseUse();
 
-  /** The id of this history of the store; 0 until the replica knows it. */
+  /**
+   * Returns the cluster id, which distinguishes this cluster's log from that of any other. It is 0
+   * until the replica knows it.
+   */
   long clusterId();
 
   /**
@@ -111,13 +114,19 @@ public interface Diagnostics {
   /** The batch of an applied slot, if the log still holds it. */
   Optional<Batch> applied(long slot);
 
-  /** The states after each applied slot from {@code from} on, as far as they are remembered. */
+  /**
+   * Returns at most {@code count} summaries of the state, one for each applied slot from {@code
+   * from} on. The replica keeps only the summaries of recent slots.
+   */
   List<StateSummary> summaries(long from, int count);
 
   /** The local state, which may be stale. */
   StoreReader state();
 
-  /** The greatest possible age of a state of this replica, in ms. */
+  /**
+   * Returns an upper bound on the time, in ms, that has passed since the last slot of {@code state}
+   * was timestamped.
+   */
   long age(StateSummary state);
 
   /**

@@ -64,12 +64,18 @@ public interface ReplicatedStore {
         });
   }
 
-  /** A {@link #read} that the server needs for itself, to learn the latest users. */
+  /**
+   * Performs a {@link #read} for the server itself, and not for a client. The server uses it to
+   * make sure that the local state has the latest changes to user accounts.
+   */
   default void catchUp(Consumer<Outcome> then) {
     read(then);
   }
 
-  /** The bounds of a session that a client opens here. */
+  /**
+   * Returns the session timeout and the maximum number of sessions that apply when a client opens a
+   * session at this replica.
+   */
   SessionRequest.Limits sessionLimits();
 
   /** The local state, which may be stale without a {@link #read} before. */
@@ -81,12 +87,15 @@ public interface ReplicatedStore {
   /** The memory that the clients of this replica hold. */
   Accounts accounts();
 
-  /** Which commands may add data, by the memory and the disk space of this replica. */
+  /**
+   * Returns how short of memory or disk space this replica is. That decides which commands may
+   * still add data.
+   */
   Command.SpacePressure pressure();
 
   /** Passes the events of every applied slot to the listener until the subscription is closed. */
   Subscription followStore(KvStateMachine.ApplyListener listener);
 
-  /** The last changes of keys. */
+  /** Returns the history of recent changes to keys. */
   ChangeHistory changes();
 }

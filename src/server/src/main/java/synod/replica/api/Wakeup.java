@@ -22,7 +22,10 @@ public final class Wakeup {
    */
   private static final int QUIET_TICKS = 3;
 
-  /** Neither clients nor further pauses can delay the writes beyond this. */
+  /**
+   * A wake-up lasts at most this many ticks, so neither clients nor further pauses can delay the
+   * writes any longer.
+   */
   private static final int MAX_TICKS = 10;
 
   /**
@@ -79,8 +82,8 @@ public final class Wakeup {
   }
 
   /**
-   * Extends the wake-up, because input from the pause may have been read at this time and more may
-   * follow.
+   * Extends a wake-up in progress if {@code readAt}, the time at which a connection was read, is
+   * not before the last tick. That input may have been sent during the pause, and more may follow.
    */
   public void extend(long readAt) {
     if (ticksLeft > 0 && readAt - tickedAt >= 0) {

@@ -30,7 +30,11 @@ public final class AnswerBacklog {
     this.memory = accounts.newClient();
   }
 
-  /** Drops a large answer if it is for another gateway, or if too many wait. */
+  /**
+   * Returns the result to pass to the gateway, and counts the memory of a large answer. It replaces
+   * a large answer by {@code ANSWER_NOT_SAVED} if the answer is for another gateway, or if there is
+   * no memory for it.
+   */
   public CommandResult admit(CommandResult result) {
     int size = result.answer().size();
     if (size <= LARGE) {

@@ -31,7 +31,7 @@ public sealed interface ControlMessage<M extends Message> extends RoleInput<M> {
    */
   record Flush<M extends Message>() implements ControlMessage<M> {}
 
-  /** From the disk thread: this many writes of the outbox are durable. */
+  /** Tells the role that this many writes of its outbox are durable. The disk thread sends it. */
   record Synced<M extends Message>(Outbox outbox, long writes) implements ControlMessage<M> {}
 
   /** Makes the role throw, so that a person or a test can watch its restart. */

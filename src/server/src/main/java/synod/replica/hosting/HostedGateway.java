@@ -26,7 +26,7 @@ public final class HostedGateway implements Hosted<Message.ToGateway> {
   private final RoleContext shared;
   private boolean flushing;
 
-  /** The requests of the current message that the gateway does not have yet. */
+  /** The client requests of the current message that have not been passed to the gateway yet. */
   private Iterator<ControlMessage.ClientRequest> arrived = Collections.emptyIterator();
 
   public HostedGateway(Gateway gateway, AnswerBacklog backlog, RoleContext shared) {

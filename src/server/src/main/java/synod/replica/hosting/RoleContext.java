@@ -19,7 +19,10 @@ public record RoleContext(
     /** Whether the envelope is for this replica, and its sender may send such a message. */
     boolean admits(Envelope<?> envelope);
 
-    /** Whether its sender is cut off, in another epoch or of another cluster. */
+    /**
+     * Returns whether the envelope must be dropped, as when the link to its sender is cut, or the
+     * sender is in another epoch or another cluster.
+     */
     boolean ignores(Envelope<?> envelope);
   }
 

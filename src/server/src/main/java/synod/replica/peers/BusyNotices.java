@@ -16,7 +16,10 @@ public final class BusyNotices implements KvStateMachine.ApplyListener {
   private final Runnable notice;
   private long since;
 
-  /** {@code clock} tells the elapsed time in ms. The notice runs inside the slot. */
+  /**
+   * {@code clock} tells the elapsed time in ms. {@code notice} reports that the replica is busy,
+   * and is called while the slot is still being applied.
+   */
   public BusyNotices(LongSupplier clock, Runnable notice) {
     this.clock = clock;
     this.notice = notice;

@@ -116,7 +116,11 @@ public final class Isolation {
     return hasLasted ? Contact.CUT_OFF : isInDoubt ? Contact.IN_DOUBT : Contact.IN_TOUCH;
   }
 
-  /** Whether it is cut off, too many others have ended, or an election takes unusually long. */
+  /**
+   * Returns whether this replica cannot expect a quorum soon. That is so if it is cut off, if too
+   * many voters' processes have ended to form a phase-2 quorum, or if an election takes unusually
+   * long.
+   */
   public boolean lacksQuorum() {
     long alive = view.voters().replicas().stream().filter(voter -> !view.hasEnded(voter)).count();
     return alive < view.voters().quorums().phase2()

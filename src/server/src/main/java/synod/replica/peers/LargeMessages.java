@@ -39,7 +39,10 @@ public final class LargeMessages {
     return Batch.isLarge(bytes) ? 1_000 + 4 * Batch.transferMs(bytes) : 0;
   }
 
-  /** Decides about a large message, and notes it unless it is too early. */
+  /**
+   * Returns whether a large message is the first copy, a repeat, or a repeat that comes too early
+   * to be sent. Unless it is too early, the message is recorded as sent at {@code now}.
+   */
   public synchronized Verdict judge(ReplicaId to, Message message, long now) {
     sent.values().removeIf(old -> now - old.at() > REMEMBERED * old.timeoutMs());
     List<Object> key = List.of(to, message.getClass(), identity(message));

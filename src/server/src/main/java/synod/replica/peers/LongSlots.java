@@ -45,7 +45,10 @@ public final class LongSlots implements BusyReplicas {
     this.clock = clock;
   }
 
-  /** Records that this replica is applying a long slot. The next query of a role marks its end. */
+  /**
+   * Records that this replica is applying a long slot. The slot counts as finished when a role next
+   * calls a method of {@link BusyReplicas}.
+   */
   public void begin() {
     hasBegun = true;
   }
@@ -60,7 +63,11 @@ public final class LongSlots implements BusyReplicas {
     }
   }
 
-  /** Returns whether the message is a notice, which no role gets. */
+  /**
+   * Records a message from a peer. A {@link #NOTICE} marks the peer as busy, and any other message
+   * clears that mark. Returns whether the message is a notice, which must not be delivered to a
+   * role.
+   */
   public boolean heard(ReplicaId peer, Message message) {
     if (message instanceof Message.Accept || message instanceof Message.Promise) {
       transfers(LargeMessages.timeoutMs(message));

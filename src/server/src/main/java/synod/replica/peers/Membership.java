@@ -220,7 +220,10 @@ public final class Membership {
     return all;
   }
 
-  /** Whether the elector that is being built should lead at once. True once in an epoch. */
+  /**
+   * Returns whether the elector that is being built should lead at once. The call clears the flag,
+   * so it returns true at most once in an epoch.
+   */
   public boolean takeLead() {
     boolean leads = leadsNext;
     leadsNext = false;

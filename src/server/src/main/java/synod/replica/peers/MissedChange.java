@@ -26,10 +26,10 @@ public final class MissedChange {
   private MissedChange() {}
 
   /**
-   * Returns when a peer has told of a later epoch.
+   * Blocks until a peer reports a later epoch, which shows that the members have changed.
    *
    * @param epochs the epochs of the peers that are connected to this replica
-   * @throws StoreException if none does
+   * @throws StoreException if no peer reports one
    */
   public static void require(
       ReplicaId self, OtherMembersException refusal, Supplier<Map<ReplicaId, Integer>> epochs) {

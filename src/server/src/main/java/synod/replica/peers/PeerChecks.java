@@ -98,7 +98,10 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     return comparison.withChecksum(envelope);
   }
 
-  /** Checks a message from a link, and may reply. Returns it for its role; empty if refused. */
+  /**
+   * Checks a message from a link, and may send a reply through {@code replies}. Returns the message
+   * to deliver to its role, or empty if it is refused.
+   */
   public Optional<Envelope<?>> hear(Envelope<?> envelope, Network replies) {
     long now = clock.nowMs();
     if (!cluster.hear(envelope, now)) {
@@ -241,7 +244,10 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
         self);
   }
 
-  /** The replicas of other clusters that send messages, with the reason for a person. */
+  /**
+   * Returns the replicas of other clusters that send messages to this one, each with a text that
+   * tells an operator why it is refused.
+   */
   public Map<ReplicaId, String> refusals() {
     long own = cluster.number();
     Map<ReplicaId, String> refusals = new TreeMap<>();

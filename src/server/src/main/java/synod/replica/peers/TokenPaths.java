@@ -55,7 +55,10 @@ public final class TokenPaths {
     }
   }
 
-  /** The peer has answered over its link. Returns whether to send it a probe now. */
+  /**
+   * Returns whether a probe to the peer is due, and if so counts it as sent. Call it when the peer
+   * has answered over its link.
+   */
   public boolean takeProbe(ReplicaId peer, long nowMs) {
     Path path = paths.getOrDefault(peer, new Path(nowMs, 0, FIRST_RECONNECT_AT_START));
     if (nowMs - path.nextProbeAt() < 0) {
@@ -72,9 +75,10 @@ public final class TokenPaths {
   }
 
   /**
-   * Whether to close the connections of Akka before the probe that was just taken. One may lead to
-   * a machine that has died, and TCP notices that only after a quarter of an hour. A firewall may
-   * be the cause instead, so the time until the next attempt doubles.
+   * Returns whether to close Akka's connections before sending the probe that {@link #takeProbe}
+   * has just allowed. A connection may lead to a machine that has died, and TCP notices that only
+   * after a quarter of an hour. A firewall may be the cause instead, so the time until the next
+   * reconnect doubles.
    */
   public boolean needsNewConnection(ReplicaId peer) {
     Path path = paths.get(peer);

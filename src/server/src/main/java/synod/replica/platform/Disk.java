@@ -28,7 +28,10 @@ public interface Disk {
     stored.run();
   }
 
-  /** What an earlier process has stored by {@link #storeDivergence}. */
+  /**
+   * Returns the divergence of this replica's state that an earlier process recorded with {@link
+   * #storeDivergence}, or empty if there is none.
+   */
   default Optional<Divergence> divergence() {
     return Optional.empty();
   }
@@ -74,7 +77,10 @@ public interface Disk {
     return List.of();
   }
 
-  /** Present if the configuration lists other members than the storage: {@link MissedChange}. */
+  /**
+   * Returns the error from opening the storage if the configuration lists other members than the
+   * storage does, and empty otherwise. {@link MissedChange} decides whether the replica may run.
+   */
   default Optional<OtherMembersException> otherMembers() {
     return Optional.empty();
   }

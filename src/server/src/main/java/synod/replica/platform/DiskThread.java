@@ -53,7 +53,10 @@ public final class DiskThread implements Disk {
 
   private Optional<OtherMembersException> otherMembers = Optional.empty();
 
-  /** Its data directory, or that of all replicas on this machine. */
+  /**
+   * This replica's own data directory if one is configured, or else the directory that holds the
+   * data of all replicas on this machine.
+   */
   private final Path root;
 
   private DiskThread(

@@ -24,7 +24,7 @@ public interface Hooks {
     return role;
   }
 
-  /** Wraps what a role writes to, sends to and reports to. */
+  /** Wraps the journal, the network and the event listener that a role's outbox uses. */
   default Outbox.Owner outbox(RoleName name, Outbox.Owner owner) {
     return owner;
   }

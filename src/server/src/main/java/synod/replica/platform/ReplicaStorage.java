@@ -9,7 +9,8 @@ import synod.transport.Clock;
 /**
  * The state that outlives the process: a data directory, or objects in memory.
  *
- * @param incarnation counts the processes that have run on this storage
+ * @param incarnation the number of this process, which is higher than that of each earlier process
+ *     on this storage
  * @param clock the time of the log, as this process knows it
  * @param joins whether the replica only learns until the log names it as a member
  */

@@ -35,8 +35,9 @@ public final class AkkaCluster {
   private AkkaCluster() {}
 
   /**
-   * The file {@code replica.conf} of this package, with addresses and bounds from the settings. The
-   * {@code application.conf} of an application around the replica does not count.
+   * Returns Akka's configuration: the file {@code replica.conf} of this package, with addresses and
+   * bounds from the settings. It ignores the {@code application.conf} of an application that embeds
+   * the replica.
    */
   public static Config config(Settings settings, ReplicaId id, AkkaDefaults defaults) {
     Settings.Member self =
@@ -85,8 +86,8 @@ public final class AkkaCluster {
   }
 
   /**
-   * Logs a quarantine, which would look like a firewall. The shipped settings hide Artery's own
-   * warnings.
+   * Returns an actor that logs when Akka quarantines a peer, which an operator would otherwise
+   * mistake for a firewall. The shipped settings hide Artery's own warnings.
    */
   public static Behavior<QuarantinedEvent> quarantineLog() {
     return Behaviors.setup(

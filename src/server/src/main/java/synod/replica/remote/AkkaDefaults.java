@@ -35,7 +35,7 @@ import java.util.zip.CRC32;
  * @param classLoader is for the ActorSystem that gets these defaults
  */
 public record AkkaDefaults(Config config, ClassLoader classLoader) {
-  /** The system property that names a file of {@link #save}. */
+  /** The system property that holds the path of a file written by {@link #save}. */
   public static final String FILE_PROPERTY = "synod.akka-defaults";
 
   private static final ClassLoader OWN = AkkaDefaults.class.getClassLoader();
@@ -121,7 +121,10 @@ public record AkkaDefaults(Config config, ClassLoader classLoader) {
         });
   }
 
-  /** An ActorSystem parses the files that its class loader finds, only to check its settings. */
+  /**
+   * A class loader that hides all {@code reference.conf} files. An ActorSystem would otherwise
+   * parse them, only to check its settings.
+   */
   private static final class WithoutReferenceFiles extends ClassLoader {
     WithoutReferenceFiles() {
       super(OWN);

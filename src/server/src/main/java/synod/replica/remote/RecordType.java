@@ -25,7 +25,9 @@ final class RecordType {
       };
 
   /**
-   * Fields rather than accessors: JDK 17 generates a class for each method that is invoked often.
+   * The fields of the record's components, by name. They are read directly and not through the
+   * accessors, because JDK 17 generates a class for each method that is often invoked by
+   * reflection.
    */
   private final Map<String, Field> fields = new LinkedHashMap<>();
 

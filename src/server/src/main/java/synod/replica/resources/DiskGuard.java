@@ -41,7 +41,10 @@ public final class DiskGuard {
   /** A cached {@link Disk#place}, because searching the directory is slow. */
   private volatile String place = "";
 
-  /** The number of checks since that search. Only the disk's thread uses it. */
+  /**
+   * The number of consecutive checks that have found space short. It decides when {@link #place} is
+   * refreshed. Only the disk's thread uses it.
+   */
   private int searchedFor;
 
   public DiskGuard(LongSupplier stateBytes, Disk disk) {
@@ -50,8 +53,9 @@ public final class DiskGuard {
   }
 
   /**
-   * Measures the free space on the disk's thread, unless the last check still waits there. If there
-   * is too little, the disk has to free some: commands that are still allowed need some, too.
+   * Measures the free space on the disk's thread, unless the previous check is still pending there.
+   * If space is short, it asks the disk to release some, because the commands that are still
+   * allowed need space too.
    */
   public void check() {
     if (!checking) {
@@ -109,7 +113,10 @@ public final class DiskGuard {
     return NotDone.of(Cause.DISK_SHORT, lastFree / MEBIBYTE, reserve() / MEBIBYTE);
   }
 
-  /** How little space is left, and where; empty if there is enough. It is for operators only. */
+  /**
+   * Returns a text for operators only that says how much disk space is left, and in which
+   * directory. It is empty if there is enough space.
+   */
   public Optional<String> describeShortage() {
     if (!isShort()) {
       return Optional.empty();
