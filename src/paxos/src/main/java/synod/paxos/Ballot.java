@@ -19,7 +19,7 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     Invariant.check(round >= 0, "a round is never negative: %s", round);
   }
 
-  /** The round below all those of an epoch. */
+  /** Returns the round just below the first one that a proposer may use in this epoch. */
   public static long roundBefore(int epoch) {
     return (long) epoch << ROUND_BITS;
   }
@@ -34,7 +34,7 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     return round - roundBefore(epochOf(round));
   }
 
-  /** The epoch in which it was made. */
+  /** Returns the number of the epoch in which this ballot was made. */
   public int epoch() {
     return epochOf(round);
   }
@@ -84,7 +84,10 @@ public record Ballot(long round, ReplicaId replica) implements Comparable<Ballot
     return new Ballot(round, new ReplicaId(Integer.parseInt(parts[parts.length - 1])));
   }
 
-  /** Round and replica, such as {@code 7.2}, after the epoch if it is not the first one. */
+  /**
+   * Formats the ballot as round and replica, such as {@code 7.2}. In every epoch but the first, the
+   * epoch number comes before them, as in {@code 1.7.2}.
+   */
   @Override
   public String toString() {
     return (epoch() == 0 ? "" : epoch() + ".") + numberOf(round) + "." + replica.number();

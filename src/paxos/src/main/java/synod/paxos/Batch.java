@@ -11,8 +11,8 @@ import synod.base.Level;
  *
  * @param level the rules by which the batch is applied, unless the log has reached a higher level:
  *     see {@link Level}
- * @param time the time of the log in ms. It is ignored outside an unbroken run: see {@link
- *     synod.paxos.time.LogTime}
+ * @param time the time of the log in ms. It is ignored unless the batch belongs to an unbroken
+ *     {@link Run}: see {@link synod.paxos.time.LogTime}
  * @param timeOfDay ms since 1970 by a majority of the wall clocks, or {@link
  *     synod.paxos.time.TimeOfDay#UNKNOWN}
  */

@@ -50,7 +50,10 @@ public record CommandResult(
     return steps > MIN_WORK ? steps : 0;
   }
 
-  /** Whether this is no answer, and the command has to be sent again. */
+  /**
+   * Returns whether the command was {@linkplain #deferred deferred}. It then has no answer, and has
+   * to be sent again.
+   */
   public boolean wasDeferred() {
     return answer.size() == 0;
   }

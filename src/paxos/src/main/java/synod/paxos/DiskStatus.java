@@ -60,7 +60,7 @@ public record DiskStatus(Kind kind, Ballot promised, long slot) {
     return kind == other;
   }
 
-  /** For an operator: {@code voting}, {@code repairing at slot 70}. */
+  /** Formats the status for an operator, such as {@code voting} or {@code repairing at slot 70}. */
   @Override
   public String toString() {
     String word = kind.name().toLowerCase(Locale.ROOT);

@@ -79,9 +79,9 @@ public record Epoch(
   }
 
   /**
-   * Where clients are told to find a replica.
+   * The address of a replica that is announced to clients.
    *
-   * @param sentinelPort 0 if it lies at the usual distance from the client port
+   * @param sentinelPort the Sentinel port, or 0 for the default: the client port plus an offset
    */
   public record Announced(String host, int clientPort, int sentinelPort) {
     /** Returns the default, which sends clients to the host that the other replicas use. */
@@ -189,7 +189,10 @@ public record Epoch(
     return Optional.empty();
   }
 
-  /** Whether the acceptor of this replica may answer if it runs on this directory. */
+  /**
+   * Returns whether replica {@code id} is a voter in this epoch when it runs on the data directory
+   * of {@code incarnation}. Epoch 0 lists no directories, so there any directory qualifies.
+   */
   public boolean isVoter(ReplicaId id, Incarnation incarnation) {
     return !isUnknown()
         && member(id)
@@ -209,7 +212,10 @@ public record Epoch(
     return member(id).flatMap(Member::disk).equals(Optional.of(incarnation));
   }
 
-  /** For an operator: {@code 1 2 3, quorums 2 and 2}, with the non-voting members in brackets. */
+  /**
+   * Formats the members and quorums for an operator, such as {@code 1 2 3, quorums 2 and 2}.
+   * Non-voting members are in parentheses.
+   */
   public String describe() {
     String ids =
         members.stream()
@@ -238,7 +244,10 @@ public record Epoch(
     return new Epoch(number, first, level, initialMark, members, quorums, on);
   }
 
-  /** The same epoch, as it begins after the slot that holds the change. */
+  /**
+   * Returns a copy of this epoch that begins at {@code slot + 1}, where {@code slot} holds the
+   * membership change.
+   */
   public Epoch after(long slot) {
     return new Epoch(number, slot + 1, level, initialMark, members, quorums, leases);
   }
@@ -253,7 +262,9 @@ public record Epoch(
     return commands.size() > 0 && commands.array()[0] == 0;
   }
 
-  /** The content of the batch that begins this epoch. */
+  /**
+   * Encodes this epoch as the content of a membership change, the last batch of the previous epoch.
+   */
   public Bytes encode() {
     return EpochCodec.encode(this);
   }

@@ -106,7 +106,8 @@ public final class EpochGate {
   }
 
   /**
-   * The message to send when one does not pass: it helps the replica that is behind to catch up.
+   * Returns the message to send after {@link #judge} has refused one from another epoch. It helps
+   * the replica that is behind to catch up. The result is empty for the other verdicts.
    *
    * @param applied the last slot that is applied here
    */

@@ -70,7 +70,10 @@ public sealed interface Event {
   /** A confirmation of reads begins. Programs read the names of this event and of its fields. */
   record ReadRound(Ballot ballot, long round, int reads) implements Event {}
 
-  /** These reads are answered when this slot is chosen, which also confirms the ballot. */
+  /**
+   * Waiting reads were piggybacked on this slot; {@code reads} is their number. They are answered
+   * when the slot is chosen, which also confirms the ballot.
+   */
   record ReadsRide(Ballot ballot, long slot, int reads) implements Event {}
 
   // acceptor
@@ -100,7 +103,10 @@ public sealed interface Event {
 
   record Applied(long slot, int commands) implements Event {}
 
-  /** The members have changed. {@code latest}: this replica knows of no slot after the change. */
+  /**
+   * The members have changed. {@code latest} is true if this replica knows of no slot after the
+   * change.
+   */
   record EpochBegan(Epoch epoch, boolean latest) implements Event {}
 
   record FellBehind(long applied, long chosen) implements Event {}
@@ -112,7 +118,10 @@ public sealed interface Event {
   /** An earlier process has received a part of the snapshot, which is still here. */
   record SnapshotResumed(Snapshot snapshot, long received) implements Event {}
 
-  /** The snapshot is of no use any more, or no replica has it. */
+  /**
+   * This replica has stopped receiving the snapshot, because it is of no use any more, or because
+   * no replica has it.
+   */
   record SnapshotAbandoned(Snapshot snapshot) implements Event {}
 
   record SnapshotDamaged(Snapshot snapshot) implements Event {}
@@ -132,7 +141,10 @@ public sealed interface Event {
   /** The successor did not acknowledge in time; the token goes to the next. */
   record HopSkipped(long round, ReplicaId initiator, ReplicaId skipped) implements Event {}
 
-  /** No token comes round: all peers are asked directly whether they suspect the leader. */
+  /**
+   * Elections have failed repeatedly, so the elector asks all peers directly whether they suspect
+   * the leader, instead of sending a token round the ring.
+   */
   record PeersAsked(long round) implements Event {}
 
   record RingClosed(long round, ReplicaId initiator, List<ReplicaId> path) implements Event {}

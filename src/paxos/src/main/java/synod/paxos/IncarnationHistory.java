@@ -34,7 +34,9 @@ public record IncarnationHistory(List<Long> earlier, Incarnation latest) {
     return new IncarnationHistory(List.of(), latest);
   }
 
-  /** The history of the next process. */
+  /**
+   * Returns the history for the next process on this directory, whose incarnation has this number.
+   */
   public IncarnationHistory next(long number) {
     List<Long> numbers = new ArrayList<>(earlier);
     numbers.add(latest.number());

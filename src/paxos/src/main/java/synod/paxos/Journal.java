@@ -29,13 +29,19 @@ public interface Journal extends JournalView {
    */
   void apply(long slot);
 
-  /** A snapshot has replaced the state, and all slots up to this one are gone. */
+  /**
+   * Records that a snapshot has replaced the state. The log no longer holds this slot or any before
+   * it.
+   */
   void install(long slot);
 
   /** Forgets the batches of all slots up to this one, which are applied. */
   void truncate(long slot);
 
-  /** Remembers an incarnation of a replica, in place of an earlier one. */
+  /**
+   * Records that this incarnation of a peer may vote. It replaces the incarnation that was recorded
+   * for that peer before.
+   */
   void meet(ReplicaId replica, Incarnation incarnation);
 
   /**
@@ -54,9 +60,9 @@ public interface Journal extends JournalView {
    * Changes the status of the disk, durably. A {@code VOTING} disk is {@code RETURNING} in the next
    * process; every other status stays.
    *
-   * <p>When a {@code REPAIRING} disk becomes {@code VOTING}, the promise and the truncated prefix
-   * become those of the bounds, and {@link #ownBallot} is at least the promise. All this is one
-   * write.
+   * <p>When a {@code REPAIRING} disk becomes {@code VOTING}, the promise is raised to the {@link
+   * DiskStatus#promised} of the old status, and the truncated prefix to its {@link
+   * DiskStatus#slot}. {@link #ownBallot} is then at least the promise. All this is one write.
    */
   void setDiskStatus(DiskStatus status);
 

@@ -32,7 +32,10 @@ public interface JournalView {
   /** The last slot that was applied. The next process on this disk continues there. */
   long applied();
 
-  /** All slots up to this one are applied, and their batches are gone from here. */
+  /**
+   * Returns the last truncated slot. All slots up to it are applied, and their batches are no
+   * longer in this log.
+   */
   long truncated();
 
   /**

@@ -18,10 +18,13 @@ public final class Lease {
      */
     default void grant(Ballot ballot) {}
 
-    /** The leader at this ballot uses no lease any more. */
+    /** Ends the lease of this ballot, because its leader has given the lease up. */
     default void release(Ballot ballot) {}
 
-    /** How many ms the proposer of this ballot has to wait for its promise; 0 if it need not. */
+    /**
+     * Returns how many ms the acceptor must delay its promise for this ballot, because a lease may
+     * still be valid. Returns 0 if it may answer at once.
+     */
     default long delayMs(Ballot ballot) {
       return 0;
     }
@@ -56,7 +59,10 @@ public final class Lease {
       return OptionalLong.empty();
     }
 
-    /** A read has used the lease. Returns whether the leader must renew it by a confirmation. */
+    /**
+     * Called after a read has used the lease. Returns whether the leader must now renew the lease,
+     * by asking the acceptors to confirm its ballot.
+     */
     default boolean renew() {
       return false;
     }
@@ -64,7 +70,10 @@ public final class Lease {
     /** Ends the lease of the current ballot for good, and tells the acceptors. */
     default void giveUp(Outbox out) {}
 
-    /** Whether only a new ballot can have a lease again. */
+    /**
+     * Returns whether the lease was given up, so that the leader needs a new ballot to get one
+     * again.
+     */
     default boolean isGivenUp() {
       return false;
     }

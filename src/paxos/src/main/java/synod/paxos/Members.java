@@ -64,9 +64,9 @@ public final class Members {
    * Returns why a process configured with {@code now} may not start on a data directory that stores
    * these members; empty if it may.
    *
-   * @param used whether the replica has met its cluster there, or has answered as an acceptor. A
-   *     replica that was started with a wrong list has not, since the others ignore it. With the
-   *     right list it starts as on an empty directory
+   * @param used whether the replica has met its cluster, or has answered as an acceptor, on that
+   *     directory. A replica that was started with a wrong list has done neither, since the others
+   *     ignore it. With the right list it starts as on an empty directory
    */
   public Optional<String> refusal(Members now, boolean used) {
     return used && !equals(now)
@@ -82,8 +82,8 @@ public final class Members {
   }
 
   /**
-   * The part in which these differ from the others, for an operator: {@code replicas 1 2 3}, or
-   * {@code quorums 2 and 2} if the replicas are the same.
+   * Describes, for an operator, the part of this membership that differs from {@code others}:
+   * {@code replicas 1 2 3}, or {@code quorums 2 and 2} if the replicas are the same.
    */
   public String unlike(Members others) {
     return replicas.equals(others.replicas)

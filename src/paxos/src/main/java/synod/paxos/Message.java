@@ -148,7 +148,10 @@ public sealed interface Message {
   /** The leader at this ballot has given up its lease for good (package paxos.lease). */
   record Release(Ballot ballot) implements ToAcceptor, AtBallot {}
 
-  /** From a gateway, before a membership change: on which disk do you run? */
+  /**
+   * From a gateway, before a membership change: asks for the acceptor's {@link Incarnation}, which
+   * identifies its data directory. The answer is {@link DiskIs}.
+   */
   record AskDisk(long question) implements ToAcceptor {}
 
   // ---------------------------------------------------------------- to a proposer
@@ -184,8 +187,8 @@ public sealed interface Message {
       implements ToProposer, Local, AtBallot {}
 
   /**
-   * From a gateway: encoded commands, to be chosen in this order. Without commands: an acceptor
-   * that waits for slots asks an idle leader for one.
+   * From a gateway: encoded commands, to be chosen in this order. An acceptor whose disk is under
+   * repair sends it without commands, to ask an idle leader for another slot.
    */
   record Submit(Bytes commands) implements ToProposer {}
 
@@ -202,8 +205,9 @@ public sealed interface Message {
   record Read(long id) implements ToProposer {}
 
   /**
-   * The leader may propose what it has held back: commands have gathered for long enough, or the
-   * local learner has applied the slots before its no-op.
+   * A timer that lets the leader propose a batch that it has held back. Either commands have
+   * gathered for long enough, or the local learner has applied the slots before the leader's first
+   * no-op.
    */
   record Alarm(long afterMs) implements ToProposer, Timed {}
 
@@ -225,7 +229,10 @@ public sealed interface Message {
    */
   record HandOver(Ballot ballot) implements ToProposer, AtBallot {}
 
-  /** From the local elector: this ballot leads, and the proposer stops if its own is lower. */
+  /**
+   * From the local elector: another replica leads at the ballot {@code leader}. The proposer stops
+   * trying to lead if its own ballot is lower.
+   */
   record StepDown(Ballot leader) implements ToProposer, Local {}
 
   // ---------------------------------------------------------------- to a learner
@@ -245,7 +252,10 @@ public sealed interface Message {
   record Proposed(Ballot ballot, long slot, Batch batch, long chosen)
       implements ToLearner, Local, AtBallot {}
 
-  /** From the local disk, to a learner that has restarted: this was accepted here. */
+  /**
+   * From the local disk, to a learner that has restarted: an acceptance of the local acceptor, read
+   * back from the journal.
+   */
   record Recalled(Acceptance accepted) implements ToLearner, Local {}
 
   /**
@@ -260,16 +270,22 @@ public sealed interface Message {
   /** This peer is in a later epoch, so it has slots that are missing here. */
   record FetchFrom(ReplicaId peer) implements ToLearner, Local {}
 
-  /** The chosen batches of slots {@code from}, {@code from + 1}, … and the prefix known there. */
+  /**
+   * The answer to a {@link Fetch}: the chosen batches of slots {@code from}, {@code from + 1}, and
+   * so on. {@code chosen} is the last slot that the sender has applied.
+   */
   record Learned(long from, List<Batch> batches, long chosen) implements ToLearner {}
 
-  /** The answer to a fetch of truncated slots: the state at a later slot. */
+  /** The answer to a fetch of truncated slots: the sender offers a snapshot that covers them. */
   record SnapshotOffer(Snapshot snapshot) implements ToLearner {}
 
-  /** From a learner that receives a snapshot: the bytes from {@code offset} on. */
+  /**
+   * From a learner that receives a snapshot: it asks for the piece that begins at byte {@code
+   * offset}.
+   */
   record FetchSnapshot(Snapshot snapshot, long offset) implements ToLearner {}
 
-  /** A piece of a snapshot. Without bytes: the sender does not have the snapshot. */
+  /** A piece of a snapshot. If {@code bytes} is empty, the sender does not have the snapshot. */
   record SnapshotPiece(Snapshot snapshot, long offset, Bytes bytes) implements ToLearner {}
 
   // ---------------------------------------------------------------- to an elector
@@ -295,7 +311,10 @@ public sealed interface Message {
    */
   record Progress(long chosen, boolean behind) implements ToElector, Local {}
 
-  /** From the local proposer: it has restarted or needs a new ballot. Should it lead? */
+  /**
+   * From the local proposer: it has restarted or needs a new ballot. The elector answers with
+   * {@link Lead} if this replica is the leader or a candidate.
+   */
   record ProposerStarted() implements ToElector, Local {}
 
   /** From the local proposer: its no-op at this ballot is chosen, it serves. */
@@ -314,7 +333,7 @@ public sealed interface Message {
   record Outbid(Ballot ballot, Ballot promised) implements ToElector, Local, AtBallot {}
 
   /**
-   * The answer to {@link HandOver}: the leader at this ballot has nothing open, and proposes
+   * The answer to {@link HandOver}: the leader at this ballot has no open slots, and proposes
    * nothing for a while. The receiver should lead.
    */
   record Successor(Ballot ballot) implements ToElector, AtBallot {}
@@ -361,7 +380,10 @@ public sealed interface Message {
 
   record TokenAck(long round, ReplicaId initiator, int pathLength) implements ToElector {}
 
-  /** The ring was closed: {@code winner} should try to lead with a round above all in the path. */
+  /**
+   * Announces the result of an election: {@code winner} should try to lead, with a round above
+   * those of all ballots that the entries in {@code path} have promised.
+   */
   record Coordinator(long round, ReplicaId initiator, ReplicaId winner, List<TokenEntry> path)
       implements ToElector {}
 

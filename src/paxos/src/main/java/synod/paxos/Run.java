@@ -24,12 +24,17 @@ public record Run(Ballot stamper, boolean opens) {
 
   private static final int SIZE = Long.BYTES + Integer.BYTES + 1;
 
-  /** The bytes that a batch of this level has for its run, on a disk or a wire. */
+  /**
+   * Returns the size of an encoded run in bytes, on disk or on the wire, in a batch of this level.
+   */
   public static int size(int level) {
     return level < Level.RUNS ? 0 : SIZE;
   }
 
-  /** Round (8 bytes), replica (4), whether it opens (1); nothing at a level without runs. */
+  /**
+   * Encodes the run as the stamper's round (8 bytes), its replica (4) and the {@code opens} flag
+   * (1). The result is empty below {@link Level#RUNS}.
+   */
   public Bytes encode(int level) {
     byte[] bytes = new byte[size(level)];
     if (bytes.length > 0) {

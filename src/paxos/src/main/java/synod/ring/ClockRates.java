@@ -33,9 +33,10 @@ public final class ClockRates {
   private final Map<ReplicaId, Peer> peers = new TreeMap<>();
 
   /**
-   * Takes a message of another replica. Negative times mark pings that have another purpose.
+   * Records the clock reading of a peer's ping, or the round trip of its pong. Ignores other
+   * messages, and negative times, which mark pings that have another purpose.
    *
-   * @param now by the clock whose readings this replica's pings carry
+   * @param now the current time in ms, by the clock whose readings this replica's pings carry
    */
   public synchronized void hear(ReplicaId from, Message message, long now) {
     if (message instanceof Message.Ping ping && ping.at() >= 0) {
@@ -45,7 +46,10 @@ public final class ClockRates {
     }
   }
 
-  /** The replicas beyond the bound, with the rate of their clocks: 1.08 is 8 % faster than here. */
+  /**
+   * Returns the replicas whose clocks drift from the local one by more than {@link
+   * ClockRate#MAX_DRIFT}, each with its relative rate: 1.08 is 8 % faster than the local clock.
+   */
   public synchronized SortedMap<ReplicaId, Double> apart(long now) {
     peers.values().removeIf(peer -> now - peer.windowFrom > FORGET_MS);
     SortedMap<ReplicaId, Double> apart = new TreeMap<>();
@@ -60,7 +64,10 @@ public final class ClockRates {
     }
   }
 
-  /** The best reading of a window, and how many ms it may be old. */
+  /**
+   * The reading with the least delay in a window of five seconds. {@code error} bounds that delay,
+   * in ms.
+   */
   private record Sample(Reading reading, long error) {}
 
   private static final class Peer {
@@ -71,7 +78,10 @@ public final class ClockRates {
     /** The sample that ended the last comparison, and begins the next one. */
     private Optional<Sample> last = Optional.empty();
 
-    /** The verdicts in a row: positive if the peer's clock was too fast, negative if too slow. */
+    /**
+     * The number of consecutive comparisons that found the peer's clock too fast (positive) or too
+     * slow (negative).
+     */
     private int row;
 
     private Optional<Double> wrongRate = Optional.empty();

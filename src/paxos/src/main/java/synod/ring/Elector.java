@@ -47,8 +47,8 @@ public final class Elector implements Role<Message.ToElector> {
    * @param epoch the number of the {@link synod.paxos.Epoch} of its ring
    * @param promised the promise on the disk of this replica at the start
    * @param clock is told the time of day on which the replicas agree
-   * @param leads whether this replica should lead at once: it did in the epoch before, or the
-   *     leader of that epoch is not a voter any more, and this is the first one of the ring
+   * @param leads whether this replica should lead at once. It should if it led the previous epoch,
+   *     or if that epoch's leader is no longer a voter and this replica is the first of the ring
    */
   public record Origin(ReplicaId self, int epoch, Ballot promised, LogClock clock, boolean leads) {
     public Origin(ReplicaId self, Ballot promised, LogClock clock) {
@@ -82,7 +82,9 @@ public final class Elector implements Role<Message.ToElector> {
     return state.leadership.ballot();
   }
 
-  /** One word: starting, following, leading, electing or suspecting. */
+  /**
+   * Returns the elector's state as one word: starting, following, leading, electing or suspecting.
+   */
   public String state() {
     if (state.leadership.leader().isPresent()) {
       return state.leadership.leads() ? "leading" : "following";

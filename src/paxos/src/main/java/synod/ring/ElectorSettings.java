@@ -34,9 +34,9 @@ public record ElectorSettings(Detection detection, Lap lap, Backoff backoff) {
   /**
    * How long a token may take.
    *
-   * @param hopMs a successor that has not acknowledged the token by then is skipped, by default
-   *     after 100 ms: a hundred times a usual hop. It doubles, up to eight times this, after a skip
-   *     that proved false
+   * @param hopMs the time after which a successor that has not acknowledged the token is skipped,
+   *     by default 100 ms: a hundred times a usual hop. The timeout doubles, up to eight times
+   *     this, when a skipped replica acknowledges late
    * @param takeoverMs the winner has this long to be heard before others start the next round, by
    *     default 500 ms. Its ballot has to be synced and sent once, which takes some 10 ms
    */

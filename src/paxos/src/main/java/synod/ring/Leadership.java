@@ -121,7 +121,10 @@ final class Leadership {
     tell(Ballot.NONE, outbox);
   }
 
-  /** Whether the local proposer has ignored a request to lead for so long. Its disk may hang. */
+  /**
+   * Returns whether the local proposer has left a request to lead unanswered for at least {@code
+   * ms}, which suggests that its disk hangs. A request is forgotten after {@link #FORGOTTEN_MS}.
+   */
   boolean isIgnored(long ms, long now) {
     return unanswered.isPresent()
         && now - unanswered.getAsLong() >= ms

@@ -45,7 +45,7 @@ public record Ring(
     return replicas.contains(replica);
   }
 
-  /** All others, the voters first. */
+  /** Returns all members other than {@code self}, the voters first. */
   List<ReplicaId> others(ReplicaId self) {
     if (nonVoters.isEmpty()) {
       return after(self);
@@ -65,7 +65,10 @@ public record Ring(
     return all;
   }
 
-  /** All other voters, in the order in which a token of this one should try them. */
+  /**
+   * Returns the other voters in ring order, beginning after {@code replica}. A token from that
+   * replica should try them in this order.
+   */
   public List<ReplicaId> after(ReplicaId replica) {
     int at = replicas.indexOf(replica);
     if (at < 0) {
@@ -91,7 +94,10 @@ public record Ring(
     return suspecters >= size() / 2 + 1;
   }
 
-  /** Whether a replica that reaches these can be elected, and can then get batches chosen. */
+  /**
+   * Returns whether the voters in {@code reach} form both a phase-1 and a phase-2 quorum. A replica
+   * that reaches them can be elected, and can then get batches chosen.
+   */
   boolean canLead(List<ReplicaId> reach) {
     var configured = new TreeSet<>(replicas);
     configured.retainAll(reach);

@@ -68,7 +68,9 @@ final class Rounds {
   }
 
   /**
-   * Whether to ignore a token: a greater one was seen, or this copy can change nothing.
+   * Returns whether to ignore a token. A token is ignored if a greater one was seen. The newest
+   * token is ignored on a second arrival, unless it has come back round the ring and is neither
+   * closed nor announced yet.
    *
    * @param back whether the token has visited this replica before
    */

@@ -32,8 +32,8 @@ final class SuspectTimer {
   }
 
   /**
-   * Starts the timer. A restarted elector waits one whole timeout, but agrees at once that no
-   * leader is heard.
+   * Starts the timer. A restarted elector waits one whole timeout before it starts a token. In the
+   * tokens of other replicas, it reports at once that it suspects the leader.
    */
   void start(long now) {
     heardAt = now;

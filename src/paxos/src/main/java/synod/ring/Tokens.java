@@ -64,8 +64,9 @@ final class Tokens {
   }
 
   /**
-   * The ballot of the leader that some replicas still hear, or {@link Ballot#NONE}. The promise of
-   * a disk that was repaired is only a bound, and belongs to no replica.
+   * Returns the ballot of the leader that some replicas still hear: the highest promise of the
+   * entries that do not suspect it, or {@link Ballot#NONE}. A promise that names no voter is
+   * skipped: that of a repaired disk is only an upper bound, and belongs to no replica.
    */
   static Ballot live(Ring ring, List<TokenEntry> path) {
     return promised(

@@ -126,7 +126,10 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     promised = journal.promised();
   }
 
-  /** The last ballot that it has promised to a proposer since its start, or {@link Ballot#NONE}. */
+  /**
+   * Returns the ballot of the last prepare that this acceptor has answered with a promise since its
+   * start, or {@link Ballot#NONE}.
+   */
   public Ballot prepared() {
     return prepared;
   }

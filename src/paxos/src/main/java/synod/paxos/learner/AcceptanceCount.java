@@ -62,7 +62,10 @@ final class AcceptanceCount {
     return isEnough(counted);
   }
 
-  /** The quorum that {@link #add} has just completed, in order of arrival. It never changes. */
+  /**
+   * Returns the acceptors of the slot whose quorum {@link #add} has just completed, in order of
+   * arrival. Later acceptances do not change the list.
+   */
   List<ReplicaId> quorum(long slot) {
     return Collections.unmodifiableList(Objects.requireNonNull(acceptors.get(slot)));
   }

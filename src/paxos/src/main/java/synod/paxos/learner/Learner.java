@@ -107,7 +107,7 @@ public final class Learner implements Role<Message.ToLearner> {
     }
   }
 
-  /** Is told of each slot that is applied. */
+  /** A callback that the learner calls after it has applied a slot. */
   public interface Listener {
     void applied(long slot, Batch batch);
   }

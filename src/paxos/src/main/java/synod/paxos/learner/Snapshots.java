@@ -51,7 +51,8 @@ public interface Snapshots {
   void receive(Snapshot snapshot);
 
   /**
-   * Takes the piece that begins at {@link #received}, or drops it if too much waits for the disk.
+   * Appends a piece to the {@link #incoming} snapshot, at offset {@link #received}. Drops the piece
+   * if too much data is waiting to be written to disk.
    */
   void append(Bytes piece);
 

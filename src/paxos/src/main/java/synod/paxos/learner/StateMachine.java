@@ -17,7 +17,7 @@ public interface StateMachine {
   /** The last slot that was applied; 0 at first. */
   long applied();
 
-  /** The time of the log after that slot. */
+  /** Returns the time of the log after the last applied slot. */
   LogTime logTime();
 
   /**
@@ -33,7 +33,10 @@ public interface StateMachine {
     return applied() == 0 ? 0 : Level.NEWEST;
   }
 
-  /** The epoch to which the applied slots have led; empty in the first one, which has no record. */
+  /**
+   * Returns the epoch that the last applied membership change began. The result is empty in the
+   * first epoch, which is not recorded in the state.
+   */
   default Optional<Epoch> epoch() {
     return Optional.empty();
   }
@@ -42,7 +45,7 @@ public interface StateMachine {
    * Discards the keys of the current state, and loads the received snapshot in the background. The
    * snapshot must be {@code SOUND}. So the memory never holds two states.
    *
-   * @return whether it is loaded; until then the caller asks again
+   * @return whether the snapshot is loaded; the caller repeats the call until it is
    */
   default boolean load() {
     return true;
@@ -54,8 +57,9 @@ public interface StateMachine {
   }
 
   /**
-   * Replaces the state by the received snapshot, which is {@code SOUND}, and its slot is applied.
-   * Waits for the disk unless {@link #load} has returned true.
+   * Replaces the state by the received snapshot, which must be {@code SOUND}. Afterwards {@link
+   * #applied} returns the slot of the snapshot. The call waits for the disk unless {@link #load}
+   * has returned true.
    */
   void install();
 }

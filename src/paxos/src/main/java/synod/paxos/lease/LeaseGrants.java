@@ -18,7 +18,10 @@ import synod.paxos.time.LogClock;
 public final class LeaseGrants implements Lease.Grantor {
   private final LogClock.Source clock;
 
-  /** The end of the grants of earlier incarnations, whose holder is not known. */
+  /**
+   * The time until which a lease that an earlier incarnation granted may be valid. Its holder is
+   * not known, so no replica gets a promise before then.
+   */
   private final long silentUntil;
 
   private Ballot holder = Ballot.NONE;

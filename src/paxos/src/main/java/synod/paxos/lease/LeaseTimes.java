@@ -14,7 +14,10 @@ public final class LeaseTimes {
   /** A leader uses a grant for this long after it has asked for it. */
   public static final long USE_MS = 90;
 
-  /** A read renews the lease if the leader has asked for none for this long. */
+  /**
+   * A read triggers a renewal of the lease if the leader has sent no new accept or confirm for this
+   * long.
+   */
   static final long RENEW_MS = USE_MS / 2;
 
   private LeaseTimes() {}

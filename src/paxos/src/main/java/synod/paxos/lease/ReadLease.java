@@ -32,7 +32,7 @@ public final class ReadLease {
   record Validity(Moment renewal, Moment end, long chosen) {}
 
   /**
-   * A lease that is not valid yet.
+   * Creates a lease that is not valid until the proposer publishes one.
    *
    * @param applied the last slot that is applied at this replica
    * @param begun the slot that is being applied, or else the last applied one

@@ -9,7 +9,9 @@ import java.util.TreeMap;
  * most, and forgets those that are too old to extend a lease.
  */
 final class SendTimes {
-  /** The first number that was sent in each ms. */
+  /**
+   * Maps the number of the first slot or confirmation that was sent in each ms to its send time.
+   */
   private final TreeMap<Long, Moment> times = new TreeMap<>();
 
   /**

@@ -64,7 +64,10 @@ final class Leader {
   private Ballot ballot = Ballot.NONE;
   private Phase1 phase1;
 
-  /** The slot of its own no-op: the first one after those of phase 1. */
+  /**
+   * The slot of the no-op with which this leader begins its ballot: the first slot after those that
+   * phase 1 has reported.
+   */
   private long ownNoOp = 1;
 
   private boolean serving;
@@ -72,7 +75,7 @@ final class Leader {
   /** The next epoch, if an operator wants one and it is not proposed yet. */
   private Optional<Epoch> wanted = Optional.empty();
 
-  /** Whether a change is proposed: the last slot of this epoch. */
+  /** Whether a membership change has been proposed. Its slot is the last one of this epoch. */
   private boolean ending;
 
   private long now;
@@ -156,8 +159,9 @@ final class Leader {
   }
 
   /**
-   * When a slot was last chosen, or a quorum last confirmed the ballot while none was open. A large
-   * open slot adds the time that it needs.
+   * Returns the time of the leader's last progress, in ms: when a slot was last chosen, or when a
+   * quorum last confirmed the ballot while no slot was open. If a large slot is open, its transfer
+   * time is added.
    */
   long lastProgress() {
     return lastProgress + Batch.transferMs(window().largestOpen());
@@ -173,7 +177,8 @@ final class Leader {
     reads.askAgain(state(), out);
     resumeIfOverdue(out);
     if (window().next() == ownNoOp) {
-      // The learner may have crashed before it sent the alarm that triggers the no-op.
+      // This leader has not proposed its own no-op yet. The learner sends an alarm once it has
+      // applied the earlier slots, but it may have crashed before that, so each tick tries too.
       proposeWhatFits(out);
     } else {
       heartbeat(out);
@@ -244,7 +249,7 @@ final class Leader {
     return any;
   }
 
-  /** The batch that the next slot must or may hold; empty if it can wait. */
+  /** Returns the batch to propose in the next slot, or empty if nothing should be proposed yet. */
   private Optional<Batch> nextBatch(Outbox out) {
     if (ending) {
       return Optional.empty();

@@ -204,12 +204,14 @@ final class LinearizableReads {
     ask(acceptors, leader, out);
   }
 
-  /** When the acceptors were last asked for the sake of the oldest open confirmation. */
+  /** Returns when the request of the oldest open confirmation was sent, or last repeated, in ms. */
   private long askedAt() {
     return Math.max(open.getFirst().tick(), repeatedAt);
   }
 
-  /** Whether the quorum that was asked is too slow. */
+  /**
+   * Returns whether the selected quorum has failed to answer the oldest open confirmation in time.
+   */
   boolean isOverdue(LeaderState leader) {
     return !open.isEmpty() && selector.isOverdue(askedAt(), leader.now());
   }
@@ -228,7 +230,10 @@ final class LinearizableReads {
     }
   }
 
-  /** An acceptor has confirmed the ballot. Returns whether this completes an open confirmation. */
+  /**
+   * Records an acceptor's answer to the confirmation with this number. Returns whether an open
+   * confirmation has now reached its quorum.
+   */
   boolean confirmed(ReplicaId acceptor, long number, LeaderState leader, Outbox out) {
     if (open.isEmpty() || number > lastNumber) {
       return false;

@@ -23,14 +23,14 @@ final class NetworkDelay {
   static final int PERIOD_CONFIRMATIONS = 8;
 
   /**
-   * The leader looks for a nearer quorum after this many ms, and {@link #REVIEW_SLOTS} slots, with
-   * a distant one.
+   * The leader looks for a nearer quorum once its quorum has been distant for this many ms, and for
+   * {@link #REVIEW_SLOTS} slots in a row.
    */
   static final long REVIEW_MS = 30_000;
 
   /**
-   * The number of consecutive slow slots that a review needs. Heartbeats alone take minutes to
-   * reach it.
+   * The number of consecutive slow slots that are needed before the leader looks for a nearer
+   * quorum. Heartbeats alone take minutes to reach it.
    */
   static final int REVIEW_SLOTS = 32;
 
@@ -43,7 +43,10 @@ final class NetworkDelay {
   private long periodBegan;
   private int confirmations;
 
-  /** The slots in a row that took as long as those of a distant quorum, and when they began. */
+  /**
+   * The number of consecutive slots that took at least {@link #distantMs} to be chosen. {@link
+   * #slowSince} is the time at which the first of them was proposed.
+   */
   private long slowSlots;
 
   private long slowSince;
@@ -90,8 +93,9 @@ final class NetworkDelay {
   }
 
   /**
-   * Whether it is time to look for a nearer quorum. One that answers within the timeout of the
-   * {@link QuorumSelector} would stay forever otherwise, even if it spans two continents.
+   * Returns whether the leader should look for a nearer quorum now, and if so restarts the count of
+   * slow slots. Otherwise a quorum that answers within the timeout of the {@link QuorumSelector}
+   * would stay forever, even if it spans two continents.
    */
   boolean takeReview() {
     boolean isDue = slowSlots >= REVIEW_SLOTS && now() - slowSince >= REVIEW_MS;

@@ -49,14 +49,20 @@ final class Phase1 {
     this.quorums = quorums;
   }
 
-  /** The page that this acceptor has to send next; empty if it has sent its last. */
+  /**
+   * Returns the first slot of the next page of this acceptor's promise; empty if its last page has
+   * arrived.
+   */
   OptionalLong missingPage(ReplicaId acceptor) {
     return finished.contains(acceptor)
         ? OptionalLong.empty()
         : OptionalLong.of(expectedPage.getOrDefault(acceptor, from));
   }
 
-  /** Takes a page if it is the expected one. Returns whether it was. */
+  /**
+   * Adds a page of an acceptor's promise, if it is the next one expected from that acceptor at this
+   * ballot. Returns whether the page was added.
+   */
   boolean add(ReplicaId acceptor, Message.Promise page) {
     OptionalLong expected = missingPage(acceptor);
     if (!page.ballot().equals(ballot)
@@ -136,7 +142,10 @@ final class Phase1 {
     return Optional.ofNullable(highest.get(slot)).map(Acceptance::batch);
   }
 
-  /** The ballot at which that batch was accepted; empty if the slot is a gap. */
+  /**
+   * Returns the ballot at which the slot's {@link #adopted} batch was accepted; empty if the slot
+   * is a gap.
+   */
   Optional<Ballot> adoptedFrom(long slot) {
     return Optional.ofNullable(highest.get(slot)).map(Acceptance::ballot);
   }

@@ -43,7 +43,7 @@ final class Phase2 {
   /** When each slot of the window was proposed, by {@link NetworkDelay#now}. */
   private final long[] proposedAt;
 
-  /** All replicas may be told the prefix from this time on, see {@link #tellSoon}. */
+  /** The earliest time at which {@link #tellSoon} may announce the chosen prefix again, in ms. */
   private long tellFrom = Long.MIN_VALUE;
 
   Phase2(ProposerSettings settings, QuorumSelector selector, NetworkDelay delay) {
@@ -144,8 +144,8 @@ final class Phase2 {
   }
 
   /**
-   * Sends the open slots to the acceptors outside the quorum, and asks all acceptors for a trial
-   * period.
+   * Sends the open slots to the acceptors outside the quorum, and begins a trial of the {@link
+   * QuorumSelector}, during which all acceptors are asked to accept.
    */
   void askAll(long now, Outbox out) {
     List<ReplicaId> others = selector.others(out.self(), now);
@@ -215,7 +215,7 @@ final class Phase2 {
     }
   }
 
-  /** Sends all that was deferred, and the chosen prefix. */
+  /** Sends all deferred accepts, and announces the chosen prefix to all members. */
   void tellAll(Outbox out) {
     followers.tellAll(settings.everybody(), window.chosen(), out);
   }

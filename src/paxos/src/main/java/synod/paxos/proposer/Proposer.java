@@ -326,8 +326,9 @@ public final class Proposer implements Role<Message.ToProposer> {
   }
 
   /**
-   * Stands down if the ballot is lost. Otherwise the elector may ask for a higher one. If it does
-   * not, a leader that has a quorum goes on without the acceptors that reject.
+   * Decides what to do after acceptors have rejected the ballot: see {@link RejectedBallot}. The
+   * proposer stands down if the ballot is lost. Otherwise the elector may ask for a higher ballot.
+   * If it does not, a leader that has a quorum goes on without the acceptors that reject.
    */
   private void decide(Outbox out) {
     boolean leading = state == State.LEADING;

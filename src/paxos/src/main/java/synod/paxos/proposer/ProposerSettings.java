@@ -96,15 +96,18 @@ public record ProposerSettings(
   /**
    * Intervals and timeouts, in ms.
    *
-   * @param heartbeatMs an idle leader proposes a no-op this often: it goes through a quorum's disks
-   * @param keepAliveMs an idle leader has its ballot confirmed this often, which needs no disk
+   * @param heartbeatMs the interval at which an idle leader proposes a no-op, which a quorum must
+   *     write to disk
+   * @param keepAliveMs the interval at which an idle leader asks the acceptors to confirm its
+   *     ballot, which needs no disk write
    * @param retransmitMs a message that is unanswered for this long is sent again
    * @param leaderTimeoutMs a leader that gets nothing chosen for this long stands down
-   * @param quorumTimeoutMs a bare quorum may take this long before all acceptors are asked ({@link
-   *     QuorumSelector}); 0: all are always asked
-   * @param tellMs while slots are chosen, all replicas are told so this often; 0: with each tick
-   * @param distantMs from this round trip to the quorum on, requests do not wait for earlier ones
-   *     ({@link NetworkDelay}); 0: the quorum always counts as near
+   * @param quorumTimeoutMs how long the leader waits for the quorum that it has selected before it
+   *     asks all acceptors ({@link QuorumSelector}). With 0, it always asks all of them
+   * @param tellMs the interval at which the leader announces newly chosen slots to all replicas.
+   *     With 0, it announces them at each tick
+   * @param distantMs the round trip from which the quorum counts as distant, so that requests do
+   *     not wait for earlier ones ({@link NetworkDelay}). With 0, it always counts as near
    */
   public record Timing(
       long heartbeatMs,

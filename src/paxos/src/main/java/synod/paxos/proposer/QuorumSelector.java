@@ -60,7 +60,10 @@ final class QuorumSelector {
     quorum = List.of();
   }
 
-  /** The acceptors that are asked now. */
+  /**
+   * Returns the acceptors that the leader should ask now: the selected quorum, or all acceptors
+   * during a trial or if the timeout is 0.
+   */
   List<ReplicaId> quorum(ReplicaId leader, long now) {
     if (timeoutMs == 0 || now < trialUntil) {
       return replicas;
@@ -97,7 +100,10 @@ final class QuorumSelector {
     return timeoutMs > 0 && now >= trialUntil && now - sentAt >= timeoutMs;
   }
 
-  /** The quorum may be too slow: begins a trial. */
+  /**
+   * Begins a trial, during which all acceptors are asked, because the current quorum may be too
+   * slow.
+   */
   void selectAll(ReplicaId leader, long now) {
     suspects = quorum(leader, now);
     helped.clear();
@@ -105,8 +111,10 @@ final class QuorumSelector {
   }
 
   /**
-   * These acceptors have accepted a slot, in this order. They are more than a quorum if the
-   * leader's own acceptor was slow, so only the first ones count.
+   * During a trial, credits the acceptors that were the first to accept a chosen slot. Those with
+   * the most credits form the next quorum. {@code acceptors} is in the order of their answers. It
+   * holds more than a quorum if the leader's own acceptor was slow, so only the first {@code size -
+   * 1} other than the leader are credited.
    */
   void chosenBy(ReplicaId leader, List<ReplicaId> acceptors, long now) {
     if (now < trialUntil) {

@@ -80,7 +80,10 @@ final class RejectedBallot {
     }
   }
 
-  /** Returns true once after the first rejection: the elector has not been told yet. */
+  /**
+   * Returns whether the elector has yet to be told of the rejections, and marks it as told. So only
+   * the first call after the first rejection returns true.
+   */
   boolean isNews() {
     boolean news = !told;
     told = true;

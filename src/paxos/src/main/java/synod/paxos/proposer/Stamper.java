@@ -49,9 +49,10 @@ final class Stamper {
   }
 
   /**
-   * A no-op without a time, for a slot that no promise has reported.
+   * Returns a no-op without a timestamp, to fill a gap: a slot that no promise has reported.
    *
-   * @param adopted a batch after the gap. If the local log is empty, it tells the level
+   * @param adopted an adopted batch after the gap. If the local log is empty, the level of the
+   *     no-op is derived from this batch
    */
   Batch gap(Batch adopted) {
     int reached = clock.last().level();
@@ -59,7 +60,11 @@ final class Stamper {
     return new Batch(ofGap, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY);
   }
 
-  /** The no-op that opens a run in this slot; empty until all slots before it are applied here. */
+  /**
+   * Opens the ballot's {@link Run} in this slot: starts the clock from which its batches are
+   * stamped, and returns its first batch, a no-op. Returns empty, and opens nothing, until this
+   * replica has applied all earlier slots. The learner then sends the leader an alarm.
+   */
   Optional<Batch> open(Ballot ballot, long slot, Outbox out) {
     return clock.await(slot - 1).map(before -> open(ballot, before, out));
   }

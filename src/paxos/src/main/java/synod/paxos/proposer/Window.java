@@ -29,7 +29,10 @@ final class Window {
     this.size = size;
   }
 
-  /** A slot that is proposed and not known to be chosen. {@code sentAt}: its last accept, in ms. */
+  /**
+   * A slot that is proposed and not known to be chosen. {@code sentAt} is the time at which its
+   * accept was last sent, in ms.
+   */
   record Open(long slot, Batch batch, long sentAt) {
     /** The time from which an answer can be expected. */
     long arrivesAt() {

@@ -16,7 +16,10 @@ public final class LogClock {
   private final TimeOfDay timeOfDay;
   private Applied last;
 
-  /** The slot for which the local leader waits. */
+  /**
+   * The slot that must be applied before the local leader can go on, or {@link #NO_SLOT}: see
+   * {@link #await}.
+   */
   private long awaited = NO_SLOT;
 
   /**
@@ -92,7 +95,10 @@ public final class LogClock {
     return last.slot() < slot ? Optional.empty() : Optional.of(last);
   }
 
-  /** Opens a run, whose log time is {@code time} when {@link Source#elapsed} reads {@code at}. */
+  /**
+   * Starts the clock for this ballot's {@linkplain synod.paxos.Run run}. Its log time is {@code
+   * time} when {@link Source#elapsed} reads {@code at}.
+   */
   public synchronized void open(Ballot ballot, long time, long at) {
     stamper = ballot;
     offset = Math.max(time, least) - at;
@@ -106,8 +112,9 @@ public final class LogClock {
   // ---------------------------------------------------------------- readers
 
   /**
-   * The time of the log now. At the replica whose run is open it is exact. Elsewhere it lags by the
-   * delay with which the last slot was applied.
+   * Returns the current time of the log, in ms. It is exact at the leader whose {@linkplain
+   * synod.paxos.Run run} includes the last applied slot. Elsewhere it lags by the delay with which
+   * that slot was applied.
    */
   public synchronized long time() {
     boolean isOwn = !stamper.equals(Ballot.NONE) && stamper.equals(last.time().keeper());
@@ -115,8 +122,9 @@ public final class LogClock {
   }
 
   /**
-   * How many ms may have passed since the log had these times. The last slot may have been applied
-   * long after it was stamped, so the wall clock counts, too.
+   * Returns how many ms may have passed since the log time was {@code time} and the log's time of
+   * day was {@code dayOfLog}. The last slot may have been applied long after it was stamped, so the
+   * result is the greater of the intervals by the log time and by the wall clock.
    */
   public long since(long time, long dayOfLog) {
     long agreed = timeOfDay.now();

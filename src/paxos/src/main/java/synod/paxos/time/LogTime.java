@@ -46,7 +46,10 @@ public record LogTime(long time, long timeOfDay, Ballot keeper) {
     return new LogTime(time, batch.noOp() ? timeOfDay : dayAfterStray(batch), Ballot.NONE);
   }
 
-  /** Whether the batch opens a run, or continues the one that ends here. */
+  /**
+   * Returns whether the batch's timestamp counts: the batch either opens a {@link Run}, or
+   * continues the unbroken run of the previous slot.
+   */
   public boolean counts(Batch batch) {
     Run run = batch.run();
     return run.opens() || (!keeper.equals(Ballot.NONE) && keeper.equals(run.stamper()));

@@ -73,8 +73,9 @@ public final class TimeOfDay {
   }
 
   /**
-   * The ms that have passed at least since the log had this time of day; 0 if the wall clocks
-   * cannot tell. A correction that this process has seen is not taken for time that has passed.
+   * Returns a lower bound on the ms that have passed since the time of day {@code ofLog}, or 0 if
+   * the wall clocks cannot tell. A clock correction that this process has seen does not count as
+   * elapsed time.
    */
   public synchronized long passedSince(long ofLog) {
     boolean canTell = isAgreed && !isCorrected && ofLog != UNKNOWN;

@@ -129,7 +129,10 @@ final class AcceptorAdmission {
     }
   }
 
-  /** Whether a replica with that opinion need not be asked again by a disk of this status. */
+  /**
+   * Returns whether a peer's opinion is sufficient for a local disk with this status, so that the
+   * peer need not be asked again.
+   */
   private static boolean isEnough(Opinion opinion, Kind status) {
     boolean needsProof = status != Kind.FRESH && status != Kind.VOTING;
     return needsProof ? opinion == Opinion.VOUCHES : isTrust(opinion);

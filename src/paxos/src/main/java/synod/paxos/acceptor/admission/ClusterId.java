@@ -69,8 +69,9 @@ public final class ClusterId {
     void store(long id);
 
     /**
-     * The replica leaves the first epoch at once, and only learns until the log names it. {@code
-     * stored} runs when this and the id are durable.
+     * Makes this replica join the existing cluster with this id. The replica leaves the first epoch
+     * at once, and only learns until the log names it as a member. {@code stored} runs when the
+     * join and the id are durable.
      */
     void join(long id, Runnable stored);
   }
@@ -106,7 +107,11 @@ public final class ClusterId {
     isOfFirstSlot = number == chain;
   }
 
-  /** Learns from a message of another replica, and returns whether it {@link #admits} it. */
+  /**
+   * Examines a message of another replica: adopts its cluster id if the rules of this class allow
+   * it, and records a sender from another cluster. Returns whether a role may receive the message
+   * (see {@link #admits}).
+   */
   public boolean hear(Envelope<?> envelope, long now) {
     if (number == 0 || envelope.cluster() != number || hasForeignReplicas) {
       consider(envelope, now);

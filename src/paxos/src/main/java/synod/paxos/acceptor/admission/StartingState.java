@@ -86,7 +86,11 @@ public final class StartingState {
         : Optional.empty();
   }
 
-  /** Learns from a message of another replica, and returns whether a role may receive it. */
+  /**
+   * Checks the starting state against a message of another replica, and marks this replica as
+   * diverged if the message proves the state foreign. Returns whether a role may receive the
+   * message.
+   */
   public boolean hear(Envelope<?> envelope, long now) {
     if (!hasWaited) {
       firstHeard = Math.min(firstHeard, now);
@@ -135,8 +139,9 @@ public final class StartingState {
   }
 
   /**
-   * Holds back announcements of an unconfirmed slot. If the cluster has not chosen that slot, a
-   * peer in an earlier epoch would wait for it forever.
+   * Returns whether this replica may send the message. An announcement of a chosen slot is held
+   * back while the starting state is in doubt. If the cluster has not chosen that slot, a peer in
+   * an earlier epoch would wait for it forever.
    */
   public boolean maySend(Envelope<?> envelope) {
     return !(envelope.message() instanceof Message.Chosen chosen)

@@ -53,7 +53,10 @@ public final class StateComparison {
     void diverged(Divergence divergence);
   }
 
-  /** At this slot the state differed from those of these replicas. */
+  /**
+   * The evidence that this replica has diverged: at {@code slot}, its state differed from the
+   * states of the replicas in {@code from}.
+   */
   public record Divergence(long slot, List<ReplicaId> from) {}
 
   /** How the state of another replica compares with this one. */
@@ -122,9 +125,10 @@ public final class StateComparison {
   }
 
   /**
-   * Learns from a message of another replica of this cluster.
+   * Examines a message of another replica of this cluster. If it is a ping with a checksum,
+   * compares that checksum with the local one.
    *
-   * @return the message as a role takes it; empty if no role may
+   * @return the message to deliver to a role, without the checksum; empty if no role may receive it
    */
   public Optional<Envelope<?>> hear(Envelope<?> envelope, long now) {
     Envelope<?> plain = envelope;

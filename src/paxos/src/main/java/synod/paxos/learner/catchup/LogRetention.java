@@ -51,9 +51,9 @@ final class LogRetention {
   private record Mark(long slot, long bytes) {}
 
   /**
-   * A peer needs the log after {@code slot}.
+   * Keeps the slots after {@code slot} from being truncated, because a peer needs them.
    *
-   * @param end the hold ends when so many bytes have been applied in all
+   * @param end the hold ends when the total size of the applied batches exceeds this many bytes
    * @param until the hold ends at this time, in ms, unless the peer asks again
    */
   private record Hold(long slot, long end, long until) {}

@@ -114,7 +114,10 @@ final class SnapshotTransfer {
     }
   }
 
-  /** Sends a piece. Returns whether the snapshot is here. */
+  /**
+   * Sends the requested piece of a snapshot, or an empty piece if this replica does not have the
+   * snapshot. Returns whether it has the snapshot.
+   */
   boolean serve(ReplicaId to, Message.FetchSnapshot fetch, Outbox out) {
     Snapshots here = snapshots();
     out.sendRead(to, () -> Optional.of(piece(here, fetch)));
