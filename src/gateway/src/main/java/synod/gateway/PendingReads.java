@@ -17,8 +17,8 @@ final class PendingReads {
 
   /**
    * The lower bits of an id count the read-index requests of one process. Successive incarnations
-   * usually differ by about 100,000, so no process asks often enough to reach the ids of another
-   * one.
+   * usually differ by more than 100,000, so no process asks often enough to reach the ids of
+   * another one.
    */
   private static final int ID_BITS = 23;
 

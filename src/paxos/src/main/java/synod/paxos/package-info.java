@@ -155,8 +155,8 @@
  *   <li>Messages and records that wait for a flush ({@code Outbox}). Bound: what the mailbox held
  *       when the flush began.
  *   <li>Earlier incarnations of a directory in a message ({@code IncarnationHistory}). Bound:
- *       1,000, all of them since the last that voted. At the bound: the oldest but the first is
- *       forgotten: a replica that met it last distrusts the directory.
+ *       1,000. At the bound: the oldest is dropped. A replica that last met a dropped incarnation
+ *       takes it for an ancestor, because its number is below all that are kept.
  * </ul>
  */
 @NullMarked
