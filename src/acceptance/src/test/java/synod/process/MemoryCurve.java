@@ -106,7 +106,8 @@ public final class MemoryCurve {
 
   /** Whether each process has enough samples. One with fewer is never reported as growing. */
   public boolean showsATrend() {
-    return samples.values().stream().allMatch(all -> all.size() >= MIN_SAMPLES);
+    return !samples.isEmpty()
+        && samples.values().stream().allMatch(all -> all.size() >= MIN_SAMPLES);
   }
 
   /** Who had, in the last fifth of the time, a tenth more than at any time in the second fifth. */

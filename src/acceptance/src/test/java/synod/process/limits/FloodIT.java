@@ -64,15 +64,15 @@ class FloodIT {
           "flood: " + done.sum() + " puts done, " + busy.sum() + " told BUSY; " + csv);
       Processes.ALL.forEach(
           id -> assertTrue(processes.process(id).isAlive(), processes::lastLines));
-      assertTrue(curve.showsATrend(), "too few samples: raise -Dflood.seconds");
       assertEquals(List.of(), curve.growing());
       assertEquals(List.of(), curve.growingHeaps());
     }
   }
 
+  /** Samples are slow on a busy machine, so the flood lasts until there are enough of them. */
   private void sample(Processes processes) {
     long began = System.nanoTime();
-    for (int second = 0; second < SECONDS; second = secondsSince(began)) {
+    for (int second = 0; second < SECONDS || !curve.showsATrend(); second = secondsSince(began)) {
       for (int id : Processes.ALL) {
         curve.addAfterCollection(second, id, processes.process(id).pid());
       }
