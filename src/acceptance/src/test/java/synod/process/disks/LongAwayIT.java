@@ -24,7 +24,8 @@ import synod.process.Stores;
  * A replica that was away for as many slots as one likes: {@code -Daway.slots=10000000}. The others
  * have long truncated them. Tells how long it takes to be back, the longest that a client of the
  * leader waited meanwhile, and the memory of the one that takes the state and of the one that gives
- * it, as a curve and in {@code target/away.csv}.
+ * it, as a curve and in {@code target/away.csv}. The default size is over too soon to show whether
+ * memory grows: that check needs a run for which {@link MemoryCurve#showsATrend} holds.
  */
 @Tag("full")
 @Tag("disks")
