@@ -13,11 +13,14 @@ import synod.store.log.ReplyCodec;
  *
  * <p>A slot gives out only a few large elements. If all attempts were sent at once, the last ones
  * would pass their deadline, and the store does not keep a large answer for a client that has given
- * up. The size of an element is unknown in advance, so the window grows while replies are small.
+ * up. The size of an element is unknown in advance, so the window grows while replies are small. It
+ * shrinks while large ones are slow: if a full window took the log longer than {@link
+ * Deliveries#LATEST_REPLY_MS}, each pop would come too late, and be repeated for ever.
  */
 final class AttemptWindow {
   static final int FIRST_SIZE = 128;
   private static final int SMALL_REPLY = 16 << 10;
+  private static final long SLOW_MS = Deliveries.LATEST_REPLY_MS / 4;
 
   private final Deque<Waiter> queued = new ArrayDeque<>();
   private int size = FIRST_SIZE;
@@ -48,16 +51,21 @@ final class AttemptWindow {
   }
 
   /**
-   * Adjusts the window after an attempt. A timeout or a refusal resets it, as a large reply does.
+   * Adjusts the window after an attempt. A large reply, a timeout or a refusal leaves it at {@link
+   * #FIRST_SIZE} at most.
    *
+   * @param ms how long the attempt was in flight
    * @param isFruitless the attempt got no element, so its reply says nothing about the size of
    *     elements
    */
-  void answered(Outcome outcome, Reply reply, boolean isFruitless) {
+  void answered(long ms, Outcome outcome, Reply reply, boolean isFruitless) {
     inFlight--;
-    boolean isSmall = outcome instanceof Outcome.Done && ReplyCodec.size(reply) <= SMALL_REPLY;
-    if (!isSmall || inFlight == 0) {
+    if (ReplyCodec.size(reply) > SMALL_REPLY) {
+      size = Math.min(FIRST_SIZE, ms > SLOW_MS ? Math.max(1, size - 1) : size + 1);
+    } else if (inFlight == 0) {
       size = FIRST_SIZE;
+    } else if (!(outcome instanceof Outcome.Done)) {
+      size = Math.min(FIRST_SIZE, size);
     } else if (!isFruitless && !queued.isEmpty()) {
       size++;
     }

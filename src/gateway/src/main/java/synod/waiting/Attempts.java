@@ -32,6 +32,7 @@ final class Attempts {
   private static final Reply WRONG_TYPE = CommandError.wrongType().reply();
 
   private final WaitingHost host;
+  private final Timers timers;
   private final WaitingLines lines;
   private final OpenWaits open;
   private final Deliveries deliveries;
@@ -50,11 +51,13 @@ final class Attempts {
    */
   Attempts(
       WaitingHost host,
+      Timers timers,
       WaitingLines lines,
       OpenWaits open,
       Deliveries deliveries,
       Consumer<Waiter> lookAgain) {
     this.host = host;
+    this.timers = timers;
     this.lines = lines;
     this.open = open;
     this.deliveries = deliveries;
@@ -153,13 +156,14 @@ final class Attempts {
     Permission permission = waiter.client().permission();
     if (permission instanceof Granted granted) {
       window.sent();
+      long sentAt = timers.now();
       Command.Call call =
           new Command.Call(
               take(waiter, waiter.until()), granted.limits().in(waiter.request().database()));
       if (waiter.request().removes()) {
-        deliveries.take(call, (take, outcome) -> tried(waiter, outcome, Optional.of(take)));
+        deliveries.take(call, (take, outcome) -> tried(waiter, sentAt, outcome, Optional.of(take)));
       } else {
-        host.write(call, outcome -> tried(waiter, outcome, Optional.empty()));
+        host.write(call, outcome -> tried(waiter, sentAt, outcome, Optional.empty()));
       }
     } else {
       endAttempt(waiter, ((Denied) permission).error());
@@ -172,11 +176,11 @@ final class Attempts {
   }
 
   /** Handles the outcome of an attempt. {@code take} is present if the command removes elements. */
-  private void tried(Waiter waiter, Outcome outcome, Optional<Take> take) {
+  private void tried(Waiter waiter, long sentAt, Outcome outcome, Optional<Take> take) {
     Reply reply = host.replyOf(outcome);
     boolean isNothing = WaitingCommands.isNothing(reply);
     boolean isFruitless = isNothing || hasTypeChanged(waiter, reply) || wasSlotFull(reply);
-    window.answered(outcome, reply, isFruitless);
+    window.answered(timers.now() - sentAt, outcome, reply, isFruitless);
     if (isFruitless) {
       waitOn(waiter, isNothing);
     } else if (take.isPresent() && !(outcome instanceof Outcome.NotDone)) {

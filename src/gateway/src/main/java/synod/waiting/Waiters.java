@@ -44,12 +44,19 @@ public final class Waiters {
    */
   private static final long LOOK_MS = 25;
 
+  /**
+   * About so many clients recheck within {@link #LOOK_MS}; a larger crowd does so less often. Due
+   * timers run before each step, so rechecks that outlasted their interval would run in every step.
+   */
+  private static final int LOOKS_PER_INTERVAL = 128;
+
   private final WaitingHost host;
   private final Timers timers = new Timers();
   private final WaitingLines lines = new WaitingLines(timers, this::offer);
   private final OpenWaits open = new OpenWaits(lines, timers);
   private final Deliveries deliveries;
   private final Attempts attempts;
+  private int plannedLooks;
   private boolean isCheckPlanned;
   private boolean isEndingEarlierPops;
 
@@ -58,7 +65,7 @@ public final class Waiters {
     this.deliveries = new Deliveries(host, timers);
     this.attempts =
         new Attempts(
-            host, lines, open, deliveries, waiter -> lookAgain(waiter, this::tryOrConfirm));
+            host, timers, lines, open, deliveries, waiter -> lookAgain(waiter, this::tryOrConfirm));
   }
 
   // ---------------------------------------------------------------- time
@@ -138,6 +145,7 @@ public final class Waiters {
 
   /**
    * Serves the client or starts its timeout, now that the local state is known to be up to date.
+   * The dry run waits until the keys are empty: otherwise it would copy their elements.
    */
   private void confirm(Waiter waiter) {
     attempts.offerKeysOf(waiter);
@@ -145,10 +153,10 @@ public final class Waiters {
     if (!open.isIdle(waiter)) {
       return;
     }
-    if (attempts.readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
-      open.stop(waiter, error);
-    } else if (!attempts.areKeysEmpty(waiter)) {
+    if (!attempts.areKeysEmpty(waiter)) {
       lookAgain(waiter, this::confirm);
+    } else if (attempts.readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
+      open.stop(waiter, error);
     } else if (waiter.client().presence() == WaitingClient.Presence.PRESENT
         && isOfUnseenConsumer(waiter.request())) {
       attempts.tryNow(waiter);
@@ -163,9 +171,12 @@ public final class Waiters {
   }
 
   private void lookAgain(Waiter waiter, Consumer<Waiter> look) {
+    long delay = LOOK_MS * (1 + plannedLooks / LOOKS_PER_INTERVAL);
+    plannedLooks++;
     timers.after(
-        LOOK_MS,
+        delay,
         () -> {
+          plannedLooks--;
           if (open.isIdle(waiter) && !waiter.hasFoundNothing) {
             look.accept(waiter);
           }

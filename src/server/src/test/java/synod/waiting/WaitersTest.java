@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +22,7 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.base.Level;
 import synod.commands.Arguments;
+import synod.commands.CommandError;
 import synod.commands.HeldPops.Orphans;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
@@ -61,6 +64,7 @@ final class WaitersTest {
   private final List<Command> written = new ArrayList<>();
   private final Waiters role = new Waiters(new Host());
   private int looksAtState;
+  private int dryRuns;
   private long now;
 
   @Test
@@ -335,6 +339,75 @@ final class WaitersTest {
     workers.forEach(worker -> assertEquals(job(job), worker.reply));
   }
 
+  /** A full first window takes this log longer than an answer may take. */
+  @Test
+  void aSlowLogGivesEachWorkerItsLargeJob() {
+    long msPerPop = Deliveries.LATEST_REPLY_MS / 100;
+    String job = "j".repeat(20_000);
+    List<Worker> workers = new ArrayList<>();
+    for (int i = 0; i < 2 * AttemptWindow.FIRST_SIZE; i++) {
+      push(job);
+      workers.add(arriving("brpop", "jobs", "0"));
+    }
+
+    for (int step = 0; step < 3 * workers.size() && !steps.isEmpty(); step++) {
+      role.tick(now += msPerPop);
+      takeSteps(1);
+      role.skipped();
+    }
+
+    assertEquals(0, workers.stream().filter(worker -> worker.reply.isEmpty()).count());
+  }
+
+  @Test
+  void workersThatFindTheOnlyJobReservedDoNotCopyIt() {
+    push("a");
+    arriving("brpop", "jobs", "0");
+    steps.clear();
+
+    waiting("brpop", "jobs", "0");
+    pass(100);
+
+    assertEquals(0, dryRuns);
+  }
+
+  @Test
+  void aWrongTypeIsReportedOnceTheReservedJobIsGone() {
+    write("set", "text", "t");
+    push("a");
+    arriving("brpop", "jobs", "0");
+    Runnable attempt = steps.remove();
+    Worker worker = waiting("brpop", "text", "jobs", "0");
+
+    attempt.run();
+    pass(100);
+
+    assertEquals(Optional.of(CommandError.wrongType().reply()), worker.reply);
+  }
+
+  @Test
+  void aCrowdBehindAReservedJobCostsNoMoreForBeingLarger() {
+    push("a");
+    arriving("brpop", "jobs", "0");
+    steps.clear();
+
+    int ofSmallCrowd = looksInASecondAfterAdding(500);
+    int ofLargeCrowd = looksInASecondAfterAdding(3500);
+
+    assertTrue(ofLargeCrowd < 2 * ofSmallCrowd, ofLargeCrowd + " looks against " + ofSmallCrowd);
+  }
+
+  private int looksInASecondAfterAdding(int workers) {
+    for (int i = 0; i < workers; i++) {
+      waiting("brpop", "jobs", "0");
+    }
+    looksAtState = 0;
+    for (int ms = 0; ms < 1000; ms++) {
+      pass(1);
+    }
+    return looksAtState;
+  }
+
   @Test
   void aWaitThatEndsBeforeItsAttemptIsSentLeavesTheJob() {
     List<Worker> workers = workersWithAttempts(AttemptWindow.FIRST_SIZE + 1, "a");
@@ -599,7 +672,13 @@ final class WaitersTest {
     @Override
     public StoreReader state() {
       looksAtState++;
-      return log.machine;
+      InvocationHandler counting =
+          (proxy, method, arguments) -> {
+            dryRuns += method.getName().equals("read") ? 1 : 0;
+            return method.invoke(log.machine, arguments);
+          };
+      Class<?>[] type = {StoreReader.class};
+      return (StoreReader) Proxy.newProxyInstance(type[0].getClassLoader(), type, counting);
     }
 
     @Override
