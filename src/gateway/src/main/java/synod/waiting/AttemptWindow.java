@@ -1,28 +1,32 @@
 package synod.waiting;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import synod.commands.Reply;
 import synod.store.log.Outcome;
 import synod.store.log.ReplyCodec;
 
 /**
  * Limits how many attempts of blocked clients are in flight to the log. The others wait here, in
- * their order.
+ * the order in which their clients arrived. So a repeated attempt does not lose its place.
  *
  * <p>A slot gives out only a few large elements. If all attempts were sent at once, the last ones
  * would pass their deadline, and the store does not keep a large answer for a client that has given
- * up. The size of an element is unknown in advance, so the window grows while replies are small. It
- * shrinks while large ones are slow: if a full window took the log longer than {@link
- * Deliveries#LATEST_REPLY_MS}, each pop would come too late, and be repeated for ever.
+ * up. So the window holds about {@link #MAX_BYTES} of elements at most. Their size is only an
+ * estimate, so it outgrows {@link #FIRST_SIZE} only while replies are small. It shrinks while large
+ * ones are slow: if a full window took the log longer than {@link Deliveries#LATEST_REPLY_MS}, each
+ * pop would come too late, and be repeated for ever.
  */
 final class AttemptWindow {
   static final int FIRST_SIZE = 128;
+  static final int MAX_BYTES = 32 << 20;
   private static final int SMALL_REPLY = 16 << 10;
   private static final long SLOW_MS = Deliveries.LATEST_REPLY_MS / 4;
 
-  private final Deque<Waiter> queued = new ArrayDeque<>();
+  private final Queue<Waiter> queued =
+      new PriorityQueue<>(Comparator.comparingLong(waiter -> waiter.arrival));
   private int size = FIRST_SIZE;
   private int inFlight;
 
@@ -36,7 +40,7 @@ final class AttemptWindow {
     queued.add(waiter);
   }
 
-  /** Removes the oldest attempt, if the window allows to send it. */
+  /** Removes the attempt of the client that has waited longest, if the window allows to send it. */
   Optional<Waiter> next() {
     if (inFlight >= size || queued.isEmpty()) {
       return Optional.empty();
@@ -46,8 +50,10 @@ final class AttemptWindow {
     return Optional.of(oldest);
   }
 
-  void sent() {
+  /** Counts an attempt that is expected to bring an element of so many bytes. */
+  void sent(long bytes) {
     inFlight++;
+    size = (int) Math.min(size, 1 + MAX_BYTES / Math.max(1, bytes));
   }
 
   /**

@@ -155,7 +155,7 @@ final class Attempts {
   private void send(Waiter waiter) {
     Permission permission = waiter.client().permission();
     if (permission instanceof Granted granted) {
-      window.sent();
+      window.sent(bytesPerElement(waiter));
       long sentAt = timers.now();
       Command.Call call =
           new Command.Call(
@@ -169,6 +169,15 @@ final class Attempts {
       endAttempt(waiter, ((Denied) permission).error());
       offerKeysOf(waiter);
     }
+  }
+
+  private long bytesPerElement(Waiter waiter) {
+    long most = 0;
+    for (Wait.Source source : waiter.sources()) {
+      long bytes = host.state().inspect(waiter.request().database(), source::bytesPerElement);
+      most = Math.max(most, bytes);
+    }
+    return most;
   }
 
   private List<Bytes> take(Waiter waiter, long until) {

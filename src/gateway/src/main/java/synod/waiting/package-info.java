@@ -14,8 +14,9 @@
  * <ul>
  *   <li>Pops in flight for clients that wait ({@code AttemptWindow}). Bound: 128, and one more for
  *       each successful pop with a reply of up to 16 KiB, until a larger one, a timeout or a
- *       refusal comes. It is lower while large replies take seconds. At the bound: they wait in
- *       their order, and {@code gateway.command-timeout} has not begun.
+ *       refusal comes. It is lower if the elements would exceed 32 MiB, and while large replies
+ *       take seconds. At the bound: they wait in their order, and {@code gateway.command-timeout}
+ *       has not begun.
  * </ul>
  */
 @NullMarked

@@ -359,6 +359,37 @@ final class WaitersTest {
     assertEquals(0, workers.stream().filter(worker -> worker.reply.isEmpty()).count());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "lpush jobs, brpop jobs 0",
+    "xadd s * f, xreadgroup group g c count 1 block 0 streams s >"
+  })
+  void theFirstWindowIsSmallerForVeryLargeJobs(String add, String take) {
+    int fitting = 16;
+    String job = "j".repeat(AttemptWindow.MAX_BYTES / fitting);
+    write("xgroup", "create", "s", "g", "$", "mkstream");
+    for (int i = 0; i < fitting + 4; i++) {
+      write((add + " " + job).split(" "));
+    }
+
+    List<Worker> workers =
+        Stream.generate(() -> arriving(take.split(" "))).limit(fitting + 4).toList();
+
+    assertEquals(fitting, written.size());
+    finishSteps();
+    workers.forEach(worker -> assertTrue(worker.reply.isPresent()));
+  }
+
+  @Test
+  void aRepeatedPopGoesBeforeTheQueuedPopsOfLaterWorkers() {
+    refuseNextWrite(LimitExceeded.ofSlot());
+    List<Worker> workers = workersWithAttempts(3 * AttemptWindow.FIRST_SIZE, "a");
+
+    takeSteps(AttemptWindow.FIRST_SIZE + 2);
+
+    assertEquals(job("a"), workers.get(0).reply);
+  }
+
   @Test
   void workersThatFindTheOnlyJobReservedDoNotCopyIt() {
     push("a");

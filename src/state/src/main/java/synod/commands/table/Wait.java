@@ -170,6 +170,12 @@ public final class Wait {
 
     /** About how many elements there are. It is 0 exactly if the command has to go on waiting. */
     long supply(Database database);
+
+    /** The mean memory of an element of the key, in bytes, or 0 if it has none. */
+    default long bytesPerElement(Database database) {
+      long entries = stream(key(), database).map(StreamValue::length).orElse(0L);
+      return entries == 0 ? 0 : database.key(key()).memory() / entries;
+    }
   }
 
   /** The items of a list, or the members of a sorted set. */
@@ -181,6 +187,12 @@ public final class Wait {
         return 0;
       }
       return type == DataType.LIST ? found.items().size() : found.sortedSet().size();
+    }
+
+    @Override
+    public long bytesPerElement(Database database) {
+      long elements = supply(database);
+      return elements == 0 ? 0 : database.key(key).memory() / elements;
     }
   }
 
