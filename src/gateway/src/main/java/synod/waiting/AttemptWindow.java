@@ -14,10 +14,15 @@ import synod.store.log.ReplyCodec;
  *
  * <p>A slot gives out only a few large elements. If all attempts were sent at once, the last ones
  * would pass their deadline, and the store does not keep a large answer for a client that has given
- * up. So the window holds about {@link #MAX_BYTES} of elements at most. Their size is only an
- * estimate, so it outgrows {@link #FIRST_SIZE} only while replies are small. It shrinks while large
- * ones are slow: if a full window took the log longer than {@link Deliveries#LATEST_REPLY_MS}, each
- * pop would come too late, and be repeated for ever.
+ * up. Three rules size the window:
+ *
+ * <ol>
+ *   <li>It holds about {@link #MAX_BYTES} of elements at most, by their mean size in the key.
+ *   <li>The mean is only an estimate, so the window exceeds {@link #FIRST_SIZE} only while replies
+ *       are small.
+ *   <li>It shrinks while large replies are slow. If a full window took the log longer than {@link
+ *       Deliveries#LATEST_REPLY_MS}, each pop would come too late, and be repeated for ever.
+ * </ol>
  */
 final class AttemptWindow {
   static final int FIRST_SIZE = 128;
