@@ -14,6 +14,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 import synod.fixtures.FreePorts;
+import synod.paxos.time.TimeOfDay;
 import synod.process.Await;
 import synod.process.ReplicaProcess;
 
@@ -37,7 +38,9 @@ class ComposeFileIT {
       jedis.set("token", "1", SetParams.setParams().exAt(end));
       replica.terminate();
     }
-    Await.until("its time has passed", () -> System.currentTimeMillis() > 1000 * end, () -> "");
+    // Synod subtracts a margin from the downtime, and a start can be quicker than that margin.
+    long due = 1000 * end + TimeOfDay.MARGIN_MS;
+    Await.until("its time has passed", () -> System.currentTimeMillis() > due, () -> "");
 
     try (ReplicaProcess replica = start(conf);
         Jedis jedis = connect()) {
