@@ -37,7 +37,10 @@ final class WallClocks {
   private ClockState told = ClockState.RIGHT;
   private long toldAhead;
 
-  /** When the current dispute began, or {@link #NO_DISPUTE}. */
+  /**
+   * The time since which no majority of the wall clocks has agreed, in ms of the monotonic clock.
+   * It is {@link #NO_DISPUTE} while a majority agrees.
+   */
   private long disputedSince = NO_DISPUTE;
 
   WallClocks(ReplicaId self, Ring ring, LogClock log) {

@@ -12,7 +12,10 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Verdict;
 import synod.paxos.proposer.BusyReplicas;
 
-/** Tells the gateway the members and the conditions of its replica. */
+/**
+ * Gives the gateway access to its replica's state, such as the membership, the read lease and
+ * memory pressure.
+ */
 final class GatewayHost implements MemberView, Gateway.Host {
 
   private final ReplicaParts parts;

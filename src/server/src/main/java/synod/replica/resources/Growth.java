@@ -22,9 +22,11 @@ public final class Growth {
   }
 
   /**
-   * Returns whether this request {@linkplain RedisCommand#addsNothing adds no data} although its
-   * command can, as when a lock waiter renews its entry. If the local state is stale, the request
-   * at most restores an entry that this state still has.
+   * Returns whether this request {@linkplain RedisCommand#addsNothing adds no data}, although other
+   * requests with the same command do. An example is a lock waiter that renews its entry.
+   *
+   * <p>The check reads the local state, which may be stale. At worst, the request then recreates an
+   * entry that has since been removed.
    */
   public static boolean addsNothing(Command command, StoreReader state) {
     return callIn(command).filter(call -> passesTest(call, state)).isPresent();

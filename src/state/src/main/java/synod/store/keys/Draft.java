@@ -42,7 +42,7 @@ final class Draft {
     this.buffer = buffer;
     this.length = length;
     this.capacity = Integer.MAX_VALUE;
-    // The buffer has references to the pages, and so has the record that it becomes.
+    // Page references count twice: for the buffer, and for the record that is built from it.
     this.chargedBytes = length - stored.length() + 2 * LongValue.bytesOfReferences(length);
     this.stored = stored;
   }

@@ -117,7 +117,7 @@ public final class Keyspace extends CommandContext {
    */
   public record Reading(long seed, long time, LongSupplier age, boolean isFrozen) {}
 
-  /** The keys after a slot, for reads only. */
+  /** Returns a read-only view of the keys in {@code tables}, as of their last applied slot. */
   public static Keyspace readOnly(
       Tables tables, Helpers helpers, CallLimits limits, Reading reading) {
     StateSummary last = StateSummary.read(tables);

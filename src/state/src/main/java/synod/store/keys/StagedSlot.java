@@ -160,9 +160,11 @@ public final class StagedSlot {
   }
 
   /**
-   * Checks whether a command must be skipped to keep a pipeline in order. That is so if an earlier
-   * command of the same replica and {@linkplain ScriptGrant#generation generation} exceeded its
-   * {@link ScriptGrant} and was postponed, so that its replica may send it again.
+   * Checks whether a command must be postponed to keep a pipeline in order.
+   *
+   * <p>A script that exceeds its budget ({@link ScriptGrant}) is undone, and its replica may resend
+   * it. Later commands from that replica must not overtake the script. So they are postponed too,
+   * unless their {@linkplain ScriptGrant#generation generation} is newer than the script's.
    *
    * @return the encoded answer that postpones this command too, or empty if the command may run
    */
