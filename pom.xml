@@ -107,7 +107,7 @@
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
       </dependency>
-      <!-- logback 1.5 needs slf4j 2. Akka asks for 1.7, with which logging is silently off. -->
+      <!-- logback needs slf4j 2. Akka asks for 1.7, with which logging is silently off. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
