@@ -86,7 +86,7 @@ public final class ReplicaCommands {
         new ConsoleCommand(
             "heal",
             List.of("[REPLICA REPLICA]"),
-            "end cut, for all links unless given",
+            "undo 'cut' for one link, or for all",
             this::heal));
   }
 

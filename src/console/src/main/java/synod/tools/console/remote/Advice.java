@@ -77,7 +77,9 @@ public final class Advice {
   public static ConsoleCommand.Failed onSelect(ConsoleCommand.Failed failure) {
     return failure.code().equals(Optional.of(ErrorCode.ERR))
         ? new ConsoleCommand.Failed(
-            failure.getMessage() + " (clients.databases; only 0 until an upgrade is finished)",
+            failure.getMessage()
+                + " (clients.databases sets the number of databases, 16 by default;"
+                + " during an upgrade from 0.1.0, only database 0 exists)",
             ErrorCode.ERR)
         : failure;
   }
