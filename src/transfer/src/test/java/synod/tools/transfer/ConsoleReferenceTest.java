@@ -21,6 +21,6 @@ final class ConsoleReferenceTest extends TransferFixture {
             .filter(usage -> !page.contains("`" + usage + "`"))
             .toList();
 
-    assertEquals(List.of(), missing);
+    assertEquals(List.of(), missing, "usage lines that docs/reference/console.md lacks");
   }
 }
