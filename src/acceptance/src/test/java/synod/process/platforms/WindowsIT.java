@@ -34,8 +34,8 @@ class WindowsIT {
       surviveFaults();
       runJavaPrograms();
       watchInATerminal();
-      assertContains("no acknowledged write was lost", synod("demo"));
       catchUpBySnapshot();
+      assertContains("no acknowledged write was lost", synod("demo"));
       restartAndRestore();
     } finally {
       wine.end();
@@ -119,6 +119,10 @@ class WindowsIT {
     }
   }
 
+  /**
+   * Must run before the demo, which sends a snapshot too. For a minute afterwards, the sender keeps
+   * its log for the receiver, and that replica would need no second snapshot.
+   */
   private void catchUpBySnapshot() throws Exception {
     synod("stop", "3");
     Files.writeString(
