@@ -55,8 +55,9 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /**
-   * The bytes of a message beside its largest batch: names and numbers, and in an answer to a fetch
-   * or a prepare, the batches before the last one.
+   * The bytes of a message beside its largest batch: names and numbers, and in an answer to a
+   * prepare, the batches before the last one. An answer to a fetch with several batches is far
+   * below {@link #MAX_FRAME_BYTES}.
    */
   private static final int MESSAGE_OVERHEAD = 1 << 20;
 

@@ -6,8 +6,8 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
- *   <li>A page of a promise or of a catch-up ({@code Acceptor}). Bound: 128 KiB, or one larger
- *       batch. At the bound: the rest follows in the next page.
+ *   <li>A page of a promise ({@code Acceptor}). Bound: 128 KiB, or one larger batch. At the bound:
+ *       the rest follows in the next page.
  * </ul>
  */
 @NullMarked

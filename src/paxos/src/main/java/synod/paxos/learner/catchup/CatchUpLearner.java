@@ -16,15 +16,12 @@ import synod.paxos.time.LogClock;
 
 /**
  * A learner that catches up. It fetches the slots that it has missed from a peer, and serves the
- * slots that a peer has missed. Where the log is truncated, a snapshot takes the place of slots
- * ({@link SnapshotTransfer}).
+ * slots that a peer has missed ({@link LogPieces}). Where the log is truncated, a snapshot takes
+ * the place of slots ({@link SnapshotTransfer}).
  *
  * <p>A snapshot replaces the state only by a later one (I7).
  */
 public final class CatchUpLearner implements Role<Message.ToLearner> {
-  /** Bytes of batches in an answer to a fetch, unless a single one is larger. */
-  static final int PIECE_BYTES = 128 * 1024;
-
   /** A learner that lags by more than this many windows is behind. */
   static final int MANY_WINDOWS = 64;
 
@@ -38,6 +35,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
   private final StateMachine machine;
   private final Learner.Settings settings;
   private final Learner learner;
+  private final LogPieces pieces;
   private final SnapshotTransfer transfer;
   private final LogRetention retention;
   private final PeerRotation peers;
@@ -73,6 +71,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     this.journal = journal;
     this.machine = machine;
     this.settings = settings;
+    this.pieces = new LogPieces(journal, settings);
     this.transfer = new SnapshotTransfer(journal, machine, settings);
     this.retention = new LogRetention(journal, machine, settings.retain());
     this.learner = new Learner(machine, clock, settings, this::applied);
@@ -217,7 +216,7 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     if (first > applied) {
       out.send(from, new Message.Learned(first, List.of(), applied));
     } else if (first > journal.truncated()) {
-      out.sendRead(from, () -> piece(first, applied));
+      pieces.send(from, first, applied, now, out);
     } else {
       transfer
           .offer(from, out)
@@ -225,14 +224,6 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
               snapshot -> retention.takes(from, snapshot, retentionDeadline()),
               () -> retention.awaits(from, retentionDeadline()));
     }
-  }
-
-  /** Reads a page of applied batches. Returns empty if the log has been truncated meanwhile. */
-  private Optional<Message> piece(long first, long applied) {
-    List<Batch> batches = journal.applied(first, PIECE_BYTES);
-    return batches.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Message.Learned(first, batches, applied));
   }
 
   private void serve(ReplicaId from, Message.FetchSnapshot fetch, Outbox out) {

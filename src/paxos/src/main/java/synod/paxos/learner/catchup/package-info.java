@@ -7,6 +7,8 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
+ *   <li>A piece of the log for a peer ({@code LogPieces}). Bound: 128 KiB at first, then up to 4
+ *       MiB; or one larger batch. At the bound: the rest follows in the next piece.
  *   <li>Slots that stay for a peer that needs a snapshot ({@code LogRetention}). Bound: the size of
  *       the snapshot while it is made, and as much while the peer takes it; until the peer is
  *       silent for 60 times {@code liveness.suspect} ({@code log.max-bytes} at least). At the

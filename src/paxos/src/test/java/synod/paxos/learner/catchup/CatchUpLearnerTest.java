@@ -141,12 +141,13 @@ class CatchUpLearnerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void aPieceIsBoundedButHasAtLeastOneBatch(int pieces) {
-    String large = "x".repeat(CatchUpLearner.PIECE_BYTES / pieces - batch("").size());
+  void aPieceAfterAPauseIsOnePageOrOneBatch(int pieces) {
+    String large = "x".repeat(LogPieces.PAGE_BYTES / pieces - batch("").size());
     given(large, large, large, large);
 
     List<Batch> served = new ArrayList<>();
     while (served.size() < 4) {
+      learner.tick(served.size() * SETTINGS.fetchMs(), probe.outbox());
       probe.tell(learner, 3, new Message.Fetch(served.size() + 1L));
       Message.Learned piece = probe.last(Message.Learned.class).orElseThrow();
       assertEquals(Math.min(pieces, 4 - served.size()), piece.batches().size());
@@ -217,7 +218,7 @@ class CatchUpLearnerTest {
 
   @Test
   void aPieceEndsWhereItsBytesReachTheBound() {
-    String exactly = "x".repeat(CatchUpLearner.PIECE_BYTES - batch("").size());
+    String exactly = "x".repeat(LogPieces.PAGE_BYTES - batch("").size());
     given(exactly, "a");
 
     probe.tell(learner, 3, new Message.Fetch(1));
