@@ -1,26 +1,69 @@
 package synod.tools.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.shell.ConsoleCommand;
 
-/** This is the first module whose console has all commands, including import and export. */
+/**
+ * The tables of the reference list exactly the forms that the console declares or explains. This is
+ * the first module whose console has all commands, including import and export.
+ */
 final class ConsoleReferenceTest extends TransferFixture {
+  private static final Path PAGE = Path.of("docs", "reference", "console.md");
+  private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+
   @Test
   void theReferenceHasEveryCommandWithAllItsArguments() throws IOException {
-    String page = Files.readString(Path.of("docs", "reference", "console.md")).replace("\\|", "|");
+    Stream<String> declared = commands().all().stream().map(ConsoleCommand::fullUsage);
+    // The declarations leave out the forms of "member", and the store's form of "restore".
+    Stream<String> explained =
+        Stream.concat(
+            printed("member", "(?m)^(member .+?)  "),
+            printed("help restore", "(?m)^(restore KEY .*?):"));
 
-    List<String> missing =
-        commands().all().stream()
-            .map(ConsoleCommand::fullUsage)
-            .filter(usage -> !page.contains("`" + usage + "`"))
-            .toList();
+    assertListed("command", Stream.concat(declared, explained).toList());
+  }
 
-    assertEquals(List.of(), missing, "usage lines that docs/reference/console.md lacks");
+  @Test
+  void theReferenceHasEveryOptionOfMember() throws IOException {
+    assertListed("option", printed("member", "(?m)^  (\\S.*?)  ").toList());
+  }
+
+  private Stream<String> printed(String line, String pattern) {
+    assertTrue(commands().run(line), this::output);
+    return find(Pattern.compile(pattern), output());
+  }
+
+  private static void assertListed(String heading, List<String> forms) throws IOException {
+    List<String> listed = firstColumn(heading);
+
+    assertEquals(List.of(), without(forms, listed), PAGE + " lacks these");
+    assertEquals(List.of(), without(listed, forms), "the console lacks these");
+  }
+
+  /** Returns the code spans in the first column of all tables that begin with this heading. */
+  private static List<String> firstColumn(String heading) throws IOException {
+    return Stream.of(Files.readString(PAGE).split("\\R\\R"))
+        .filter(block -> block.startsWith("| " + heading + " |"))
+        .flatMap(String::lines)
+        .flatMap(row -> find(CODE, row.substring(0, row.indexOf(" | "))))
+        .map(form -> form.replace("\\|", "|"))
+        .toList();
+  }
+
+  private static List<String> without(List<String> all, List<String> some) {
+    return all.stream().filter(form -> !some.contains(form)).toList();
+  }
+
+  private static Stream<String> find(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
   }
 }

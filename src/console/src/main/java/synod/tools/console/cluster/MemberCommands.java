@@ -25,10 +25,16 @@ public final class MemberCommands {
       member move ID HOST ARTERY-PORT LINK-PORT CLIENT-PORT  a member has another address
       member set ID...                                       the whole new list, all in one step
       member list                                            the members, and where they are
-      A list may name several members, and a new one with its address as in 'add'. After a member:
-      voter, non-voting, priority N, and announce HOST PORT [sentinel PORT] if clients find it at
-      another address. At the end: quorums PHASE1 PHASE2, and dryrun, which only tells what would
-      change. 'leader' stands for the ID of the replica that leads.""";
+      A list may name several members, and a new one with its address as in 'add'.
+      'leader' stands for the ID of the replica that leads.
+      After a member:
+        voter                               it votes
+        non-voting                          it serves clients, but does not vote
+        priority N                          elections prefer a higher priority
+        announce HOST PORT [sentinel PORT]  clients find it at another address
+      At the end:
+        quorums PHASE1 PHASE2               how many voters an election and a write need
+        dryrun                              only tell what would change""";
 
   private final ClusterClient client;
   private final Screen screen;
