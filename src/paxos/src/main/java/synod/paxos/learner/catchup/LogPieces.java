@@ -28,7 +28,11 @@ import synod.paxos.learner.Learner;
  *
  * <p>A peer repeats its fetch at each tick, but a full piece can take many ticks. Copies would fill
  * the link. So while a peer fetches full pieces, its repeats are ignored for a few times as long as
- * the last piece took.
+ * the last piece took. That time is measured from the last answered repeat, so it is too short
+ * where even the first piece takes many ticks. Such a link still carries copies.
+ *
+ * <p>A full window can be as large as the largest piece: with batches of about 1.4 MB, or of over
+ * 512 KiB and a distant quorum. A peer then catches up only when the writes slow down.
  */
 final class LogPieces {
   static final int PAGE_BYTES = 128 << 10;
