@@ -26,11 +26,11 @@ import synod.paxos.ReplicaId;
  * }</pre>
  *
  * <ol>
- *   <li>It proposes nothing unless the {@link ReadinessCheck} allows it.
- *   <li>A request is for one epoch number. It never follows a change that its operator has not
- *       seen.
- *   <li>It is done when exactly the proposed epoch has begun, and a slot of that epoch is applied.
- *       Before that the old members may still be needed, and must not be erased.
+ *   <li>No change is proposed unless the {@link ReadinessCheck} allows it.
+ *   <li>A request is for one epoch number. It is refused if the members have changed since the
+ *       operator read them.
+ *   <li>A change is done when exactly the proposed epoch has begun, and a slot of that epoch is
+ *       applied. Before that the old members may still be needed, and must not be erased.
  *   <li>The operator gets one outcome. After a leader was asked, it is "not done" only if the log
  *       has another epoch with that number.
  * </ol>

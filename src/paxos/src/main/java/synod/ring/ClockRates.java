@@ -12,10 +12,11 @@ import synod.paxos.ReplicaId;
  * Finds the replicas whose monotonic clocks run faster or slower than this one by more than {@link
  * ClockRate#MAX_DRIFT}. It only listens to pings and pongs, and any thread may call it.
  *
- * <p>A ping carries a reading of its sender's clock, which is old by the ping's delay. Of each five
- * seconds, the ping with the least delay counts. The shortest round trip of that time stands for
- * its error. Two such readings are compared once they lie so far apart that the error cannot change
- * the verdict. A slow network therefore delays a verdict, and does not falsify it.
+ * <p>A ping carries a reading of its sender's clock, which is old by the ping's delay. In each
+ * window of five seconds, only the ping with the least delay is kept. The window's shortest round
+ * trip bounds the error of that reading. Two such readings are compared once they lie so far apart
+ * that the error cannot change the verdict. A slow network therefore delays a verdict, and does not
+ * falsify it.
  *
  * <p>A clock seems to jump when its process starts again. That spoils one comparison, so a report
  * needs three in a row.

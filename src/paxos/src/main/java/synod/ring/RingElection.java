@@ -246,8 +246,8 @@ final class RingElection {
 
   /**
    * Returns whether this replica should back off after the token has failed: only if it started the
-   * token, or is due to start one. Otherwise a replica that closes the tokens of all others would
-   * back off each time, and never start its own.
+   * token, or is due to start one. Otherwise a replica that closes the ring for the tokens of all
+   * others would back off each time, and never start its own.
    */
   private boolean isMine(Token token, long now) {
     return token.initiator().equals(self) || state.timer.isDue(now);

@@ -15,8 +15,9 @@ import synod.paxos.time.LogClock;
  * The lease of one incarnation of a proposer.
  *
  * <ol>
- *   <li>It is measured from just before an accept or confirm was first sent. The acceptors have
- *       granted it later, whereas their answers may have been in flight for any time.
+ *   <li>It is measured from just before an accept or confirm was first sent. That is safe, because
+ *       the acceptors grant it later. Measuring from their answers would not be safe, because an
+ *       answer can be delayed for any time.
  *   <li>It needs the answers of a phase-2 quorum, and the leader's own no-op must be chosen.
  *   <li>A ballot that has given its lease up never has one again.
  *   <li>Only reads renew it ahead of its end, so an idle cluster sends nothing for it.

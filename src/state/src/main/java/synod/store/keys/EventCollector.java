@@ -43,7 +43,7 @@ public final class EventCollector {
   /** The keys that the current command has changed before {@link #lastTouched}. */
   private List<StagedKey> touched = List.of();
 
-  /** The changes that were added without their records. */
+  /** The changes whose key's value is filled in later, by {@link #copyDrafts}. */
   private List<Drafted> drafted = List.of();
 
   /** The number of entries in {@link #drafted} that belong to finished commands. */
@@ -164,7 +164,8 @@ public final class EventCollector {
         changes.set(each.place(), change);
         recordBytes += change.size();
         if (change.sharesPages()) {
-          // A later command may copy pages and fail. The history needs those of the tables.
+          // The change stays open, and gets its record again when the slot ends. A later command
+          // may copy these pages and then fail, but the change history must share the stored ones.
           due.set(i, new Drafted(each.key(), each.place(), change));
         }
       }

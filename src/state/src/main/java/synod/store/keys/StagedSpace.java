@@ -181,7 +181,7 @@ final class StagedSpace {
     }
   }
 
-  /** Takes a key out of the slot again. */
+  /** Writes a staged key back, and drops the staged copy to free its memory. */
   private final class Unload extends Undo.Release {
     private final StagedKey key;
     private final long bytes;
