@@ -129,8 +129,12 @@ record MemberArguments(
     }
 
     private boolean hasHost() {
+      return hasValue() && !isNumber();
+    }
+
+    /** A keyword is no value. The console appends {@code EPOCH} even to an incomplete line. */
+    private boolean hasValue() {
       return at < arguments.size()
-          && !isNumber()
           && !KEYWORDS.contains(arguments.get(at).toUpperCase(Locale.ROOT));
     }
 
@@ -179,8 +183,7 @@ record MemberArguments(
     }
 
     private int number(String what, int min, int max) {
-      boolean isThere = at < arguments.size() && !arguments.get(at).equalsIgnoreCase(DRY_RUN);
-      String argument = isThere ? arguments.get(at++) : "";
+      String argument = hasValue() ? arguments.get(at++) : "";
       int number = argument.matches("[0-9]{1,9}") ? Integer.parseInt(argument) : -1;
       if (number < min || number > max) {
         throw CommandError.formatted(

@@ -205,6 +205,9 @@ public final class MemberPlanTest {
         "ADD 4 ; ERR where is replica 4? Name its host and ports: 4 HOST ARTERY-PORT LINK-PORT"
             + " CLIENT-PORT",
         "ADD 4 a 1 2 ; ERR the client port of replica 4 is a number from 1 to 65535, and is missing",
+        "ADD 4 a 1 2 EPOCH 0 DRYRUN ; ERR the client port of replica 4 is a number from 1 to 65535,"
+            + " and is missing",
+        "SET 1 PRIORITY epoch 0 ; ERR a priority is a number from 0 to 1000, and is missing",
         "ADD 4 a 1 2 99999 ; ERR the client port of replica 4 is a number from 1 to 65535, not"
             + " '99999'",
         "ADD 4 0.0.0.0 1 2 3 ; ERR '0.0.0.0' is no name or address under which other machines find"
