@@ -95,7 +95,7 @@ class CitedRulesTest {
       throws IOException {
     List<String> unknown = new ArrayList<>();
     for (Path file : sources()) {
-      // Some fixtures are not UTF-8, and Files.readString would refuse them.
+      // Files.readString would refuse a fixture that is not UTF-8.
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       citations.apply(text).stream()
           .filter(number -> !listed.contains(number))
@@ -126,7 +126,7 @@ class CitedRulesTest {
 
   private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
-    for (String root : List.of("src", "conf", "docs", "run-cluster.sh")) {
+    for (String root : List.of("src", "conf", "docs", "README.md", "run-cluster.sh")) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         files.filter(file -> SOURCE.matcher(file.toString()).matches()).forEach(sources::add);
       }

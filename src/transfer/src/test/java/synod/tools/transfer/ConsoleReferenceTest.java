@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,13 +21,16 @@ final class ConsoleReferenceTest extends TransferFixture {
   private static final Path PAGE = Path.of("docs", "reference", "console.md");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
+  /** A cell ends at the first bar that no backslash escapes. */
+  private static final Pattern FIRST_CELL = Pattern.compile("^\\|(.*?)(?<!\\\\)\\|");
+
   @Test
   void theReferenceHasEveryCommandWithAllItsArguments() throws IOException {
     Stream<String> declared = commands().all().stream().map(ConsoleCommand::fullUsage);
     // The declarations leave out the forms of "member", and the store's form of "restore".
     Stream<String> explained =
         Stream.concat(
-            printed("member", "(?m)^(member .+?)  "),
+            printed("member", "(?m)^(member .+?)(?:  |$)"),
             printed("help restore", "(?m)^(restore KEY .*?):"));
 
     assertListed("command", Stream.concat(declared, explained).toList());
@@ -34,7 +38,7 @@ final class ConsoleReferenceTest extends TransferFixture {
 
   @Test
   void theReferenceHasEveryOptionOfMember() throws IOException {
-    assertListed("option", printed("member", "(?m)^  (\\S.*?)  ").toList());
+    assertListed("option", printed("member", "(?m)^  (\\S.*?)(?:  |$)").toList());
   }
 
   private Stream<String> printed(String line, String pattern) {
@@ -51,12 +55,16 @@ final class ConsoleReferenceTest extends TransferFixture {
 
   /** Returns the code spans in the first column of all tables that begin with this heading. */
   private static List<String> firstColumn(String heading) throws IOException {
-    return Stream.of(Files.readString(PAGE).split("\\R\\R"))
-        .filter(block -> block.startsWith("| " + heading + " |"))
-        .flatMap(String::lines)
-        .flatMap(row -> find(CODE, row.substring(0, row.indexOf(" | "))))
-        .map(form -> form.replace("\\|", "|"))
-        .toList();
+    List<String> forms = new ArrayList<>();
+    boolean isInTable = false;
+    for (String line : Files.readAllLines(PAGE)) {
+      String cell = find(FIRST_CELL, line).findFirst().orElse("").strip();
+      isInTable = line.startsWith("|") && (isInTable || cell.equals(heading));
+      if (isInTable) {
+        find(CODE, cell.replace("\\|", "|")).forEach(forms::add);
+      }
+    }
+    return forms;
   }
 
   private static List<String> without(List<String> all, List<String> some) {
