@@ -27,12 +27,12 @@ public final class MemberCommands {
       member list                                            the members, and where they are
       A list may name several members, and a new one with its address as in 'add'.
       'leader' stands for the ID of the replica that leads.
-      After a member:
+      After a member, in 'add', 'move' and 'set':
         voter                               it votes
         non-voting                          it serves clients, but does not vote
-        priority N                          elections prefer a higher priority
+        priority N                          a higher one wins an election among equals
         announce HOST PORT [sentinel PORT]  clients find it at another address
-      At the end:
+      At the end, in this order:
         quorums PHASE1 PHASE2               how many voters an election and a write need
         dryrun                              only tell what would change""";
 
