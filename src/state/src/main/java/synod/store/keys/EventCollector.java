@@ -43,7 +43,7 @@ public final class EventCollector {
   /** The keys that the current command has changed before {@link #lastTouched}. */
   private List<StagedKey> touched = List.of();
 
-  /** The changes whose key's value is filled in later, by {@link #copyDrafts}. */
+  /** The changes whose records {@link #copyDrafts} fills in later. */
   private List<Drafted> drafted = List.of();
 
   /** The number of entries in {@link #drafted} that belong to finished commands. */
@@ -165,7 +165,8 @@ public final class EventCollector {
         recordBytes += change.size();
         if (change.sharesPages()) {
           // The change stays open, and gets its record again when the slot ends. A later command
-          // may copy these pages and then fail, but the change history must share the stored ones.
+          // may copy these pages and then fail. The change history must share its pages with the
+          // tables.
           due.set(i, new Drafted(each.key(), each.place(), change));
         }
       }

@@ -28,11 +28,17 @@ import synod.paxos.learner.Learner;
  *
  * <p>A peer repeats its fetch at each tick, but a full piece can take many ticks. Copies would fill
  * the link. So while a peer fetches full pieces, its repeats are ignored for a few times as long as
- * the last piece took. That time is measured from the last answered repeat, so it is too short
- * where even the first piece takes many ticks. Such a link still carries copies.
+ * the last piece took.
  *
- * <p>A full window can be as large as the largest piece: with batches of about 1.4 MB, or of over
- * 512 KiB and a distant quorum. A peer then catches up only when the writes slow down.
+ * <p>There are two limits:
+ *
+ * <ul>
+ *   <li>A full window can hold as much as the largest piece. A peer then catches up only when the
+ *       writes slow down. This happens with batches of about 1.4 MB or more. With a distant quorum,
+ *       it happens with batches over 512 KiB.
+ *   <li>On a link so slow that the first piece takes many ticks, copies are still sent. Each
+ *       answered repeat restarts the measurement, so the piece seems to have been quick.
+ * </ul>
  */
 final class LogPieces {
   static final int PAGE_BYTES = 128 << 10;
