@@ -1,7 +1,7 @@
 # One replica of Synod in the place of a Redis: see operate/compose.md.
 services:
   redis:
-    image: synod:0.6.0
+    image: synod:0.7.0
     pull_policy: never # 'docker load' brings the image
     entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
     command: [replica, "1"]
