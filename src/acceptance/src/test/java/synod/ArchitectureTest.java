@@ -599,6 +599,45 @@ class ArchitectureTest {
     assertEquals(OF_A_REAL_PROCESS, found);
   }
 
+  /**
+   * The ways to the common pool, and to the timer that all futures share. {@code onExit} completes
+   * in that pool, and so does each dependent of a future that Akka has converted from Scala.
+   */
+  private static final Pattern OF_THE_COMMON_POOL =
+      Pattern.compile(
+          String.join(
+              "|",
+              "java.util.concurrent.Complet\\w+[.]\\w+Async[(](?!.*Executor[)]).*",
+              "java.util.concurrent.CompletableFuture[.]"
+                  + "(delayedExecutor|defaultExecutor|orTimeout|completeOnTimeout)[(].*",
+              "java.util.concurrent.(ForkJoin\\w+|Recursive\\w+|CountedCompleter)[.].*",
+              "java.util.concurrent.SubmissionPublisher.<init>[(][)]",
+              "java.util.concurrent.ConcurrentHashMap[.](forEach|search|reduce)\\w*[(]long,.*",
+              ".*[.]parallel(Stream|Sort|Prefix|SetAll)?[(].*",
+              "java.util.stream.StreamSupport[.].*",
+              "java.lang.Process(Handle)?.onExit[(].*",
+              "java.net.http.HttpClient.sendAsync[(].*",
+              "scala.concurrent.ExecutionContext.*global[(].*",
+              "akka[.].*[.](AskPattern|Patterns)[.].*"));
+
+  /** An application that embeds a replica may fill that pool, which can have a single thread. */
+  @Test
+  void aReplicaUsesOnlyThreadsThatItOwns() {
+    List<String> found =
+        CLASSES
+            .that(
+                resideOutsideOfPackages(
+                    "synod.tools..", "synod.client..", "synod.akka..", "synod.lease.."))
+            .stream()
+            .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
+            .filter(
+                access -> OF_THE_COMMON_POOL.matcher(access.getTarget().getFullName()).matches())
+            .map(JavaAccess::getDescription)
+            .toList();
+
+    assertEquals(List.of(), found);
+  }
+
   /** A loop over one of these goes another way in the next run, and the simulator with it. */
   @Test
   void pureMeansNoCollectionWhoseOrderDiffersBetweenRuns() {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -25,6 +26,7 @@ import synod.system.HangupSignal;
 import synod.system.Signals;
 import synod.tls.CertificateFileException;
 import synod.transport.TcpNetwork;
+import synod.transport.WorkerThread;
 
 /**
  * Runs one replica and its server until a signal ends the process: {@code Main CONFIGURATION-FILE
@@ -130,8 +132,7 @@ public final class Main {
     LOG.info("settings in effect:\n{}", file.atStart().describe());
     // A start may take long, and a signal meanwhile must not end it.
     CompletableFuture<Synod> started = new CompletableFuture<>();
-    HangupSignal.handle(
-        () -> started.thenAcceptAsync(Synod::reloadAfterSignal), Main::endWithTerminal);
+    HangupSignal.handle(() -> started.thenAccept(Synod::reloadAfterSignal), Main::endWithTerminal);
     Synod synod = Synod.start(file, self, log);
     started.complete(synod);
     Path data = file.atStart().dataOf(self.id());
@@ -175,12 +176,14 @@ public final class Main {
    * failing disk. The data is then in the same state as after a kill, which is safe.
    */
   private static void haltLater(int code, String why) {
-    CompletableFuture.delayedExecutor(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .execute(
-            () -> {
-              STREAMS.finish(why);
-              Runtime.getRuntime().halt(code);
-            });
+    Runnable halt =
+        () -> {
+          STREAMS.finish(why);
+          Runtime.getRuntime().halt(code);
+        };
+    var unused =
+        Executors.newSingleThreadScheduledExecutor(WorkerThread.daemons("synod-halt"))
+            .schedule(halt, SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Exits on a new thread, since the shutdown waits for the replica's threads, which call this. */

@@ -8,6 +8,8 @@ import akka.actor.typed.Props;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -34,6 +36,7 @@ import synod.replica.remote.ArteryTls;
 import synod.replica.remote.ElectionWarmUp;
 import synod.replica.remote.WireCodec;
 import synod.transport.EventLoopThread;
+import synod.transport.WorkerThread;
 
 /**
  * A replica in a server: on a data directory, with real links, and with its roles in an ActorSystem
@@ -204,8 +207,20 @@ public final class RunningReplica implements AutoCloseable {
     replica.close();
   }
 
+  /** An interrupt does not end the wait, since the storage must outlast the actors. */
   private static <T> T await(CompletableFuture<T> step) {
-    return step.orTimeout(START_STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(WorkerThread.daemons("synod-timeout"));
+    try {
+      var unused =
+          timer.schedule(
+              () -> step.completeExceptionally(new TimeoutException()),
+              START_STOP_TIMEOUT.toSeconds(),
+              TimeUnit.SECONDS);
+      return step.join();
+    } finally {
+      timer.shutdownNow();
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -247,9 +248,13 @@ final class DurableState implements KvStateMachine.Storage {
     long state = snapshots.newest().map(Snapshot::bytes).orElse(0L);
     boolean pays = again > QUICK_LOG_BYTES && again * REPLAY_FACTOR > state;
     if (pays && state < MAX_AT_STOP && background.isUsable()) {
-      CompletableFuture<Boolean> made = new CompletableFuture<>();
-      snapshots.make((path, summary) -> made.complete(true), why -> made.complete(false));
-      made.completeOnTimeout(false, STOP_SECONDS, TimeUnit.SECONDS).join();
+      CountDownLatch ended = new CountDownLatch(1);
+      snapshots.make((path, summary) -> ended.countDown(), why -> ended.countDown());
+      try {
+        ended.await(STOP_SECONDS, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package synod.system;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -61,8 +62,13 @@ public final class Signals {
 
   private static void send(String name, ProcessHandle process) throws IOException {
     Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
-    if (kill.onExit().join().exitValue() != 0) {
-      throw new NotSent(new String(kill.getErrorStream().readAllBytes(), UTF_8).strip());
+    try {
+      if (kill.waitFor() != 0) {
+        throw new NotSent(new String(kill.getErrorStream().readAllBytes(), UTF_8).strip());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while sending SIG" + name);
     }
   }
 

@@ -51,7 +51,7 @@ public interface EventLoop extends Clock {
   /** For work that takes long. {@code name} is that of its thread. */
   Worker worker(String name);
 
-  /** For short work that may wait for a disk. Its tasks do not wait for each other. */
+  /** For short work that may wait for a disk. A few of its tasks run at a time. */
   Executor pool();
 
   /** Empty if the loop has no sockets of the operating system. */

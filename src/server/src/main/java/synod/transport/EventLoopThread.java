@@ -10,7 +10,6 @@ import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,15 +23,18 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventLoopThread implements EventLoop, AutoCloseable {
   private static final int CLOSE_TIMEOUT_SECONDS = 5;
+  private static final int POOL_THREADS = 4;
 
   private final Sockets sockets;
   private final EventLoopGroup group;
   private final io.netty.channel.EventLoop loop;
+  private final WorkerThread pool;
 
   private EventLoopThread(String name, Sockets sockets) {
     this.sockets = sockets;
     this.group = EventLoopGroups.create(sockets, new DefaultThreadFactory(name));
     this.loop = group.next();
+    this.pool = new WorkerThread(name + "-pool", POOL_THREADS);
   }
 
   /** {@code name} is the name of the thread. */
@@ -121,12 +123,12 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
 
   @Override
   public Worker worker(String name) {
-    return new WorkerThread(name);
+    return new WorkerThread(name, 1);
   }
 
   @Override
   public Executor pool() {
-    return ForkJoinPool.commonPool();
+    return pool;
   }
 
   /** For Netty's bootstraps. */
@@ -138,5 +140,6 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
   @Override
   public void close() {
     group.shutdownGracefully(0, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    pool.close();
   }
 }

@@ -11,7 +11,7 @@ import io.netty.channel.epoll.EpollDomainDatagramChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,10 +25,12 @@ public final class NotifySocket {
 
   private final EventLoopThread loop;
   private final String address;
+  private final Executor commands;
 
   /** {@code address} is the value of {@code NOTIFY_SOCKET}. */
   public NotifySocket(EventLoopThread loop, String address) {
     this.loop = loop;
+    this.commands = loop.worker("systemd-notify");
     // An abstract address begins with a zero byte, which a variable cannot hold.
     this.address = address.startsWith("@") ? "\0" + address.substring(1) : address;
   }
@@ -36,7 +38,7 @@ public final class NotifySocket {
   /** Sends assignments such as {@code READY=1}. */
   public void send(List<String> assignments) {
     if (!loop.sockets().isNative()) {
-      runCommand(assignments);
+      commands.execute(() -> runCommand(assignments));
       return;
     }
     new Bootstrap()
@@ -62,20 +64,18 @@ public final class NotifySocket {
   }
 
   /** Java has no such sockets. Where Netty's native library does not load, systemd's tool helps. */
-  @SuppressWarnings("FutureReturnValueIgnored") // it logs its failure
   private static void runCommand(List<String> assignments) {
     List<String> line = Stream.concat(Stream.of("systemd-notify"), assignments.stream()).toList();
-    CompletableFuture.runAsync(
-        () -> {
-          try {
-            int code = new ProcessBuilder(line).inheritIO().start().onExit().join().exitValue();
-            if (code != 0) {
-              LOG.warn("cannot tell the service manager: systemd-notify ended with code {}", code);
-            }
-          } catch (IOException e) {
-            warn(e);
-          }
-        });
+    try {
+      int code = new ProcessBuilder(line).inheritIO().start().waitFor();
+      if (code != 0) {
+        LOG.warn("cannot tell the service manager: systemd-notify ended with code {}", code);
+      }
+    } catch (IOException e) {
+      warn(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static void warn(Throwable cause) {

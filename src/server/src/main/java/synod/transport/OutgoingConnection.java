@@ -57,6 +57,10 @@ final class OutgoingConnection {
   private final FrameCodec frames;
   private final PeerCompatibility compatibility;
   private final TcpNetwork.Listener listener;
+
+  /** Resolves the peer's name. A lookup can hang, so no other link shares this thread. */
+  private final WorkerThread lookups;
+
   private @Nullable Channel channel;
   private long connection;
 
@@ -97,6 +101,7 @@ final class OutgoingConnection {
     this.frames = frames;
     this.compatibility = compatibility;
     this.listener = listener;
+    this.lookups = new WorkerThread("lookup-of-replica-" + peer.id(), 1);
   }
 
   // ---------------------------------------------------------------- messages
@@ -154,8 +159,7 @@ final class OutgoingConnection {
       return;
     }
     connecting = true;
-    // Resolving a name may take long, so it does not run on the event loop.
-    CompletableFuture.supplyAsync(() -> new InetSocketAddress(peer.host(), peer.port()))
+    CompletableFuture.supplyAsync(() -> new InetSocketAddress(peer.host(), peer.port()), lookups)
         .whenCompleteAsync(
             (address, failure) -> {
               boolean resolved = failure == null && !address.isUnresolved();
@@ -292,6 +296,7 @@ final class OutgoingConnection {
 
   void close() {
     closed = true;
+    lookups.close();
     if (channel != null) {
       channel.close();
     }

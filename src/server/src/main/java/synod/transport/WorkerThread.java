@@ -5,14 +5,17 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** A thread for work that must not hold up the event loop. It ends while there are none. */
+/** Threads for work that must not hold up the event loop. They end while there is no work. */
 public final class WorkerThread implements EventLoop.Worker {
   private static final int IDLE_SECONDS = 10;
 
-  private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+  private final ThreadPoolExecutor pool;
 
-  WorkerThread(String name) {
+  /** Tasks run in their order only if there is one thread. */
+  WorkerThread(String name, int threads) {
+    pool =
+        new ThreadPoolExecutor(
+            threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
     pool.allowCoreThreadTimeOut(true);
     pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     pool.setThreadFactory(daemons(name));

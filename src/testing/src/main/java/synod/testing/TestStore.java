@@ -24,6 +24,7 @@ import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.transport.EventLoopThread;
+import synod.transport.WorkerThread;
 
 /**
  * A store for tests, in this JVM. Its replicas are numbered from 1, and each listens on a free port
@@ -101,7 +102,7 @@ public final class TestStore implements AutoCloseable {
       throw new IllegalArgumentException(
           "a store for tests has 1 to " + MAX_REPLICAS + " replicas, not " + replicas);
     }
-    var unused = CompletableFuture.runAsync(TestStore::loadCommands);
+    WorkerThread.daemons("synod-class-loading").newThread(TestStore::loadCommands).start();
     return new TestStore(replicas);
   }
 
