@@ -35,6 +35,8 @@ package synod.base;
  *       generations. Long strings cost their changed pages, and tags are evicted one by one.</td></tr>
  *   <tr><td>12</td><td>The rules of version 0.6. A script carries its seed, and the steps of its
  *       first attempt. Clean-up keeps pace with the writes of a slot.</td></tr>
+ *   <tr><td>13</td><td>The rules of version 0.7. The clean-up of a slot is proportional to the
+ *       work of its writes.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -193,6 +195,9 @@ public final class Level {
   /** A key that an LFU cache does not track has the frequency 0. */
   public static final int ALL_FREQUENCIES = 12;
 
+  /** A large write removes only a limited number of small expired or flushed keys. */
+  public static final int BOUNDED_CLEANUP = 13;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
@@ -201,7 +206,7 @@ public final class Level {
    * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
    * reached the new level.
    */
-  public static final int NEWEST = 12;
+  public static final int NEWEST = 13;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

@@ -163,6 +163,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.PACED_CLEANUP;
   }
 
+  /** The records and bytes that the commands add bound the removals of {@link #pacesCleanup}. */
+  public boolean boundsCleanup() {
+    return level >= Level.BOUNDED_CLEANUP;
+  }
+
   /** {@code OBJECT FREQ} answers for each key of an LFU cache, also if it cannot be evicted. */
   public boolean tellsAllFrequencies() {
     return level >= Level.ALL_FREQUENCIES;

@@ -5,12 +5,10 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.CommandError;
-import synod.commands.HashFields;
 import synod.commands.RefusalCode;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
 import synod.store.caches.Caches;
-import synod.store.events.SlotEvents;
 import synod.store.locks.DeferredLocks;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Command;
@@ -19,7 +17,6 @@ import synod.store.members.StoredEpoch;
 import synod.store.tables.Changes;
 import synod.store.tables.ExpiryIndex;
 import synod.store.tables.LimitExceeded;
-import synod.store.tables.MemoryBudget;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
@@ -44,21 +41,11 @@ public final class StagedSlot {
   private final Batch batch;
   private final ExpiryIndex expiry;
   private final Keyspace keys;
+  private final SlotCleanup cleanup;
   private final boolean hasDeferredLocks;
   private @Nullable LockHandOver locks;
   private int commands;
   private boolean isDeferred;
-
-  /**
-   * Whether the last round of clean-up stopped at its quota, so that expired keys or fields may
-   * remain. The next two fields say the same of flushed keys and of expired lock waiters.
-   */
-  private boolean hasExpiredLeft;
-
-  private boolean hasDroppedLeft;
-  private boolean hasWaitersLeft;
-
-  private long growthBeforeCommands;
 
   /**
    * The bytes of garbage that the slot has deleted since its caches last had the chance to evict.
@@ -70,6 +57,7 @@ public final class StagedSlot {
     this.batch = batch;
     this.expiry = helpers.expiry();
     this.keys = new Keyspace(tables, helpers, before, batch);
+    this.cleanup = new SlotCleanup(keys, expiry, this::locks);
     this.hasDeferredLocks = DeferredLocks.existIn(tables);
   }
 
@@ -93,15 +81,15 @@ public final class StagedSlot {
     long garbage = keys.tables().size(Table.GARBAGE);
     long version = StoredValue.versionBefore(slotOfVersions());
     if (expiry.mayHaveExpired(keys.now())) {
-      expire(version, commandsInSlot);
+      cleanup.removeExpired(version, commandsInSlot);
     }
     keys.useVersion(version);
     if (keys.side().hasLockWaiters()) {
-      hasWaitersLeft = locks().removeExpiredWaiters();
+      cleanup.removeExpiredWaiters();
     }
     long used = keys.limit().used();
     if (keys.tables().size(Table.SPACES) > 0) {
-      hasDroppedLeft = DroppedKeys.deleteSome(keys.databases(), keys.prices());
+      cleanup.deleteDropped();
     }
     if (garbage > 0) {
       keys.elements().deleteGarbage(garbage);
@@ -110,53 +98,17 @@ public final class StagedSlot {
     if (cached != null) {
       cached.evictAsNeeded(used - keys.limit().used(), true);
     }
-    growthBeforeCommands = keys.budget().growth();
+    cleanup.beginCommands();
   }
 
-  /**
-   * Runs after the slot's commands. It removes further expired lock waiters and expired or flushed
-   * keys, until it has freed twice as much memory as the commands have added. One transaction or
-   * script can add any number of keys, so no quota for each slot or command could keep pace.
-   */
+  /** Runs after the slot's commands, so that the {@link SlotCleanup} keeps pace with them. */
   public void cleanUpForWrites() {
-    MemoryBudget budget = keys.budget();
-    long added = budget.growth() - growthBeforeCommands;
-    if (added <= 0
-        || !(hasExpiredLeft || hasDroppedLeft || hasWaitersLeft)
-        || !keys.rules().pacesCleanup()
-        || commands >= MAX_OWN_VERSIONS) {
-      return;
+    if (cleanup.isBehindWrites() && commands < MAX_OWN_VERSIONS) {
+      cleanup.keepPace(StoredValue.version(slotOfVersions(), commands++));
+      endCommand();
+      evictAsNeeded();
+      handOverLocks();
     }
-    long version = StoredValue.version(slotOfVersions(), commands++);
-    keys.useVersion(version);
-    for (long goal = budget.growth() - 2 * added;
-        (hasExpiredLeft || hasDroppedLeft || hasWaitersLeft)
-            && budget.growth() > goal
-            && budget.needed() < budget.maxBytes(); ) {
-      keys.writeKeys();
-      if (hasExpiredLeft) {
-        expire(version, 0);
-      }
-      hasWaitersLeft = hasWaitersLeft && locks().removeExpiredWaiters();
-      hasDroppedLeft = hasDroppedLeft && DroppedKeys.deleteSome(keys.databases(), keys.prices());
-    }
-    endCommand();
-    evictAsNeeded();
-    handOverLocks();
-  }
-
-  private void expire(long version, int commandsInSlot) {
-    EventCollector events = keys.events();
-    ExpiredKeys ofKeys = new ExpiredKeys(keys, commandsInSlot);
-    ExpiredFields ofFields = new ExpiredFields(keys, commandsInSlot);
-    expiry.removeExpired(keys.now(), ofKeys);
-    keys.useVersion(version);
-    events.end(version, SlotEvents.KeyChange.EXPIRED);
-    expiry.removeExpiredFields(keys.now(), ofFields);
-    hasExpiredLeft = ofKeys.isExhausted() || ofFields.isExhausted();
-    events.end(version, HashFields.EXPIRED);
-    events.notifications().forgetCommand();
-    countGarbage();
   }
 
   /**

@@ -301,6 +301,11 @@ public final class Tables {
     return Arrays.stream(trees).mapToLong(BPlusTree::steps).sum();
   }
 
+  /** The number of records in all tables. */
+  public synchronized long records() {
+    return Arrays.stream(trees).mapToLong(BPlusTree::size).sum();
+  }
+
   /** The size of all keys and values in all tables, in bytes. */
   public synchronized long bytes() {
     return Arrays.stream(trees).mapToLong(BPlusTree::bytes).sum();

@@ -14,12 +14,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import synod.base.Bytes;
+import synod.commands.CommandLimits;
 import synod.commands.HeldPops.Orphans;
+import synod.commands.Reply;
+import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
 import synod.store.held.Holder;
 import synod.store.log.Answer;
 import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.SessionRequest;
 import synod.store.tables.Table;
 
@@ -29,6 +35,7 @@ import synod.store.tables.Table;
  */
 class CleanupPaceTest {
   private static final int ROUNDS = 12;
+  private static final int MIB = 1 << 20;
 
   private enum Way {
     TRANSACTION,
@@ -103,6 +110,63 @@ class CleanupPaceTest {
     assertStaysSmall(round -> Work.EXPIRED_KEYS.command(Way.TRANSACTION, round));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"EXPIRED_KEYS", "EXPIRED_FIELDS", "FLUSHED_KEYS", "EXPIRED_WAITERS"})
+  @Tag("slow")
+  void aLargeWriteRemovesOnlyAPartOfABacklog(Work work) {
+    StateMachineFixture state = new StateMachineFixture();
+    prepare(state);
+    state.apply(
+        IntStream.range(0, 25_000 / work.calls + 1)
+            .mapToObj(round -> work.command(Way.SCRIPT, round))
+            .toArray(Command[]::new));
+    long before = records(state);
+
+    writeExpiring(state.advance(10), "file", 1, 2 * MIB);
+
+    long removed = before - records(state);
+    assertTrue(removed < before / 3, removed + " of " + before + " records are removed");
+    assertTrue(state.machine().hasBacklog());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000, 5000", "100, 100000", "4, 3000000"})
+  @Tag("slow")
+  void keepsPaceWithLargeValues(int values, int bytes) {
+    StateMachineFixture state = new StateMachineFixture();
+    long ofOneRound = (long) values * bytes;
+
+    for (int round = 0; round < ROUNDS; round++) {
+      writeExpiring(state.advance(10), "r" + round, values, bytes);
+      assertTrue(state.store.tables().footprint() < 2 * ofOneRound, "in round " + round);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void largeValuesThatExpireBehindSmallKeysDoNotFillTheStore() {
+    StateMachineFixture state = new StateMachineFixture();
+    var capacity = new Command.Capacity(16 * MIB, 1024 * MIB, 8 * MIB, CommandLimits.DEFAULTS);
+    state.apply(new Command.Announce(new ReplicaId(1), capacity));
+    for (int part = 0; part < 6; part++) {
+      writeExpiring(state, "small" + part, 10_000, 1);
+    }
+
+    for (int round = 0; round < 30; round++) {
+      writeExpiring(state.advance(10), "large" + round, 1, MIB);
+    }
+  }
+
+  private static void writeExpiring(StateMachineFixture state, String name, int count, int bytes) {
+    String script =
+        "local value = ('x'):rep(ARGV[3]) for i = 1, ARGV[2] + 0 do "
+            + "redis.call('set', ARGV[1] .. ':' .. i, value, 'px', 5) end return 'written'";
+    List<Bytes> words =
+        Stream.of("eval", script, "0", name, "" + count, "" + bytes).map(Bytes::utf8).toList();
+    Answer answer = state.applyOne(new Command.Call(words, new CallLimits(100, 4 * MIB, true)));
+    assertEquals(new Answer.Replied(Reply.text("written")), answer);
+  }
+
   /** A request opens one session at most, so a full batch is the fastest way. */
   @Test
   void expiredSessionsGiveWayToNewOnesAndAreABacklog() {
@@ -151,9 +215,7 @@ class CleanupPaceTest {
 
   private static void assertStaysSmall(IntFunction<Command> writer) {
     StateMachineFixture state = new StateMachineFixture();
-    state.call("set other v");
-    state.call("move other 1");
-    state.call("synod lock held owner px 60000");
+    prepare(state);
     String answer =
         assertInstanceOf(Answer.Replied.class, state.applyOne(writer.apply(0))).toString();
     assertFalse(answer.contains("ERR"), answer);
@@ -168,7 +230,13 @@ class CleanupPaceTest {
     assertEquals(state.machine().summary(), state.machine().audit().counted());
   }
 
+  private static void prepare(StateMachineFixture state) {
+    state.call("set other v");
+    state.call("move other 1");
+    state.call("synod lock held owner px 60000");
+  }
+
   private static long records(StateMachineFixture state) {
-    return Stream.of(Table.values()).mapToLong(state.store.tables()::size).sum();
+    return state.store.tables().records();
   }
 }
