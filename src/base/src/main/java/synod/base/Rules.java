@@ -26,22 +26,14 @@ public record Rules(int level, Prices prices) {
     return BY_LEVEL.get(Math.max(Level.FIRST, Math.min(level, Level.NEWEST)) - Level.FIRST);
   }
 
+  // ---------------------------------------------------------------- level 5
+
   /**
    * A saved outcome first ends the expired session with its id, so the checksum over all sessions
    * is exact.
    */
   public boolean endsExpiredSessions() {
     return level >= Level.ARGUMENTS;
-  }
-
-  /** The least recently used sessions end when there are too many, or they exceed their quota. */
-  public boolean evictsSessions() {
-    return level >= Level.SESSION_EVICTION;
-  }
-
-  /** The counted memory includes the objects of the sessions of clients, beside their records. */
-  public boolean countsSessionObjects() {
-    return level >= Level.SESSION_EVICTION;
   }
 
   /** A session recognises a repeat whatever its limits and the case of its name are. */
@@ -74,10 +66,14 @@ public record Rules(int level, Prices prices) {
     return level >= Level.ARGUMENTS;
   }
 
+  // ---------------------------------------------------------------- level 7
+
   /** A script or transaction that has removed data may use the reserve. */
   public boolean removalsUseReserve() {
     return level >= Level.LISTS;
   }
+
+  // ---------------------------------------------------------------- level 8
 
   /** Scripts have {@code os.clock}. */
   public boolean hasScriptApiOfValkey() {
@@ -122,60 +118,16 @@ public record Rules(int level, Prices prices) {
     return level >= Level.RANKS;
   }
 
+  // ---------------------------------------------------------------- level 9
+
   /** A string that a slot changes again is changed in place, at the cost of the part. */
   public boolean changesStringsInPlace() {
     return level >= Level.DRAFTS;
   }
 
-  /** A stored long string costs a slot only the pages that it changes, in memory and in steps. */
-  public boolean chargesForPages() {
-    return level >= Level.SHARED_PAGES;
-  }
-
   /** The state remembers the cursors of scripts and transactions, so their scans end. */
   public boolean scansAlwaysEnd() {
     return level >= Level.ENDING_SCANS;
-  }
-
-  /** The loops of a script give back the memory of the values that it has dropped. */
-  public boolean collectsGarbage() {
-    return level >= Level.LONG_SCRIPTS;
-  }
-
-  /**
-   * A call in a script or a transaction leaves nothing in the slot for a key that it has only read,
-   * and no second old record of a key.
-   */
-  public boolean forgetsAfterCalls() {
-    return level >= Level.LONG_SCRIPTS;
-  }
-
-  /** A script earns steps and memory beyond the limits of a command. */
-  public boolean givesScriptsCredit() {
-    return level >= Level.LONG_SCRIPTS && !postponesScripts();
-  }
-
-  /**
-   * After its commands, a slot removes expired waiters and expired or flushed keys for the data
-   * that they have added.
-   */
-  public boolean pacesCleanup() {
-    return level >= Level.PACED_CLEANUP;
-  }
-
-  /** The records and bytes that the commands add bound the removals of {@link #pacesCleanup}. */
-  public boolean boundsCleanup() {
-    return level >= Level.BOUNDED_CLEANUP;
-  }
-
-  /** {@code OBJECT FREQ} answers for each key of an LFU cache, also if it cannot be evicted. */
-  public boolean tellsAllFrequencies() {
-    return level >= Level.ALL_FREQUENCIES;
-  }
-
-  /** A command can carry the budget of its scripts, and is postponed if they exceed it. */
-  public boolean postponesScripts() {
-    return level >= Level.SCRIPT_TRIALS;
   }
 
   /** Scripts have the table {@code coroutine}. */
@@ -193,57 +145,9 @@ public record Rules(int level, Prices prices) {
     return level >= Level.IMPORTS;
   }
 
-  /** The elements of a blocking pop stay in the state until they are delivered. */
-  public boolean holdsPops() {
-    return level >= Level.HELD_POPS;
-  }
-
-  /**
-   * Nothing is added to the counted memory for large values. {@code MEMORY USAGE} tells the share
-   * of a key in it, and a script that it leaves no room hears that.
-   */
-  public boolean trustsCountedMemory() {
-    return level >= Level.COUNTED_MEMORY;
-  }
-
-  /** A cache can have any policy, and its default weighs uses against idle time. */
-  public boolean hasCachePolicies() {
-    return level >= Level.COUNTED_MEMORY;
-  }
-
-  /** A script that fails because the store is full is undone, as a transaction is. */
-  public boolean undoesRefusedScripts() {
-    return level >= Level.REFUSED_SCRIPTS;
-  }
-
-  /** A command runs only if its user exists, is on, and has the right to it. */
-  public boolean checksUsers() {
-    return level >= Level.REVOKED_RIGHTS;
-  }
-
-  /** A client's write that names no user runs as {@code default}, unless that needs a password. */
-  public boolean checksAnonymousWrites() {
-    return level >= Level.USER_GENERATIONS;
-  }
-
   /** There are caches, and the record of a lock says that it is one. */
   public boolean evicts() {
     return level >= Level.CACHES;
-  }
-
-  /** A slot hands over as many locks as its memory allows, and later slots the rest. */
-  public boolean handsOverAllLocks() {
-    return level >= Level.ALL_HAND_OVERS;
-  }
-
-  /** {@code SWAPDB} moves the queue of a lock with its key. */
-  public boolean swapsLockQueues() {
-    return level >= Level.ALL_HAND_OVERS;
-  }
-
-  /** The surplus tags of a cache go as other keys need their memory, and not all at once. */
-  public boolean evictsTagsGradually() {
-    return level >= Level.GRADUAL_TAGS;
   }
 
   /** {@code PUBLISH} neither visits nor pays for most patterns that cannot match. */
@@ -286,5 +190,117 @@ public record Rules(int level, Prices prices) {
   /** Changes of elements cost what the undo log keeps of them, and only until the command ends. */
   public boolean chargesForUndoLog() {
     return level >= Level.COUNTED_LIMITS;
+  }
+
+  // ---------------------------------------------------------------- level 10
+
+  /** The loops of a script give back the memory of the values that it has dropped. */
+  public boolean collectsGarbage() {
+    return level >= Level.LONG_SCRIPTS;
+  }
+
+  /**
+   * A call in a script or a transaction leaves nothing in the slot for a key that it has only read,
+   * and no second old record of a key.
+   */
+  public boolean forgetsAfterCalls() {
+    return level >= Level.LONG_SCRIPTS;
+  }
+
+  /** A script earns steps and memory beyond the limits of a command. */
+  public boolean givesScriptsCredit() {
+    return level >= Level.LONG_SCRIPTS && !postponesScripts();
+  }
+
+  /** The elements of a blocking pop stay in the state until they are delivered. */
+  public boolean holdsPops() {
+    return level >= Level.HELD_POPS;
+  }
+
+  /**
+   * Nothing is added to the counted memory for large values. {@code MEMORY USAGE} tells the share
+   * of a key in it, and a script that it leaves no room hears that.
+   */
+  public boolean trustsCountedMemory() {
+    return level >= Level.COUNTED_MEMORY;
+  }
+
+  /** A cache can have any policy, and its default weighs uses against idle time. */
+  public boolean hasCachePolicies() {
+    return level >= Level.COUNTED_MEMORY;
+  }
+
+  /** A script that fails because the store is full is undone, as a transaction is. */
+  public boolean undoesRefusedScripts() {
+    return level >= Level.REFUSED_SCRIPTS;
+  }
+
+  /** A command runs only if its user exists, is on, and has the right to it. */
+  public boolean checksUsers() {
+    return level >= Level.REVOKED_RIGHTS;
+  }
+
+  // ---------------------------------------------------------------- level 11
+
+  /** The least recently used sessions end when there are too many, or they exceed their quota. */
+  public boolean evictsSessions() {
+    return level >= Level.SESSION_EVICTION;
+  }
+
+  /** The counted memory includes the objects of the sessions of clients, beside their records. */
+  public boolean countsSessionObjects() {
+    return level >= Level.SESSION_EVICTION;
+  }
+
+  /** A stored long string costs a slot only the pages that it changes, in memory and in steps. */
+  public boolean chargesForPages() {
+    return level >= Level.SHARED_PAGES;
+  }
+
+  /** A command can carry the budget of its scripts, and is postponed if they exceed it. */
+  public boolean postponesScripts() {
+    return level >= Level.SCRIPT_TRIALS;
+  }
+
+  /** A client's write that names no user runs as {@code default}, unless that needs a password. */
+  public boolean checksAnonymousWrites() {
+    return level >= Level.USER_GENERATIONS;
+  }
+
+  /** A slot hands over as many locks as its memory allows, and later slots the rest. */
+  public boolean handsOverAllLocks() {
+    return level >= Level.ALL_HAND_OVERS;
+  }
+
+  /** {@code SWAPDB} moves the queue of a lock with its key. */
+  public boolean swapsLockQueues() {
+    return level >= Level.ALL_HAND_OVERS;
+  }
+
+  /** The surplus tags of a cache go as other keys need their memory, and not all at once. */
+  public boolean evictsTagsGradually() {
+    return level >= Level.GRADUAL_TAGS;
+  }
+
+  // ---------------------------------------------------------------- level 12
+
+  /**
+   * After its commands, a slot removes expired waiters and expired or flushed keys for the data
+   * that they have added.
+   */
+  public boolean pacesCleanup() {
+    return level >= Level.PACED_CLEANUP;
+  }
+
+  /** {@code OBJECT FREQ} answers for each key of an LFU cache, also if it cannot be evicted. */
+  public boolean tellsAllFrequencies() {
+    return level >= Level.ALL_FREQUENCIES;
+  }
+
+  // ---------------------------------------------------------------- level 13
+
+  /** The records and bytes that the commands add bound the removals of {@link #pacesCleanup}. */
+  public boolean boundsCleanup() {
+    return level >= Level.BOUNDED_CLEANUP;
   }
 }
