@@ -4,16 +4,18 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import synod.replica.api.Replica;
+import synod.server.call.Guards.Guard;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.TlsDetector;
+import synod.server.net.TlsHandshake;
 import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
 import synod.transport.EventLoop;
@@ -84,7 +86,9 @@ public final class ClientService {
       refuse(channel, refusal.get());
     } else if (shared.connections().add(connection)) {
       if (tls.isPresent()) {
-        Supplier<SslHandler> handshake = () -> handshake(tls.get(), shared.settings());
+        Runnable lost = () -> connection.guarded(Guard.HANDSHAKE);
+        Supplier<TlsHandshake> handshake =
+            () -> new TlsHandshake(engine(tls.get(), shared.settings()), tls.get().worker(), lost);
         channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
       }
       channel.pipeline().addLast(connection);
@@ -93,9 +97,9 @@ public final class ClientService {
     }
   }
 
-  private static SslHandler handshake(Tls tls, ServerSettings settings) {
+  private static SSLEngine engine(Tls tls, ServerSettings settings) {
     boolean isMutual = settings.access().encryption().filter(Encryption::isMutual).isPresent();
-    return tls.handler(isMutual ? tls.fromKnownClient() : tls.fromClient());
+    return isMutual ? tls.fromKnownClient() : tls.fromClient();
   }
 
   private static void refuse(Channel channel, String error) {

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -224,6 +225,11 @@ public final class Tls implements AutoCloseable {
   /** Runs the handshake of a connection. The caller adds the handler to its pipeline. */
   public SslHandler handler(SSLEngine engine) {
     return new SslHandler(engine, thread);
+  }
+
+  /** Runs the costly steps of handshakes, for a caller that builds its own handler. */
+  public Executor worker() {
+    return thread;
   }
 
   /** When the certificate in use, or one that it depends on, expires. */

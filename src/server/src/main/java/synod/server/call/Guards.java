@@ -24,6 +24,7 @@ public final class Guards {
     PAUSE("dropped the writes of a client that had closed during a pause of this replica"),
     CUT_OFF("sent a client away, since this replica is cut off"),
     OUTAGE("dropped the requests of a client that had closed, since its last one had failed"),
+    HANDSHAKE("dropped the input of a client that had reset its connection in the TLS handshake"),
     SCRIPT("dropped the long script of a client that had closed"),
     RIGHTS("closed a connection, since its user has changed"),
     SUBSCRIBER("closed the connection of a subscriber that would have missed messages"),

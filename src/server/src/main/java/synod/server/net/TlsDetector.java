@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.util.function.Supplier;
 import synod.server.call.Client;
@@ -20,10 +19,10 @@ public final class TlsDetector extends ChannelInboundHandlerAdapter {
   /** A record with a handshake begins with this byte, and no request does: RFC 8446, 5.1. */
   private static final byte HANDSHAKE = 22;
 
-  private final Supplier<SslHandler> tls;
+  private final Supplier<TlsHandshake> tls;
   private final Client client;
 
-  public TlsDetector(Supplier<SslHandler> tls, Client client) {
+  public TlsDetector(Supplier<TlsHandshake> tls, Client client) {
     this.tls = tls;
     this.client = client;
   }
@@ -32,7 +31,7 @@ public final class TlsDetector extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
-      context.pipeline().addAfter(context.name(), "tls", tls.get());
+      context.pipeline().addAfter(context.name(), "handshake", tls.get());
     } else if (client.isLocal()) {
       client.refuseAllButReadiness();
     } else {
