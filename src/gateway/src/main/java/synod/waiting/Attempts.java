@@ -190,6 +190,9 @@ final class Attempts {
     boolean isNothing = WaitingCommands.isNothing(reply);
     boolean isFruitless = isNothing || hasTypeChanged(waiter, reply) || wasSlotFull(reply);
     window.answered(timers.now() - sentAt, outcome, reply, isFruitless);
+    if (!(outcome instanceof Outcome.Done)) {
+      waiter.client().hasFailed(outcome);
+    }
     if (isFruitless) {
       waitOn(waiter, isNothing);
     } else if (take.isPresent() && !(outcome instanceof Outcome.NotDone)) {

@@ -87,7 +87,7 @@ public final class Waiters {
   public void begin(WaitingClient client, Wait request) {
     if (request.onlyReads()) {
       // The stream id $ means the latest entry, so it must be resolved on an up-to-date state.
-      read(request, () -> enter(client, request).ifPresent(this::confirm), client::answer);
+      read(client, request, () -> enter(client, request).ifPresent(this::confirm), client::answer);
     } else {
       enter(client, request).ifPresent(this::tryOrConfirm);
     }
@@ -97,7 +97,11 @@ public final class Waiters {
     attempts.offerKeysOf(waiter);
     attempts.serve();
     if (open.isIdle(waiter)) {
-      read(waiter.request(), () -> confirm(waiter), error -> open.stop(waiter, error));
+      read(
+          waiter.client(),
+          waiter.request(),
+          () -> confirm(waiter),
+          error -> open.stop(waiter, error));
     }
   }
 
@@ -105,12 +109,13 @@ public final class Waiters {
    * Runs {@code then} once the local state allows a linearizable read, and the request's expired
    * keys have been deleted.
    */
-  private void read(Wait request, Runnable then, Consumer<Reply> ifFailed) {
+  private void read(WaitingClient client, Wait request, Runnable then, Consumer<Reply> ifFailed) {
     Consumer<Outcome> end =
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             then.run();
           } else {
+            client.hasFailed(outcome);
             ifFailed.accept(host.replyOf(outcome));
           }
         };

@@ -2,6 +2,7 @@ package synod.waiting;
 
 import synod.commands.Reply;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Outcome;
 
 /** One blocking request and its connection, as {@link Waiters} sees them. No method throws. */
 public interface WaitingClient {
@@ -11,11 +12,11 @@ public interface WaitingClient {
     /** The client's machine does not answer at the moment, so a reply would probably be lost. */
     SILENT,
     /**
-     * The client has half-closed the connection, or the server has stopped reading from it. The
+     * No further input comes from the client, but the requests that have arrived still run. The
      * client may still read replies.
      */
     LEAVING,
-    /** The connection is closed. */
+    /** The server has given up the connection and its requests. */
     GONE
   }
 
@@ -37,6 +38,9 @@ public interface WaitingClient {
 
   /** Called once the client is queued for its keys. It misses no element from then on. */
   void beginsToWait();
+
+  /** Called before the answer if a read or an attempt for this request was not done. */
+  void hasFailed(Outcome outcome);
 
   /**
    * Sends the only reply of this request. The host reports whether the reply was written with

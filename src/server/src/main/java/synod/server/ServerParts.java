@@ -135,9 +135,9 @@ final class ServerParts implements AutoCloseable {
     this.connections = new Connections(replica.self(), settings.limits(), stats, loop);
     running.follow(connections::apply);
     this.events = new StoreEvents(loop, memory, stats);
-    this.startupHold = new StartupHold(replica, events, this::triedToCatchUp);
+    this.startupHold = new StartupHold(replica, replica, events, this::triedToCatchUp);
     holds.add(startupHold);
-    this.pause = new Pause(holds, replica, loop, this::wakeAll);
+    this.pause = new Pause(holds, replica, loop, connections);
     this.metrics =
         new Metrics(settings.cluster(), replica, stats, connections, memory, commands, loop);
     Passwords passwords = new Passwords();

@@ -661,6 +661,9 @@ final class WaitersTest {
     public void beginsToWait() {}
 
     @Override
+    public void hasFailed(Outcome outcome) {}
+
+    @Override
     public void answer(Reply answer) {
       assertEquals(Optional.empty(), reply);
       reply = Optional.of(answer);

@@ -3,8 +3,10 @@ package synod.server.auth;
 import java.util.Optional;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
+import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.StoreEvents;
 import synod.store.log.Outcome;
@@ -15,7 +17,8 @@ import synod.store.log.Outcome;
  * at once, since an operator needs them when too few replicas run.
  */
 public final class StartupHold implements Hold {
-  private final ReplicatedStore replica;
+  private final ReplicatedStore store;
+  private final Diagnostics replica;
   private final StoreEvents events;
   private final Runnable ended;
   private boolean isDone;
@@ -32,8 +35,10 @@ public final class StartupHold implements Hold {
   /**
    * @param ended is called after each attempt, on the event loop
    */
-  public StartupHold(ReplicatedStore replica, StoreEvents events, Runnable ended) {
+  public StartupHold(
+      ReplicatedStore store, Diagnostics replica, StoreEvents events, Runnable ended) {
     this.events = events;
+    this.store = store;
     this.replica = replica;
     this.ended = ended;
   }
@@ -49,6 +54,16 @@ public final class StartupHold implements Hold {
     }
     // A replica that serves no client refuses at once, and a connection at work is not woken.
     return tryAgain() || failureOf(call).isPresent();
+  }
+
+  /**
+   * Catching up may outlast the timeout of a client, and Valkey refuses requests while it loads.
+   * But only a request repeats a failed attempt, so the replica may be healthy by then.
+   */
+  @Override
+  public Optional<Guard> blocks(Call call) {
+    boolean isStarting = !isDone && (failure.isEmpty() || replica.leader().isEmpty());
+    return isStarting && !needsNoOther(call) ? Optional.of(Guard.OUTAGE) : Optional.empty();
   }
 
   private static boolean needsNoOther(Call call) {
@@ -74,7 +89,7 @@ public final class StartupHold implements Hold {
     }
     isReading = true;
     long beganAt = events.loop().now();
-    replica.read(events.after(outcome -> end(outcome, beganAt)));
+    store.read(events.after(outcome -> end(outcome, beganAt)));
     return isDone;
   }
 

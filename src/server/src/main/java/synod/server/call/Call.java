@@ -18,6 +18,7 @@ import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.store.log.CommandId;
+import synod.store.log.Outcome;
 
 /**
  * One request, from its arrival until its reply is written.
@@ -294,6 +295,16 @@ public final class Call {
   public void inputEnded() {
     if (whenInputEnds != null && !answered()) {
       whenInputEnds.run();
+    }
+  }
+
+  /** Tells the connection if this outcome shows that the store cannot serve it at present. */
+  public void noteOutage(Outcome outcome) {
+    if (outcome instanceof Outcome.Unknown
+        || (outcome instanceof Outcome.NotDone not
+            && not.isTemporary()
+            && not.cause() != Outcome.Cause.SCRIPT_DROPPED)) {
+      connection.hasBlocked(Guards.Guard.OUTAGE);
     }
   }
 

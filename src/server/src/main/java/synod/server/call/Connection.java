@@ -50,6 +50,12 @@ public interface Connection {
   /** Whether no further requests come: the client has closed its side, or the server ends. */
   boolean hasEnded();
 
+  /**
+   * A started request is about to be answered after it has waited in vain, for a key or a quorum.
+   * If the client has left, the guard drops the requests behind it.
+   */
+  void hasBlocked(Guards.Guard guard);
+
   /** The requests that have no reply yet, started or not. */
   Stream<Call> unanswered();
 

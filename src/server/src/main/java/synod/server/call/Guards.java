@@ -11,7 +11,8 @@ import synod.transport.Clock;
 
 /**
  * Counts and logs each time that the server drops a client's requests or closes its connection to
- * protect the store. Without a fault, and within the limits, all counts stay 0.
+ * protect the store. Without a fault, and within the limits, all counts stay 0. A client that
+ * leaves while it is blocked counts as a fault.
  */
 public final class Guards {
   private static final Logger LOG = LoggerFactory.getLogger(Guards.class);
@@ -24,6 +25,7 @@ public final class Guards {
     PAUSE("dropped the writes of a client that had closed during a pause of this replica"),
     CUT_OFF("sent a client away, since this replica is cut off"),
     OUTAGE("dropped the requests of a client that had closed, since its last one had failed"),
+    BLOCKED("dropped the requests of a client that had closed while it was blocked"),
     HANDSHAKE("dropped the input of a client that had reset its connection in the TLS handshake"),
     SCRIPT("dropped the long script of a client that had closed"),
     RIGHTS("closed a connection, since its user has changed"),

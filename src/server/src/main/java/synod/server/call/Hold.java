@@ -1,6 +1,7 @@
 package synod.server.call;
 
 import java.util.Optional;
+import synod.server.call.Guards.Guard;
 import synod.store.log.Outcome;
 
 /** Holds back the requests of clients for a time. */
@@ -13,7 +14,15 @@ public interface Hold {
     return Optional.empty();
   }
 
-  /** Whether a connection must keep reading while a request is held, to detect a disconnect. */
+  /**
+   * Whether this hold blocks a request that waits, in contrast to delaying it for a round trip. If
+   * the client has left, the returned guard drops the request and all later ones.
+   */
+  default Optional<Guard> blocks(Call call) {
+    return Optional.empty();
+  }
+
+  /** Whether all connections must keep reading while their requests wait, to find their ends. */
   default boolean needsInput() {
     return false;
   }

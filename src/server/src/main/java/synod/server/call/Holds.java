@@ -2,6 +2,7 @@ package synod.server.call;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import synod.server.call.Guards.Guard;
 import synod.store.log.Outcome;
 
 /** The active holds. The arrays are copy-on-write, since a hold may end during an iteration. */
@@ -52,6 +53,13 @@ public final class Holds implements Hold {
       found = holds[i].refusal(call);
     }
     return found;
+  }
+
+  @Override
+  public Optional<Guard> blocks(Call call) {
+    return Stream.concat(Stream.of(all), Stream.of(permanent))
+        .flatMap(hold -> hold.blocks(call).stream())
+        .findFirst();
   }
 
   @Override

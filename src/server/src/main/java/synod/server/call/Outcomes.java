@@ -52,6 +52,8 @@ public final class Outcomes {
     return outcome -> {
       if (outcome instanceof Outcome.Done ended) {
         call.profile().hasRun(ended);
+      } else {
+        call.run(() -> call.noteOutage(outcome));
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> call.answer(ofOutcome(outcome, done)));
@@ -64,6 +66,7 @@ public final class Outcomes {
       if (outcome instanceof Outcome.Done done) {
         call.run(() -> step.accept(done));
       } else {
+        call.run(() -> call.noteOutage(outcome));
         call.answer(ofOutcome(outcome, none -> Reply.NIL));
       }
     };

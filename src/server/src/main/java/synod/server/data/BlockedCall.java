@@ -6,7 +6,9 @@ import synod.commands.Reply;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.Connection;
+import synod.server.call.Guards.Guard;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Outcome;
 import synod.waiting.WaitingClient;
 
 /** The call of a blocking command, while it waits. */
@@ -31,7 +33,7 @@ final class BlockedCall implements WaitingClient {
   public Presence presence() {
     Connection connection = call.connection();
     if (connection.hasEnded()) {
-      return connection.takesReplies() ? Presence.LEAVING : Presence.GONE;
+      return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
     }
     return connection.isSilent() ? Presence.SILENT : Presence.PRESENT;
   }
@@ -51,11 +53,18 @@ final class BlockedCall implements WaitingClient {
   }
 
   @Override
+  public void hasFailed(Outcome outcome) {
+    call.noteOutage(outcome);
+  }
+
+  @Override
   public void answer(Reply reply) {
     call.client().setWaiting(false);
     call.profile().endWait(call.connection().loop().now());
     if (reply.equals(Reply.NOTHING)) {
       call.afterAnswer(call.connection().endInput());
+    } else if (reply.equals(Reply.NO_ARRAY)) {
+      call.connection().hasBlocked(Guard.BLOCKED);
     }
     call.answer(reply);
   }

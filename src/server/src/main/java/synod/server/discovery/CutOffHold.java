@@ -1,5 +1,6 @@
 package synod.server.discovery;
 
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -93,6 +94,13 @@ public final class CutOffHold implements Hold {
       return call.answered();
     }
     return call.connection().isOpen() && !getsError(call);
+  }
+
+  @Override
+  public Optional<Guard> blocks(Call call) {
+    return belongsElsewhere(call) && getsError(call)
+        ? Optional.of(Guard.CUT_OFF)
+        : Optional.empty();
   }
 
   private void sendAway(Call call) {

@@ -2,8 +2,8 @@ package synod.server.discovery;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
-import synod.commands.Reply;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.diagnostics.Subscription;
@@ -22,7 +22,7 @@ import synod.transport.EventLoop;
  *
  * <p>The end of a connection comes after its requests. So during a {@link Wakeup} writes wait, and
  * the connections read on. That works with any kind of socket. A client that has only closed its
- * side looks like one that has gone, so its next write gets an error, and ends the connection.
+ * side looks like one that has gone, so this hold {@linkplain #blocks blocks} its next write.
  *
  * <p>A large request may take longer to arrive than the wake-up lasts. So the next large write of a
  * connection that was sending then waits once more, to see whether the end follows it.
@@ -33,11 +33,6 @@ public final class WakeupHold implements Hold {
 
   /** The end follows the last byte of a request within a round trip. */
   private static final Duration WAIT_FOR_END = Duration.ofMillis(200);
-
-  private static final Reply DROPPED =
-      new Reply.Failure(
-          "BUSY the client had closed during a pause of this replica; this request and later ones"
-              + " have changed nothing");
 
   private final Wakeup wakeup;
   private final Connections connections;
@@ -100,17 +95,20 @@ public final class WakeupHold implements Hold {
     if (call.answered() || !mayWrite(call)) {
       return true;
     }
-    if (!isEarly) {
-      connection.guarded(Guard.PAUSE);
-      call.client().transaction().fail();
-      call.afterAnswer(() -> connection.endInput().run());
-      call.reject(DROPPED);
-      return true;
-    }
-    if (connection.hasEnded() || call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES) {
+    boolean hasLongInput = call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES;
+    if (isEarly && (connection.hasEnded() || hasLongInput)) {
       wakeup.extend(connection.readAt());
     }
     return false;
+  }
+
+  /** The wake-up has found the end of the connection, and is over. */
+  @Override
+  public Optional<Guard> blocks(Call call) {
+    Connection connection = call.connection();
+    boolean isStale =
+        connection.pipeline().isAbandoned() && !wakeup.isInProgress(connection.readAt());
+    return isStale && mayWrite(call) ? Optional.of(Guard.PAUSE) : Optional.empty();
   }
 
   private boolean admitsLarge(Call call) {

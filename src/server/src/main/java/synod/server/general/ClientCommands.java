@@ -215,7 +215,7 @@ public final class ClientCommands {
     if (ms < 0) {
       throw CommandError.of("timeout is negative");
     }
-    pause.begin(ms, onlyWrites);
+    pause.begin(call.client(), ms, onlyWrites);
     call.answer(Reply.OK);
   }
 

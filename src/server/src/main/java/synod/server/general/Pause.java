@@ -1,8 +1,11 @@
 package synod.server.general;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -13,6 +16,10 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
+import synod.server.call.Client;
+import synod.server.call.Connection;
+import synod.server.call.Connections;
+import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
 import synod.transport.EventLoop;
@@ -27,7 +34,13 @@ public final class Pause implements Hold {
   private final Holds holds;
   private final ReplicatedStore store;
   private final EventLoop loop;
-  private final Runnable ended;
+  private final Connections connections;
+
+  /**
+   * The ids of the clients that had left before the pause began. Redis would have run their
+   * requests by then, so the pause neither holds nor drops them.
+   */
+  private final Set<Long> exempt = new HashSet<>();
 
   /** The pause lasts until then, by the clock of the loop. */
   private long end;
@@ -53,16 +66,13 @@ public final class Pause implements Hold {
             .inspect(0, keys -> ReadOnlyScripts.includes(new Arguments(request), keys));
   }
 
-  /**
-   * @param holds contains this one during a pause
-   * @param ended wakes all connections
-   */
-  public Pause(Holds holds, ReplicatedStore store, EventLoop loop, Runnable ended) {
+  /** {@code holds} contains this one during a pause. */
+  public Pause(Holds holds, ReplicatedStore store, EventLoop loop, Connections connections) {
     this.store = store;
     this.loop = loop;
     this.end = loop.now();
     this.holds = holds;
-    this.ended = ended;
+    this.connections = connections;
   }
 
   /** What it takes to see a pause and to end it may always start. */
@@ -71,7 +81,13 @@ public final class Pause implements Hold {
     return call.answered()
         || passes(call)
         || (isOfWrites && !mayWrite(call))
+        || exempt.contains(call.client().id())
         || remainingNanos() <= 0;
+  }
+
+  @Override
+  public Optional<Guard> blocks(Call call) {
+    return admits(call) ? Optional.empty() : Optional.of(Guard.BLOCKED);
   }
 
   private static boolean passes(Call call) {
@@ -98,7 +114,13 @@ public final class Pause implements Hold {
   }
 
   /** {@code ms}: from 0 to {@link #MAX_MS}. */
-  void begin(long ms, boolean onlyWrites) {
+  void begin(Client caller, long ms, boolean onlyWrites) {
+    if (remainingNanos() <= 0) {
+      connections.all().stream()
+          .filter(Connection::hasEnded)
+          .forEach(left -> exempt.add(left.client().id()));
+    }
+    exempt.remove(caller.id());
     isOfWrites = onlyWrites && (isOfWrites || remainingNanos() <= 0);
     end += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - remainingNanos());
     holds.add(this);
@@ -114,6 +136,7 @@ public final class Pause implements Hold {
   void end() {
     end = loop.now();
     holds.remove(this);
-    ended.run();
+    exempt.clear();
+    connections.all().forEach(Connection::wake);
   }
 }

@@ -91,6 +91,7 @@ public final class CommandExecutor implements Dispatcher {
     }
     Optional<Outcome> held = holds.refusal(call);
     if (held.isPresent()) {
+      call.noteOutage(held.get());
       return Optional.of(DoCommand.refusal(call, held.get()));
     }
     Optional<Reply> denial = access.refusal(call);

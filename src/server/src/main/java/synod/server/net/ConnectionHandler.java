@@ -50,8 +50,8 @@ import synod.transport.TimeSlices;
  *
  * <p>Invariants: 1. the server reads from the client while no request waits, and also while replies
  * are blocked, since the client may read only after it has sent its whole pipeline; 2. one flush
- * covers all replies that are ready; 3. a request that has arrived whole runs even if the client
- * then resets the connection, unless a {@link Guard} acts or the request follows a blocked one.
+ * covers all replies that are ready; 3. requests outlast the channel, until {@link Departure} or
+ * another {@link Guard} drops them.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 public final class ConnectionHandler extends ChannelInboundHandlerAdapter
@@ -66,6 +66,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final Admission admission;
   private final ConnectionReader input;
   private final RequestQueue requests;
+  private final Departure departure;
   private final ClientMemory memory;
   private final ConnectionWriter writer;
   private final PushMessages pushes;
@@ -123,6 +124,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.pipeline = new Pipeline(memory);
     this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
     this.requests = new RequestQueue(input, admission, shared.commands(), shared.executor());
+    this.departure = new Departure(this, input, requests, shared.holds());
     this.pushes =
         new PushMessages(client, requests, writer, () -> new Subscriptions(shared.pubSub(), this));
     this.keepAlive = new KeepAlive(channel, shared.settings().keepAlive());
@@ -232,9 +234,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** A client that has closed its side still gets its answers. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent && !input.hasEnded()) {
-      input.endAfter(Reply.NOTHING);
-      unanswered().toList().forEach(Call::inputEnded);
+    if (event instanceof ChannelInputShutdownEvent) {
+      departure.begin();
     }
     updateAutoRead();
     context.fireUserEventTriggered(event);
@@ -252,17 +253,13 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     boolean hasWork = !requests.isIdle() || input.hasBacklog() || input.waitsForMemory();
-    boolean isResetWhileBlocked = client.isWaiting() && !input.hasEnded() && !writer.hasFailed();
-    isDraining = isOpen() && hasWork && !writer.hasEnded() && !isResetWhileBlocked;
-    if (!isDraining) {
+    isDraining = isOpen() && hasWork && !writer.hasEnded();
+    if (isDraining) {
+      departure.begin();
+      processLater();
+    } else {
       release();
-      return;
     }
-    if (!input.hasEnded()) {
-      input.endAfter(Reply.NOTHING);
-    }
-    unanswered().toList().forEach(Call::inputEnded);
-    processLater();
   }
 
   private void release() {
@@ -288,6 +285,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       closeAfterFault(cause);
     } else if (!input.hasEnded()) {
       input.endWithError(cause);
+      departure.begin();
     }
   }
 
@@ -347,17 +345,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** During an outage the rest is dropped: it could run long after the client's newer writes. */
   private boolean discardReplies() {
     Call call = requests.ready();
     if (call == null || writer.hasEnded()) {
       return false;
-    }
-    if (call.failure()
-        .filter(error -> error.hasCode("UNKNOWN") || error.hasCode("BUSY"))
-        .isPresent()) {
-      guarded(Guard.OUTAGE);
-      writer.end();
     }
     call.afterSending().ifPresent(receipt -> receipt.accept(false));
     requests.finish();
@@ -381,6 +372,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     shared.events().deliver();
     if (!writer.hasEnded()) {
       requests.start();
+      departure.checkNext();
       input.trim();
       shared.events().deliver();
     }
@@ -401,7 +393,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   /** Whether to buffer input that cannot be parsed yet. It leaves memory to run these requests. */
   private boolean readsAhead() {
-    return (writer.isBlocked() || client.isWaiting() || shared.holds().needsInput())
+    return (writer.isBlocked() || departure.needsInput())
         && memory.admitOrQueue(Account.INPUT, shared.settings().limits().maxPipelinedBytes());
   }
 
@@ -513,6 +505,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public boolean hasEnded() {
     return input.hasEnded() || !channel.isActive();
+  }
+
+  @Override
+  public void hasBlocked(Guard guard) {
+    departure.hasBlocked(guard);
   }
 
   @Override

@@ -89,6 +89,11 @@ final class RequestQueue {
     return waiting == null;
   }
 
+  /** The next request if it waits for a hold, and otherwise null. */
+  @Nullable Call held() {
+    return admission.closedGate() == Admission.Gate.HOLD ? waiting : null;
+  }
+
   boolean isIdle() {
     return head == null && waiting == null;
   }

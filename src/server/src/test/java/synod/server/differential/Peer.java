@@ -29,8 +29,12 @@ final class Peer implements AutoCloseable {
   }
 
   void send(List<String> arguments) throws IOException {
-    String frame = RawClient.frame(arguments.toArray(String[]::new));
-    socket.getOutputStream().write(frame.getBytes(ISO_8859_1));
+    sendBytes(RawClient.frame(arguments.toArray(String[]::new)));
+  }
+
+  /** A char stands for each byte. */
+  void sendBytes(String bytes) throws IOException {
+    socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
   }
 
   WireReply ask(String... arguments) throws IOException {
@@ -78,6 +82,19 @@ final class Peer implements AutoCloseable {
     return line.substring(0, line.length() - 1);
   }
 
+  /** Closes its side, and reads until the server closes. */
+  void halfClose() throws IOException {
+    socket.shutdownOutput();
+    in.readAllBytes();
+  }
+
+  /** Sends a FIN, unless replies are unread. */
+  void closeInOrder() throws IOException {
+    socket.setSoLinger(false, 0);
+    socket.close();
+  }
+
+  /** Resets the connection. */
   @Override
   public void close() throws IOException {
     socket.close();

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -169,9 +170,11 @@ final class WaitingTest extends SimulatedFixture {
   }
 
   /** The client leaves while its command is on its way through the log. */
-  @Test
-  void whatWasRemovedForAClientThatIsGoneComesBack() {
-    TestClient client = waiting("BLPOP", "jobs", "0");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatWasRemovedForAClientThatIsGoneComesBack(boolean isKilled) {
+    TestClient client = connect();
+    String id = beginWait(client, "BLPOP", "jobs", "0");
     tap.hold();
     try (TestClient pusher = connect()) {
       pusher.call("RPUSH", "jobs", "a", "b");
@@ -179,9 +182,15 @@ final class WaitingTest extends SimulatedFixture {
       tap.releaseNewest();
       assertEquals(":2", pusher.reply());
       assertHeld(1);
-      client.reset();
-      await("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
+      if (isKilled) {
+        pusher.call("CLIENT", "KILL", "ID", id);
+        tap.releaseNewest();
+        assertEquals(":1", pusher.reply());
+      } else {
+        client.reset();
+      }
       tap.releaseAll();
+      await("the client is gone", () -> !ask("CLIENT", "LIST").contains(" flags=b "));
     }
     await("the item is back", () -> ask("LRANGE", "jobs", "0", "-1").equals("[a, b]"));
   }

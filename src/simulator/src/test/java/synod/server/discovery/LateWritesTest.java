@@ -119,9 +119,10 @@ final class LateWritesTest extends SimulatedFixture {
   @Test
   void theRestOfAResetPipelineDoesNotOutlastAPause() {
     TestClient client = connect();
-    assertEquals("+OK", ask("CLIENT", "PAUSE", "500", "WRITE"));
-    client.call("SET", "k", "old").reset();
+    world.network().cut(machine.self(), new ReplicaId(1));
+    client.send("INCR n\r\nWAIT 0 0\r\nSET k old\r\n").reset();
     machine.pause(1_000 * PAUSE_MS);
+    world.network().heal();
 
     assertANewerWriteStays();
   }
