@@ -6,13 +6,13 @@ import akka.actor.Extension;
 import akka.coordination.lease.LeaseException;
 import akka.coordination.lease.LeaseSettings;
 import akka.coordination.lease.LeaseTimeoutException;
-import synod.client.SynodClient;
 import synod.lease.LeaseClients;
+import synod.lease.LockLease;
 import synod.lease.Toolkit;
 
 /** Keeps the clients of an actor system's leases, and closes them when the system ends. */
 record AkkaExtension(LeaseClients clients) implements Extension {
-  static final Toolkit TOOLKIT =
+  private static final Toolkit TOOLKIT =
       new Toolkit("synod.lease", LeaseException::new, LeaseTimeoutException::new);
 
   private static final Id ID = new Id();
@@ -26,9 +26,10 @@ record AkkaExtension(LeaseClients clients) implements Extension {
     }
   }
 
-  static SynodClient client(LeaseSettings settings, ExtendedActorSystem system) {
+  static LockLease lease(
+      LockLease.Terms terms, LeaseSettings settings, ExtendedActorSystem system) {
     return ID.get(system)
         .clients()
-        .client(settings.leaseConfig(), settings.timeoutSettings().getOperationTimeout());
+        .lease(terms, settings.leaseConfig(), settings.timeoutSettings().getOperationTimeout());
   }
 }

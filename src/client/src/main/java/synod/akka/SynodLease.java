@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import synod.client.SynodClient;
 import synod.lease.LockLease;
 
 /**
@@ -24,7 +23,6 @@ public final class SynodLease extends Lease {
 
   /** For Akka, which looks for a constructor with exactly these parameters. */
   public SynodLease(LeaseSettings settings, ExtendedActorSystem system) {
-    SynodClient client = AkkaExtension.client(settings, system);
     LockLease.Terms terms =
         new LockLease.Terms(
             settings.leaseName(),
@@ -32,7 +30,7 @@ public final class SynodLease extends Lease {
             settings.timeoutSettings().getHeartbeatTimeout(),
             settings.timeoutSettings().getHeartbeatInterval());
     this.settings = settings;
-    this.lease = new LockLease(AkkaExtension.TOOLKIT, terms, client, LockLease::later);
+    this.lease = AkkaExtension.lease(terms, settings, system);
   }
 
   /**

@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import synod.client.Access;
 import synod.client.ClientSettings;
@@ -25,6 +27,11 @@ public final class LeaseClients {
   private static final Duration PROBE = Duration.ofSeconds(10);
 
   private final Map<ClientSettings, SynodClient> clients = new ConcurrentHashMap<>();
+
+  /** Has a thread only while it has tasks, so it needs no shutdown. */
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, LeaseClients::timerThread);
+
   private final Toolkit toolkit;
   private final Consumer<String> info;
   private final Consumer<String> error;
@@ -34,16 +41,29 @@ public final class LeaseClients {
     this.toolkit = toolkit;
     this.info = info;
     this.error = error;
+    timer.setKeepAliveTime(1, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+  }
+
+  private static Thread timerThread(Runnable task) {
+    Thread thread = new Thread(task, "synod-lease-timer");
+    thread.setDaemon(true);
+    return thread;
   }
 
   /**
-   * The client for a lease with this configuration.
+   * Creates a lease at the cluster that its configuration names.
    *
    * @param timeout of one operation
    * @throws IllegalArgumentException if the configuration has a wrong value
    */
-  public SynodClient client(Config config, Duration timeout) {
-    return clients.computeIfAbsent(clientSettings(config, timeout), this::connect);
+  public LockLease lease(LockLease.Terms terms, Config config, Duration timeout) {
+    SynodClient client = clients.computeIfAbsent(clientSettings(config, timeout), this::connect);
+    return new LockLease(
+        toolkit,
+        terms,
+        client,
+        (delay, task) -> timer.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   public void close() {

@@ -6,13 +6,13 @@ import org.apache.pekko.actor.Extension;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
-import synod.client.SynodClient;
 import synod.lease.LeaseClients;
+import synod.lease.LockLease;
 import synod.lease.Toolkit;
 
 /** Keeps the clients of an actor system's leases, and closes them when the system ends. */
 record PekkoExtension(LeaseClients clients) implements Extension {
-  static final Toolkit TOOLKIT =
+  private static final Toolkit TOOLKIT =
       new Toolkit("synod.pekko-lease", LeaseException::new, LeaseTimeoutException::new);
 
   private static final Id ID = new Id();
@@ -26,9 +26,10 @@ record PekkoExtension(LeaseClients clients) implements Extension {
     }
   }
 
-  static SynodClient client(LeaseSettings settings, ExtendedActorSystem system) {
+  static LockLease lease(
+      LockLease.Terms terms, LeaseSettings settings, ExtendedActorSystem system) {
     return ID.get(system)
         .clients()
-        .client(settings.leaseConfig(), settings.timeoutSettings().getOperationTimeout());
+        .lease(terms, settings.leaseConfig(), settings.timeoutSettings().getOperationTimeout());
   }
 }

@@ -11,7 +11,6 @@ import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
-import synod.client.SynodClient;
 import synod.lease.LockLease;
 
 /**
@@ -24,7 +23,6 @@ public final class SynodLease extends Lease {
 
   /** For Pekko, which looks for a constructor with exactly these parameters. */
   public SynodLease(LeaseSettings settings, ExtendedActorSystem system) {
-    SynodClient client = PekkoExtension.client(settings, system);
     LockLease.Terms terms =
         new LockLease.Terms(
             settings.leaseName(),
@@ -32,7 +30,7 @@ public final class SynodLease extends Lease {
             settings.timeoutSettings().getHeartbeatTimeout(),
             settings.timeoutSettings().getHeartbeatInterval());
     this.settings = settings;
-    this.lease = new LockLease(PekkoExtension.TOOLKIT, terms, client, LockLease::later);
+    this.lease = PekkoExtension.lease(terms, settings, system);
   }
 
   /**
