@@ -22,7 +22,7 @@ final class BlockingWait implements ForkJoinPool.ManagedBlocker {
     this.nanos = nanos;
   }
 
-  /** While it waits, the future has one more dependent. {@link Long#MAX_VALUE} means no limit. */
+  /** {@link Long#MAX_VALUE} means no limit. */
   @SuppressWarnings("FutureReturnValueIgnored") // the caller reads the outcome from its future
   static void await(CompletableFuture<?> future, long nanos) throws InterruptedException {
     BlockingWait wait = new BlockingWait(nanos);

@@ -26,7 +26,7 @@ final class Context {
 
   final Host host;
   final Listeners listeners;
-  final Set<LockFuture<?>> pendingLocks = ConcurrentHashMap.newKeySet();
+  final UncollectedLocks uncollected;
   final Map<FencedLock.Holder, FencedLock.Hold> holds = new ConcurrentHashMap<>();
 
   private final ClientSettings settings;
@@ -43,6 +43,7 @@ final class Context {
     this.settings = settings;
     this.host = new Host(settings.ofCore(), machine);
     this.listeners = new Listeners(host, settings.executor());
+    this.uncollected = new UncollectedLocks(host);
     this.closed = new ClientFuture<>(host);
     host.wake();
   }
@@ -135,6 +136,7 @@ final class Context {
     // A thread inside a FencedLock cannot be told to stop, so its lock is never released for it.
     holds.values().forEach(hold -> hold.lock().abandon());
     LostLocks lost = loseLocks();
+    uncollected.close();
     // A lock whose owner has not stopped must not pass to the next one early.
     if (awaitAll(lost.tasks(), ON_LOST_TIMEOUT) && settings.releasesOnClose()) {
       host.post(core -> lost.locks().forEach(lock -> lock.release(outcome -> {})));

@@ -3,7 +3,6 @@ package synod.client;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import synod.client.core.Ownership;
 import synod.client.host.ClientFuture;
@@ -23,18 +22,12 @@ import synod.client.host.ClientFuture;
 public final class HeldLock implements AutoCloseable {
   private final Context context;
   private final Ownership ownership;
-  private final AtomicReference<Delivery> delivery = new AtomicReference<>(Delivery.PENDING);
+  private volatile boolean wasUsed;
 
   /** Takes effect before the client's thread has seen the end. */
   private volatile boolean hasEnded;
 
   private volatile Optional<Supplier<CompletableFuture<Boolean>>> resignation = Optional.empty();
-
-  private enum Delivery {
-    PENDING,
-    RECEIVED,
-    WITHDRAWN
-  }
 
   HeldLock(Context context, Ownership ownership) {
     this.context = context;
@@ -46,7 +39,7 @@ public final class HeldLock implements AutoCloseable {
    * from a backup.
    */
   public long token() {
-    markReceived();
+    wasUsed = true;
     return ownership.token();
   }
 
@@ -55,7 +48,8 @@ public final class HeldLock implements AutoCloseable {
    * live counts from when the client sent the last confirmed request.
    */
   public boolean isHeld() {
-    return markReceived() && remaining() > 0;
+    wasUsed = true;
+    return remaining() > 0;
   }
 
   /**
@@ -65,7 +59,7 @@ public final class HeldLock implements AutoCloseable {
    */
   public void onLost(Runnable task) {
     Objects.requireNonNull(task);
-    markReceived();
+    wasUsed = true;
     context.host.post(core -> ownership.onLost(() -> context.reportLoss(task)));
   }
 
@@ -75,7 +69,7 @@ public final class HeldLock implements AutoCloseable {
    * @return whether this owner still had it
    */
   public CompletableFuture<Boolean> release() {
-    markReceived();
+    wasUsed = true;
     return resignation.map(Supplier::get).orElseGet(this::unlock);
   }
 
@@ -91,23 +85,13 @@ public final class HeldLock implements AutoCloseable {
     resignation = Optional.of(function);
   }
 
-  /** Records that the application has this object. Returns false if it was withdrawn before. */
-  boolean markReceived() {
-    return delivery.compareAndExchange(Delivery.PENDING, Delivery.RECEIVED) != Delivery.WITHDRAWN;
+  /** Whether the lock is held, and the application has called none of its methods. */
+  boolean isIdle() {
+    return !wasUsed && remaining() > 0;
   }
 
-  boolean isReceived() {
-    return delivery.get() == Delivery.RECEIVED;
-  }
-
-  /** Releases the lock unless the application has received it. Returns whether it did. */
-  boolean withdraw() {
-    boolean isWithdrawn = delivery.compareAndSet(Delivery.PENDING, Delivery.WITHDRAWN);
-    if (isWithdrawn) {
-      abandon();
-      close();
-    }
-    return isWithdrawn;
+  String name() {
+    return ownership.name();
   }
 
   /** Stops the renewals without reporting a loss. */

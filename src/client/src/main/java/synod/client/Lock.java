@@ -11,18 +11,16 @@ import synod.client.core.LockTerms;
  * own, so the lock is not reentrant, and belongs to no thread. For a reentrant lock that a thread
  * owns, use {@link FencedLock}.
  *
- * <p>To wait for a limited time, use {@link #tryAcquire(Duration)}.
+ * <p>To wait for a limited time, use {@link #tryAcquire(Duration)}. It leaves nothing to clean up.
  *
- * <p>To give up a request, cancel its future: the lock is released if it was granted meanwhile,
- * unless the application has received it. The application has received a lock once it has read it
- * from this future, got it in a continuation of this future, or called a method of the {@link
- * HeldLock}. Cancelling a derived future, such as that of {@code allOf} or {@code thenCompose},
- * does not end the request.
+ * <p>To give up a request, cancel its future. If {@code cancel} returns true, the request holds
+ * nothing: a lock that was granted meanwhile is released. It returns false, and the lock stays, if
+ * the application may have the lock: it has read the result, or another future was waiting for it.
+ * That includes the futures of {@code allOf}, {@code anyOf} and {@code thenCompose}. Cancelling
+ * such a derived future does not end the request.
  *
- * <p>The client cannot see what a combined future passes on. So if you get a lock through {@code
- * anyOf} or {@code thenCompose}, call {@link HeldLock#token} before you cancel the requests.
- * Otherwise that lock may be released too: at once if it was granted before the futures were
- * combined, and else after a second.
+ * <p>To poll a request, use {@code isDone}. The method {@code state} of Java 19 reports a granted
+ * lock only after the application has asked for the result.
  *
  * <p>If a {@code get} on the future is interrupted or times out, the request stays active. The
  * client then releases the lock unless the application receives it within one time to live.

@@ -3,14 +3,17 @@ package synod.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import synod.client.core.Claim;
+import synod.client.core.ClientCore;
 import synod.client.core.LockTerms;
 import synod.client.core.Locks;
 import synod.client.core.Outcome;
@@ -18,15 +21,32 @@ import synod.client.core.Ownership;
 import synod.client.host.ClientFuture;
 
 /**
- * A lock on its way to the application, which may give up at the moment when the lock arrives. So
- * until it has received the lock, it can cancel this future, and the lock is released. {@link Lock}
- * says what counts as receiving.
+ * A lock on its way to the application, which may give up at the moment when the lock arrives.
+ *
+ * <p>{@link CompletableFuture#anyOf} reads the result of a future without calling any of its
+ * methods. So a lock that has once been the result is never taken back (rule 48). Instead, it
+ * becomes the result only when a thread or another future asks for it.
+ *
+ * <pre>
+ *   WAITING --> GRANTED --> RECEIVED
+ *      |         |   |         ^
+ *      v         |   v         |
+ *    ENDED <-----+  PASSED_ON -+
+ * </pre>
  */
 final class LockFuture<T> extends ClientFuture<T> {
-  /**
-   * After a cancellation, the application has so long to use a lock that it may have got unseen.
-   */
-  private static final long TIME_TO_USE = TimeUnit.SECONDS.toNanos(1);
+  private enum Phase {
+    /** The claim asks the store. */
+    WAITING,
+    /** The client holds the lock, and the application cannot have seen it. Cancelling frees it. */
+    GRANTED,
+    /** A combined future was waiting for the lock, so the application may have it. */
+    PASSED_ON,
+    /** The application has read the result, or a stage of this future gets it. */
+    RECEIVED,
+    /** The result is not a lock. */
+    ENDED
+  }
 
   private final Context context;
   private final BiFunction<Locks, Claim.Listener, Claim> newClaim;
@@ -35,33 +55,26 @@ final class LockFuture<T> extends ClientFuture<T> {
   /** The result without the lock. A future that waits without a deadline has none. */
   private final Optional<T> withoutLock;
 
-  /** Timeouts depend on this. As stages of the future, they would count as receiving the lock. */
-  private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+  /** Wakes the waiting threads, which thus are no dependents of this future. */
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
-  /** These two are used only inside a step. */
-  private Optional<Claim> claim = Optional.empty();
+  /** Used only inside a step. Each task stops a claim or a timeout. */
+  private final List<Runnable> stops = new ArrayList<>();
 
-  private boolean isStopped;
-
-  /** Guards the fields below. The application can hold the monitor of the future. */
+  /** Guards changes of the fields below. The application can hold the monitor of the future. */
   private final Object guard = new Object();
 
+  private volatile Phase phase = Phase.WAITING;
   private Optional<HeldLock> granted = Optional.empty();
-
-  /** A future of the JDK may have passed the lock on, so only {@link #cancel} takes it back. */
-  private boolean isCombined;
-
-  /** Whether such a future was waiting for this one when its request ended. */
-  private Optional<Boolean> endedWithCombiner = Optional.empty();
-
-  /** During the completion: the other requests for which such futures were waiting before it. */
-  private volatile List<LockFuture<?>> rivals = List.of();
-
   private final List<CompletableFuture<?>> stages = new ArrayList<>();
-  private int waitingThreads;
+
+  /** The stages that ended before the grant. The JDK still counts them as dependents. */
+  private volatile int endedStages;
 
   /** The application has stopped waiting, and may never come back. */
   private boolean wasLeft;
+
+  private boolean hasWarned;
 
   private LockFuture(
       Context context,
@@ -73,7 +86,6 @@ final class LockFuture<T> extends ClientFuture<T> {
     this.newClaim = newClaim;
     this.withLock = withLock;
     this.withoutLock = withoutLock;
-    context.pendingLocks.add(this);
     claim();
   }
 
@@ -112,30 +124,25 @@ final class LockFuture<T> extends ClientFuture<T> {
   // ---------------------------------------------------------------- the claim
 
   private void claim() {
+    whileWaiting(core -> newClaim.apply(core.locks(), new Answers())::giveUp);
+  }
+
+  /** Starts something in a step. The function returns the task that stops it. */
+  private void whileWaiting(Function<ClientCore, Runnable> start) {
     context.host.post(
         core -> {
-          if (!isStopped) {
-            claim = Optional.of(newClaim.apply(core.locks(), new Answers()));
+          if (phase == Phase.WAITING) {
+            stops.add(start.apply(core));
           }
         });
   }
 
-  /** Comes before the future ends, since a continuation could delay it afterwards. */
-  private void stopClaim() {
-    endWait();
+  private void stopWaiting() {
     context.host.post(
         core -> {
-          isStopped = true;
-          claim.ifPresent(Claim::giveUp);
+          stops.forEach(Runnable::run);
+          stops.clear();
         });
-  }
-
-  private void endWait() {
-    synchronized (guard) {
-      endedWithCombiner = Optional.of(hasCombiner());
-    }
-    context.pendingLocks.remove(this);
-    end.complete(true);
   }
 
   private final class Answers implements Claim.Listener {
@@ -155,160 +162,128 @@ final class LockFuture<T> extends ClientFuture<T> {
   /** The lock may have ended on its way. */
   private void arrive(Optional<HeldLock> lock) {
     if (lock.isPresent() && lock.get().remaining() > 0) {
-      handOver(lock.get());
+      grant(lock.get());
     } else {
       lock.ifPresent(HeldLock::close);
       withoutLock.ifPresentOrElse(this::complete, this::claim);
     }
   }
 
-  /** A stage that has ended early will not get the lock. */
-  private void handOver(HeldLock lock) {
-    endWait();
-    boolean combined = hasCombiner();
-    if (combined) {
-      rivals = context.pendingLocks.stream().filter(LockFuture::hasCombiner).toList();
-    }
-    synchronized (guard) {
-      if (stages.stream().anyMatch(stage -> !stage.isDone())) {
-        lock.markReceived();
-      }
-      granted = Optional.of(lock);
-      isCombined = combined;
-
-      wasLeft |= !stages.isEmpty();
-    }
-    if (!super.complete(withLock.apply(lock))) {
+  private void grant(HeldLock lock) {
+    if (!enterGranted(lock)) {
       lock.close();
+      return;
     }
-    collectIfWinner();
-    rivals = List.of();
-    withdrawLaterIfLeft();
+    stopWaiting();
+    if (hasOpenStage()) {
+      handOver(Phase.RECEIVED);
+    } else if (hasCombinedFuture()) {
+      passOn();
+    } else {
+      done.complete(true);
+      context.uncollected.add(this);
+      releaseLaterIfLeft();
+    }
   }
 
-  /** Unlike an allOf, an anyOf that has taken this lock no longer waits for the other requests. */
-  private void collectIfWinner() {
-    if (!rivals.stream().allMatch(LockFuture::hasCombiner)) {
-      collect();
-    }
-  }
-
-  /** Whether a future such as that of {@link CompletableFuture#allOf} waits for this one. */
-  private boolean hasCombiner() {
+  private boolean enterGranted(HeldLock lock) {
     synchronized (guard) {
-      return endedWithCombiner.orElseGet(
-          () -> getNumberOfDependents() > waitingThreads + stages.size());
-    }
-  }
-
-  // ---------------------------------------------------------------- giving up
-
-  @Override
-  public boolean cancel(boolean mayInterrupt) {
-    stopClaim();
-    return super.cancel(mayInterrupt) || withdraw(Optional.empty());
-  }
-
-  @Override
-  public boolean complete(T result) {
-    stopClaim();
-    return super.complete(result);
-  }
-
-  @Override
-  public boolean completeExceptionally(Throwable failure) {
-    stopClaim();
-    return super.completeExceptionally(failure);
-  }
-
-  @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // it only passes the timeout on
-  public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-    end.copy().orTimeout(timeout, unit).exceptionally(this::completeExceptionally);
-    return this;
-  }
-
-  @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // it only passes the timeout on
-  public CompletableFuture<T> completeOnTimeout(T result, long timeout, TimeUnit unit) {
-    end.copy().orTimeout(timeout, unit).exceptionally(timedOut -> complete(result));
-    return this;
-  }
-
-  private void withdrawLaterIfLeft() {
-    Optional<HeldLock> lock;
-    synchronized (guard) {
-      lock = granted.filter(any -> wasLeft && !isCombined);
-    }
-    if (lock.isPresent()) {
-      Runnable task = () -> context.host.workers().execute(() -> withdraw(withoutLock));
-      context.host.post(core -> core.after(lock.get().timeToLive(), task));
-    }
-  }
-
-  /**
-   * Releases a lock that was not received. The future gets this result instead, or counts as
-   * cancelled.
-   */
-  private boolean withdraw(Optional<T> result) {
-    collectIfWinner();
-    synchronized (guard) {
-      if (isCompletedExceptionally() || granted.filter(this::takeBack).isEmpty()) {
+      if (phase != Phase.WAITING) {
         return false;
       }
-      result.ifPresentOrElse(
-          this::obtrudeValue,
-          () -> obtrudeException(new CancellationException("the lock was not collected")));
+      granted = Optional.of(lock);
+      endedStages = Math.min(stages.size(), getNumberOfDependents());
+      wasLeft |= !stages.isEmpty();
+      phase = Phase.GRANTED;
+      return true;
     }
-
-    return true;
-  }
-
-  private boolean takeBack(HeldLock lock) {
-    if (!isCombined) {
-      return lock.withdraw();
-    }
-    context.host.post(core -> core.after(TIME_TO_USE, lock::withdraw));
-    return !lock.isReceived();
   }
 
   // ---------------------------------------------------------------- receiving
 
+  /** Takes no lock, like {@link #hasCombinedFuture}. */
+  boolean isUncollected() {
+    return phase == Phase.GRANTED;
+  }
+
+  /**
+   * Whether a future such as that of {@code anyOf} waits for this one. The JDK only estimates the
+   * number. An error can delay the lock or keep it, but cannot give it two owners.
+   */
+  boolean hasCombinedFuture() {
+    return getNumberOfDependents() > endedStages;
+  }
+
+  private boolean hasOpenStage() {
+    synchronized (guard) {
+      return stages.stream().anyMatch(stage -> !stage.isDone());
+    }
+  }
+
+  /** Gives a granted lock to the combined futures. */
+  void passOn() {
+    handOver(Phase.PASSED_ON);
+  }
+
+  /** Makes a granted lock the result. */
+  private void handOver(Phase next) {
+    HeldLock lock;
+    synchronized (guard) {
+      if (phase == Phase.PASSED_ON) {
+        phase = next;
+      }
+      if (phase != Phase.GRANTED) {
+        return;
+      }
+      phase = next;
+      lock = granted.orElseThrow();
+    }
+    wakeThreadsOnCompletion();
+    if (!super.complete(withLock.apply(lock))) {
+      lock.close();
+    }
+  }
+
+  /**
+   * The JDK runs the newest dependent first, so no continuation delays the threads. Unlike a stage
+   * of this future, {@code allOf} does not count as receiving the lock.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // the stage cannot fail by itself
+  private void wakeThreadsOnCompletion() {
+    if (!done.isDone()) {
+      allOf(this).whenComplete((none, failure) -> done.complete(true));
+    }
+  }
+
+  @Override
+  protected CompletableFuture<?> signal() {
+    return done;
+  }
+
+  @Override
+  public boolean isDone() {
+    return done.isDone() || super.isDone();
+  }
+
   @Override
   public boolean await(long nanos) throws InterruptedException {
-    synchronized (guard) {
-      waitingThreads++;
-    }
     boolean isDone = false;
     try {
       isDone = super.await(nanos);
       return isDone;
     } finally {
-      synchronized (guard) {
-        waitingThreads--;
-        wasLeft |= !isDone;
-      }
       if (isDone) {
-        collect();
+        handOver(Phase.RECEIVED);
       } else {
-        withdrawLaterIfLeft();
+        leave();
       }
     }
   }
 
-  private void collect() {
-    synchronized (guard) {
-      granted.ifPresent(HeldLock::markReceived);
-    }
-  }
-
-  /** Overrides the method of Java 19, which would read the result unnoticed. */
+  /** Overrides the method of Java 19, which would not find a granted lock. */
   public T resultNow() {
-    if (isDone()) {
-      collect();
-      if (!isCompletedExceptionally()) {
-        return join();
-      }
+    if (isDone() && !isCompletedExceptionally()) {
+      return join();
     }
     throw new IllegalStateException("the future has no result");
   }
@@ -322,9 +297,111 @@ final class LockFuture<T> extends ClientFuture<T> {
   public <U> CompletableFuture<U> newIncompleteFuture() {
     CompletableFuture<U> stage = super.newIncompleteFuture();
     synchronized (guard) {
-      stages.add(stage);
-      collect();
+      if (phase == Phase.WAITING) {
+        stages.add(stage);
+        return stage;
+      }
     }
+    handOver(Phase.RECEIVED);
     return stage;
+  }
+
+  // ---------------------------------------------------------------- giving up
+
+  @Override
+  public boolean cancel(boolean mayInterrupt) {
+    if (end(Phase.WAITING) || end(Phase.GRANTED)) {
+      return super.cancel(mayInterrupt);
+    }
+    warnIfKeptInDoubt();
+    return false;
+  }
+
+  @Override
+  public boolean complete(T result) {
+    return end(Phase.WAITING) && super.complete(result);
+  }
+
+  @Override
+  public boolean completeExceptionally(Throwable failure) {
+    Objects.requireNonNull(failure);
+    return end(Phase.WAITING) && super.completeExceptionally(failure);
+  }
+
+  @Override
+  public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
+    return after(unit.toNanos(timeout), () -> completeExceptionally(new TimeoutException()));
+  }
+
+  @Override
+  public CompletableFuture<T> completeOnTimeout(T result, long timeout, TimeUnit unit) {
+    return after(unit.toNanos(timeout), () -> complete(result));
+  }
+
+  private CompletableFuture<T> after(long nanos, Runnable timeOut) {
+    whileWaiting(core -> core.after(nanos, () -> context.host.workers().execute(timeOut)));
+    return this;
+  }
+
+  /**
+   * Gives up the claim or the lock, if the request is in this phase. That comes before the
+   * completion, since a continuation could delay it afterwards.
+   *
+   * @return whether the request has ended, so that the caller may complete the future
+   */
+  private boolean end(Phase expected) {
+    Optional<HeldLock> lock;
+    synchronized (guard) {
+      if (phase != expected) {
+        return phase == Phase.ENDED;
+      }
+      phase = Phase.ENDED;
+      lock = granted;
+    }
+    lock.ifPresentOrElse(HeldLock::close, this::stopWaiting);
+    wakeThreadsOnCompletion();
+    return true;
+  }
+
+  private void leave() {
+    synchronized (guard) {
+      wasLeft = true;
+    }
+    releaseLaterIfLeft();
+  }
+
+  private void releaseLaterIfLeft() {
+    Optional<HeldLock> lock;
+    synchronized (guard) {
+      lock = granted.filter(any -> wasLeft && isUncollected());
+    }
+    if (lock.isPresent()) {
+      Runnable task = () -> context.host.workers().execute(this::releaseIfUncollected);
+      context.host.post(core -> core.after(lock.get().timeToLive(), task));
+    }
+  }
+
+  private void releaseIfUncollected() {
+    if (end(Phase.GRANTED)) {
+      withoutLock.ifPresentOrElse(
+          this::complete,
+          () -> completeExceptionally(new CancellationException("the lock was not collected")));
+    }
+  }
+
+  private void warnIfKeptInDoubt() {
+    Optional<HeldLock> kept;
+    synchronized (guard) {
+      kept = granted.filter(lock -> phase == Phase.PASSED_ON && !hasWarned && lock.isIdle());
+      hasWarned |= kept.isPresent();
+    }
+    if (kept.isPresent()) {
+      String text =
+          "cancel() keeps the lock "
+              + kept.get().name()
+              + ", since a combined future such as anyOf or allOf may have passed it on. Release"
+              + " it through this request's result, or wait with tryAcquire(timeout) instead";
+      context.host.startWorker(() -> context.host.machine().warn(text, null));
+    }
   }
 }

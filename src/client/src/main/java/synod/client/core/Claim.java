@@ -18,9 +18,6 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
   /** A free lock is taken even if the caller's timeout is shorter than a round trip. */
   public static final long FIRST_ANSWER = Timers.SECOND;
 
-  /** A longer timeout would overflow the clock. This one has over a hundred years. */
-  private static final long MAX_TIMEOUT = Long.MAX_VALUE / 2;
-
   final ClientCore core;
 
   private final Listener listener;
@@ -54,7 +51,7 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
 
   /** Limits the wait of this claim. */
   public final Claim endingAfter(long nanos) {
-    long bounded = Math.max(0, Math.min(nanos, MAX_TIMEOUT));
+    long bounded = Timers.bounded(nanos);
     if (!isOver) {
       deadline = OptionalLong.of(core.timers.now() + bounded);
       timeout.start(Math.max(bounded, FIRST_ANSWER));

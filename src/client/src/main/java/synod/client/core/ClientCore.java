@@ -126,9 +126,15 @@ public final class ClientCore {
     return new PrefixMirror(this, prefix, listener);
   }
 
-  /** Runs a task in a later step, unless the client is closed by then. */
-  public void after(long delay, Runnable task) {
-    timers.after(delay, task);
+  /**
+   * Runs a task in a later step, unless the client is closed by then.
+   *
+   * @return stops the timer
+   */
+  public Runnable after(long delay, Runnable task) {
+    Timers.Timer timer = timers.timer(task);
+    timer.start(Timers.bounded(delay));
+    return timer::stop;
   }
 
   /** Finishes the open requests and ends the session, as far as {@link #CLOSE_TIMEOUT} allows. */

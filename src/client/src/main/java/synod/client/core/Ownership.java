@@ -40,6 +40,10 @@ public final class Ownership {
     confirmed(sentAt);
   }
 
+  public String name() {
+    return owner.terms().name();
+  }
+
   public long token() {
     return token;
   }

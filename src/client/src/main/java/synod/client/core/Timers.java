@@ -8,6 +8,9 @@ final class Timers {
   static final long MILLISECOND = 1_000_000;
   static final long SECOND = 1000 * MILLISECOND;
 
+  /** A longer delay would overflow the clock. This one has over a hundred years. */
+  private static final long MAX_DELAY = Long.MAX_VALUE / 2;
+
   private final NavigableSet<Timer> running = new TreeSet<>();
   private Moment now = new Moment(0, 0, 0);
   private long starts;
@@ -42,6 +45,11 @@ final class Timers {
     public int compareTo(Timer other) {
       return due == other.due ? Long.compare(order, other.order) : Long.compare(due, other.due);
     }
+  }
+
+  /** Makes a delay of the application safe for a timer. */
+  static long bounded(long delay) {
+    return Math.max(0, Math.min(delay, MAX_DELAY));
   }
 
   Timer timer(Runnable task) {

@@ -79,7 +79,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     if (!isDone() && nanos > 0) {
       host.completions().beginWait(source());
       try {
-        host.machine().await(this, nanos);
+        host.machine().await(signal(), nanos);
       } finally {
         host.completions().endWait(source());
       }
@@ -87,7 +87,12 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     return isDone();
   }
 
-  /** The same, but an interrupt only stays set. */
+  /** The future whose completion wakes the threads that wait for this one. */
+  protected CompletableFuture<?> signal() {
+    return this;
+  }
+
+  /** Like {@link #await}, but an interrupt only stays set. */
   public final boolean awaitUninterruptibly(long nanos) {
     long begin = host.machine().monotonicTime();
     boolean wasInterrupted = false;
