@@ -19,9 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Dialer {
   private static final int CONNECT_MS = 1000;
 
-  /** The replies to renewals of locks wait behind the changes that fill this buffer. */
-  private static final int RECEIVE_BYTES = 1 << 17;
-
   private final Access access;
   private final Resolver resolver;
 
@@ -54,7 +51,6 @@ final class Dialer {
       lastTried.put(address, candidate);
       try {
         socket.setTcpNoDelay(true);
-        socket.setReceiveBufferSize(RECEIVE_BYTES);
         socket.connect(new InetSocketAddress(candidate, endpoint.port()), CONNECT_MS);
       } catch (IOException e) {
         socket.close();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The sockets here only record where they would connect. */
 final class DialerTest {
   private final List<Integer> tried = new ArrayList<>();
+  private final List<Integer> fixedBuffers = new ArrayList<>();
   private final Dialer dialer =
       new Dialer(Access.OPEN, host -> new InetAddress[] {address(1), address(2), address(3)});
 
@@ -33,6 +34,11 @@ final class DialerTest {
 
     RecordingSocket(List<Integer> down) {
       this.down = down;
+    }
+
+    @Override
+    public void setReceiveBufferSize(int bytes) {
+      fixedBuffers.add(bytes);
     }
 
     @Override
@@ -59,6 +65,14 @@ final class DialerTest {
     }
 
     assertEquals(List.of(1, 2, 3, 1), tried);
+  }
+
+  /** A fixed buffer limits a connection to so many bytes in each round trip. */
+  @Test
+  void letsTheKernelSizeTheReceiveBuffer() throws IOException {
+    dial();
+
+    assertEquals(List.of(), fixedBuffers);
   }
 
   @Test

@@ -33,7 +33,8 @@ final class SlowReplicasTest extends ClientFixture {
   private Optional<String> delayWrites(List<String> words) {
     if (writeMs > 0 && (words.contains("DO") || words.contains("RENEW"))) {
       int write = ++writes;
-      local.holdReplies();
+      // A reply that is already due on the other connection still arrives.
+      world.timeline().in(1, local::holdReplies);
       world.timeline().in(1_000 * writeMs, () -> answer(write));
     }
     return Optional.empty();

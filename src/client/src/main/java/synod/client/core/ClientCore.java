@@ -21,10 +21,10 @@ public final class ClientCore {
   final Requests requests;
   final Renewals renewals;
   final Locks locks;
+  final Link link;
+  final Watches watches;
 
   private final Environment environment;
-  private final Link link;
-  private final Watches watches;
   private Optional<Runnable> onClosed = Optional.empty();
   private boolean isClosed;
   private long nextWarning;
@@ -45,7 +45,7 @@ public final class ClientCore {
     this.link = new Link(settings, environment, timers, new LinkEvents());
     this.requests = new Requests(link, timers, settings.timeout());
     this.watches = new Watches(link);
-    this.renewals = new Renewals(settings, environment, timers, link);
+    this.renewals = new Renewals(this, settings, environment);
     link.open();
     this.locks = new Locks(this, random);
     timers.after(TICK, this::tick);
@@ -75,16 +75,9 @@ public final class ClientCore {
 
   private void tick() {
     timers.after(TICK, this::tick);
-    link.checkSilence(requests.maxSilence());
+    link.checkSilence(Math.min(requests.maxSilence(), renewals.maxSilenceOfFirst()));
     requests.expire();
     renewals.tick();
-    // For example, the replica has its maximum of clients, or the password has changed.
-    if (renewals.link.isRefusedBeside(link) && !renewals.requests.isEmpty()) {
-      warn(
-          "Renewals have no connection of their own, so other requests can delay them"
-              + renewals.link.diagnosis().details());
-      renewals.requests.moveTo(requests);
-    }
   }
 
   /**
@@ -147,7 +140,7 @@ public final class ClientCore {
     if (!isClosed) {
       isClosed = true;
       link.close();
-      renewals.link.close();
+      renewals.close();
       timers.stopAll();
       renewals.requests.close(() -> {});
       requests.close(() -> {});
@@ -161,7 +154,7 @@ public final class ClientCore {
   }
 
   void warnOfExpiry(String lock) {
-    warn("The lock " + lock + " was not renewed in time" + renewals.link.diagnosis().details());
+    warn("The lock " + lock + " was not renewed in time" + renewals.diagnosis().details());
   }
 
   /** One outage can hit thousands of locks, so it logs only the first in each interval. */
@@ -177,11 +170,13 @@ public final class ClientCore {
     @Override
     public void connected() {
       watches.connected();
+      renewals.firstConnected();
     }
 
     @Override
     public void disconnected() {
       requests.disconnected();
+      renewals.firstDisconnected();
     }
 
     @Override
@@ -194,12 +189,19 @@ public final class ClientCore {
 
     @Override
     public void pushed(Push message) {
-      Watches.eventOf(message).ifPresent(watches::receive);
+      Optional<WatchEvent> event = Watches.eventOf(message);
+      event.ifPresent(renewals::pushedOnFirst);
+      event.ifPresent(watches::receive);
     }
 
     @Override
     public boolean isWatching() {
       return !watches.isEmpty();
+    }
+
+    @Override
+    public boolean isNeeded() {
+      return true;
     }
   }
 }

@@ -8,8 +8,9 @@ import java.util.Optional;
 import synod.client.core.Replies.Failure;
 
 /**
- * Tells each waiter when its lock has come. A waiter watches only for its own name, so a hand-over
- * wakes one of them. A waiter without a working watch learns of the lock at its next renewal.
+ * Tells the waiters on one connection when their locks have come. A waiter watches only for its own
+ * name, so a hand-over wakes one of them. A waiter without a working watch learns of the lock at
+ * its next renewal.
  */
 final class HandOvers {
   /** A hand-over is two messages: the lock is deleted, and set again. */
@@ -141,8 +142,24 @@ final class HandOvers {
     }
   }
 
+  /** The replica sends the changes since each waiter's version again, so none is missed. */
+  void moveTo(HandOvers other) {
+    for (Waiters waiters : List.copyOf(byLock.values())) {
+      for (Waiter waiter : List.copyOf(waiters.byOwner.values())) {
+        remove(waiter.claim);
+        other.watch(waiter.claim, waiter.version);
+      }
+    }
+  }
+
+  /** A waiter that has come back meanwhile still needs its watch. */
   void tick() {
-    toUnwatch.forEach(waiter -> link.send(waiter.words("UNWATCH"), reply -> {}));
+    for (Waiter former : toUnwatch) {
+      String owner = former.claim.owner().name();
+      if (waitersOf(former.lock()).filter(now -> now.byOwner.containsKey(owner)).isEmpty()) {
+        link.send(former.words("UNWATCH"), reply -> {});
+      }
+    }
     toUnwatch.clear();
   }
 

@@ -2,10 +2,8 @@ package synod.client.core;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import synod.client.core.Replies.Failure;
 import synod.client.core.Replies.Push;
@@ -19,6 +17,11 @@ final class Link {
 
   /** A replica needs much processor time to check a password. */
   private static final long DELAY_AFTER_REJECTION = Timers.SECOND;
+
+  /**
+   * While a second connection fails, the first one does its work. So it retries after 1 to 16 s.
+   */
+  private static final int MAX_DOUBLINGS_OF_DELAY = 4;
 
   /** Members that leave may be switched off soon after the change. */
   private static final long HEARTBEAT = Timers.SECOND;
@@ -40,6 +43,7 @@ final class Link {
   private String address = "";
   private Optional<String> clusterId = Optional.empty();
   private boolean followsAnother;
+  private Dialing dialing = Dialing.IDLE;
   private boolean isReady;
   private boolean isAtFormerMember;
 
@@ -52,8 +56,14 @@ final class Link {
   /** The connections that have failed since a replica last served a request. */
   private long failures;
 
-  /** The addresses that have turned this link away since it was last ready. */
-  private final Set<String> refusedAt = new LinkedHashSet<>();
+  private enum Dialing {
+    /** Nobody needs a connection, or the link is closed. */
+    IDLE,
+    /** The timer for the next attempt runs. */
+    DELAYED,
+    /** It has a connection, which may not be ready yet. */
+    ACTIVE
+  }
 
   /** The events of all connections, one after the other. */
   interface Listener {
@@ -69,6 +79,9 @@ final class Link {
 
     /** Whether the application relies on pushes. */
     boolean isWatching();
+
+    /** If not, the link makes no further attempt until {@link #resume}. */
+    boolean isNeeded();
   }
 
   Link(ClientCore.Settings settings, Environment environment, Timers timers, Listener listener) {
@@ -86,22 +99,35 @@ final class Link {
   /** Connects to one of the given addresses. */
   void open() {
     addresses.beginAt(environment.random().nextInt(settings.addresses().size()));
-    reconnect.start(0);
+    connectAfter(0);
   }
 
   /** Connects to the replica of another link. It moves on by itself, but never to another store. */
   void follow(Link first) {
     followsAnother = true;
+    failures = 0;
     clusterId = first.clusterId;
     addresses = first.addresses.copyBeginningAt(first.address);
-    replyTimeout.learnFrom(first.replyTimeout);
+    replyTimeout.follow(first.replyTimeout);
     diagnosis.admitted();
-    reconnect.start(0);
+    connectAfter(0);
   }
 
-  /** Whether the replica that serves the other link has turned this one away. */
-  boolean isRefusedBeside(Link other) {
-    return other.isReady && refusedAt.contains(other.address);
+  /** Connects again if the link has stopped trying. */
+  void resume() {
+    if (dialing == Dialing.IDLE) {
+      connectAfter(0);
+    }
+  }
+
+  /** Whether it has a connection, or is making one. */
+  boolean isActive() {
+    return dialing == Dialing.ACTIVE;
+  }
+
+  /** Whether it has tried each replica in vain. */
+  boolean hasFailedEverywhere() {
+    return !isReady && failures > addresses.count();
   }
 
   boolean isReady() {
@@ -125,7 +151,17 @@ final class Link {
 
   // ---------------------------------------------------------------- connecting
 
+  private void connectAfter(long delay) {
+    dialing = Dialing.DELAYED;
+    reconnect.start(delay);
+  }
+
   private void connect() {
+    if (!listener.isNeeded()) {
+      dialing = Dialing.IDLE;
+      return;
+    }
+    dialing = Dialing.ACTIVE;
     address = addresses.next();
     silentSince = timers.now();
     attempt = Optional.of(new Attempt());
@@ -198,7 +234,6 @@ final class Link {
     heartbeat.start(HEARTBEAT);
     if (!isReady) {
       isReady = true;
-      refusedAt.clear();
       diagnosis.admitted();
       if (!isAtFormerMember) {
         addresses.worked(address);
@@ -275,9 +310,10 @@ final class Link {
     return replyTimeout.of(maxSilence);
   }
 
-  void served(Request request) {
+  /** {@code took}: the time from the sending of the request to its reply. */
+  void served(Request request, long took) {
     diagnosis.served();
-    replyTimeout.served(request.maxSilence, timers.now() - request.lastCopyAt);
+    replyTimeout.served(request.maxSilence, took);
   }
 
   /** Closes the connection, and soon tries the next address. */
@@ -286,21 +322,27 @@ final class Link {
     failures++;
     boolean wasInUse = isReady;
     close();
-    boolean isRejected = fault == Connection.Fault.REJECTED && failures >= addresses.count();
-    reconnect.start(isRejected ? DELAY_AFTER_REJECTION : RECONNECT_DELAY);
+    connectAfter(delayAfter(fault));
     if (wasInUse) {
       if (fault == Connection.Fault.SILENT) {
         addresses.skip();
       }
       listener.disconnected();
-    } else if (fault == Connection.Fault.REJECTED || fault == Connection.Fault.BROKEN) {
-      refusedAt.add(address);
     }
+  }
+
+  private long delayAfter(Connection.Fault fault) {
+    if (followsAnother && hasFailedEverywhere()) {
+      return Timers.SECOND << Math.min(failures - addresses.count() - 1, MAX_DOUBLINGS_OF_DELAY);
+    }
+    boolean isRejected = fault == Connection.Fault.REJECTED && failures >= addresses.count();
+    return isRejected ? DELAY_AFTER_REJECTION : RECONNECT_DELAY;
   }
 
   void close() {
     attempt.ifPresent(current -> current.connection.close());
     attempt = Optional.empty();
+    dialing = Dialing.IDLE;
     isReady = false;
     awaited.clear();
     heartbeat.stop();

@@ -100,7 +100,7 @@ final class QueuedClaim extends Claim {
     entry = Optional.of(confirmed);
     stopAskingWhenFree();
     core.renewals.open();
-    core.renewals.handOvers.watch(this, confirmed.version());
+    core.renewals.handOvers().watch(this, confirmed.version());
     waitFor(confirmed.sentAt() + lock.interval() - core.timers.elapsed());
   }
 
@@ -135,6 +135,6 @@ final class QueuedClaim extends Claim {
   @Override
   void stop() {
     super.stop();
-    core.renewals.handOvers.remove(this);
+    core.renewals.handOvers().remove(this);
   }
 }

@@ -1,5 +1,7 @@
 package synod.client.core;
 
+import java.util.Optional;
+
 /**
  * How long a replica may be silent before the client leaves it.
  *
@@ -15,6 +17,7 @@ final class ReplyTimeout {
   private static final int MAX_DOUBLINGS = 10;
 
   private final ClientCore.Settings settings;
+  private Optional<ReplyTimeout> follower = Optional.empty();
   private int timeouts;
 
   /** The {@link Request#maxSilence} at the last timeout. */
@@ -35,8 +38,12 @@ final class ReplyTimeout {
     return Math.min(maxSilence, settings.timeout() / PARTS_OF_TIMEOUT);
   }
 
-  /** The cluster is as slow for a new connection as for the one that is in use. */
-  void learnFrom(ReplyTimeout other) {
+  /**
+   * The cluster is as slow for a second connection as for the first one. Later, a quick renewal on
+   * the first one shows that only the replicas of the second one were slow.
+   */
+  void follow(ReplyTimeout other) {
+    other.follower = Optional.of(this);
     timeouts = other.timeouts;
     exceeded = other.exceeded;
   }
@@ -51,5 +58,6 @@ final class ReplyTimeout {
     if (maxSilence <= exceeded && took <= shortest(maxSilence)) {
       timeouts = 0;
     }
+    follower.ifPresent(second -> second.served(maxSilence, took));
   }
 }

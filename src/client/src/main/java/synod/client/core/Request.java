@@ -42,11 +42,8 @@ public final class Request {
   /** How many copies were sent that may take effect. */
   int copies;
 
-  /** See {@link Outcome.Done}. */
+  /** When the oldest copy was sent that may take effect: see {@link Outcome.Done}. */
   long sentAt;
-
-  /** When its last copy was sent, by the monotonic clock. */
-  long lastCopyAt;
 
   /** When the present replica first asked for a retry; the maximum if it has not. */
   long busySince = Long.MAX_VALUE;
@@ -113,9 +110,9 @@ public final class Request {
    * The session forgets answers that are large or old, also those of commands that were done. A
    * client that may not use sessions any more does not learn what became of an earlier copy.
    */
-  Outcome outcomeOf(Object reply) {
+  Outcome outcomeOf(Object reply, long notBefore) {
     if (!(reply instanceof Failure failure)) {
-      return new Outcome.Done(reply, sentAt);
+      return new Outcome.Done(reply, notBefore);
     }
     if (failure.text().equals(UNKNOWN_CALL)) {
       String text = "ERR the replica is too old for call(), which needs version 0.5";

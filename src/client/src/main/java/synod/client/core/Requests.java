@@ -24,7 +24,6 @@ final class Requests {
   /** Time enough for replicas that start together with the application. */
   private static final long UNREACHABLE_TIMEOUT = 5 * Timers.SECOND;
 
-  private final Link link;
   private final Timers timers;
   private final Session session;
   private final ReplySizes replySizes = new ReplySizes();
@@ -38,6 +37,7 @@ final class Requests {
   /** How many open requests have each {@link Request#maxSilence}. */
   private final NavigableMap<Long, Integer> silences = new TreeMap<>();
 
+  private Link link;
   private long lastId;
 
   /** The requests in the window, and their bytes with those of their replies. */
@@ -46,6 +46,15 @@ final class Requests {
   private long bytesInFlight;
   private long disconnects;
   private boolean isClosed;
+
+  /**
+   * One sending of a request. After {@link #moveTo}, two copies can be in flight.
+   *
+   * @param connection the value of {@link #disconnects}
+   * @param at by the monotonic clock
+   * @param notBefore the {@link Request#sentAt} that holds for the reply to this copy
+   */
+  private record Copy(Link link, long connection, long at, long notBefore) {}
 
   Requests(Link link, Timers timers, long timeout) {
     this.link = link;
@@ -80,16 +89,11 @@ final class Requests {
     return true;
   }
 
-  /** Passes the open requests to another connection. A number is valid only in its own session. */
-  void moveTo(Requests other) {
-    for (Request request : List.copyOf(open)) {
-      if (request.mayHaveEffect()) {
-        end(request, new Outcome.Unknown("its connection is refused"));
-      } else if (withdraw(request)) {
-        request.session = 0;
-        other.submit(request);
-      }
-    }
+  /** Repeats the open requests on another link. A result on the former one still counts. */
+  void moveTo(Link next) {
+    link = next;
+    session.moveTo(next);
+    disconnected();
   }
 
   boolean isEmpty() {
@@ -129,12 +133,12 @@ final class Requests {
       request.sentAt = timers.elapsed();
     }
     request.copies++;
-    request.lastCopyAt = timers.now();
     countInFlight(request, 1);
 
+    Copy copy = new Copy(link, disconnects, timers.now(), request.sentAt);
     link.send(
         request.kind.isNumbered ? session.numbered(request) : request.words,
-        reply -> answered(request, reply));
+        reply -> answered(request, copy, reply));
   }
 
   private void countInFlight(Request request, int sign) {
@@ -163,10 +167,13 @@ final class Requests {
 
   // ---------------------------------------------------------------- replies
 
-  private void answered(Request request, Object reply) {
-    countInFlight(request, -1);
+  private void answered(Request request, Copy copy, Object reply) {
+    boolean isLatest = copy.connection == disconnects;
+    if (isLatest) {
+      countInFlight(request, -1);
+    }
     replySizes.record(request, reply);
-    if (!open.contains(request)) {
+    if (!open.contains(request) || (!isLatest && reply instanceof Failure)) {
       return;
     }
     if (reply instanceof Failure failure && failure.asksForRetry()) {
@@ -180,8 +187,8 @@ final class Requests {
     } else if (request.kind == Request.Kind.QUERY && hasOvertakenACommand(request)) {
       unsent.add(request);
     } else {
-      link.served(request);
-      end(request, request.outcomeOf(reply));
+      copy.link.served(request, timers.now() - copy.at);
+      end(request, request.outcomeOf(reply, copy.notBefore));
     }
   }
 

@@ -20,13 +20,13 @@ final class Session {
   /** A session ends after an hour without a write. Commands should not be the first to notice. */
   private static final long CONFIRMATION_TIME = 300 * Timers.SECOND;
 
-  private final Link link;
   private final Consumer<Failure> onDenied;
   private final Timers.Timer askAgain;
 
   /** The numbers without an outcome, each with the value of {@link #answerBytes} before it. */
   private final NavigableMap<Long, Long> unacknowledged = new TreeMap<>();
 
+  private Link link;
   private long answerBytes;
   private State state = State.UNCONFIRMED;
   private long id;
@@ -35,6 +35,9 @@ final class Session {
   private long generation = 1;
 
   private long lastNumber;
+
+  /** Rises with each question, and whenever its answer ceases to matter. */
+  private long questions;
 
   private enum State {
     /** The present replica may lack a quorum. A command sent to it could only end as unknown. */
@@ -55,7 +58,7 @@ final class Session {
   boolean confirm() {
     if (state == State.UNCONFIRMED) {
       state = State.ASKING;
-      long asked = generation;
+      long asked = ++questions;
       link.send(
           id == 0
               ? Request.words("SYNOD", "SESSION", "OPEN")
@@ -66,7 +69,7 @@ final class Session {
   }
 
   private void answered(long asked, Object reply) {
-    if (asked != generation) {
+    if (asked != questions) {
       return;
     }
     if (!(reply instanceof Failure failure)) {
@@ -86,7 +89,13 @@ final class Session {
     }
   }
 
+  /** Each command names its session, so a link can carry those of two sessions. */
+  void moveTo(Link next) {
+    link = next;
+  }
+
   void unconfirm() {
+    questions++;
     askAgain.stop();
     state = State.UNCONFIRMED;
   }

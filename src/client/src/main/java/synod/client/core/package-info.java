@@ -11,7 +11,7 @@
  *       +----- Requests, Session --------- Link -----+          Timers
  * </pre>
  *
- * <p>{@code Renewals} has a second {@code Link}, with its own requests and session.
+ * <p>{@code Renewals} has its own requests and session, and prefers a second {@code Link}.
  *
  * <ol>
  *   <li>One step runs at a time, and never blocks.

@@ -199,13 +199,30 @@ final class OtherStoresTest implements Environment, Connection {
     assertEquals(1, core.locks().held.size());
   }
 
+  /** The repeat may never arrive, so the reply to the first copy says nothing about its time. */
+  @Test
+  void aRenewalThatMovesCountsFromTheCopyThatIsAnswered() {
+    Listener first = holdLock();
+    Ownership lock = core.locks().held.iterator().next();
+    fail(Fault.BROKEN);
+    pass(1_000);
+    long sentAt = now;
+    admit("ours");
+    assertEquals(1, renewals(), "the second connection repeats it");
+
+    step(() -> first.received(List.of())); // the heartbeat
+    step(() -> first.received(80L));
+
+    assertEquals(3 * Timers.SECOND, lock.remainingAt(new Moment(sentAt, sentAt, 0)));
+  }
+
   @Test
   void theConnectionForRenewalsNeverAdoptsAnotherCluster() {
     holdLock();
-    for (int i = 0; i < 4; i++) {
+    for (long delayMs : List.of(50L, 50L, 1_000L)) {
       Listener attempt = replica;
       admit("theirs");
-      pass(60);
+      pass(delayMs);
       assertNotSame(attempt, replica);
     }
   }

@@ -48,6 +48,7 @@ public final class ClientMachine implements Machine {
   private Function<List<String>, Optional<String>> errors = request -> Optional.empty();
   private Optional<SimulatedReplica> connected = Optional.empty();
   private long wallAheadMs;
+  private boolean ignoresNewConnections;
 
   /** No two machines of a world may get the same random numbers. */
   public ClientMachine(ClientNetwork network, String name, SplittableRandom random) {
@@ -110,7 +111,7 @@ public final class ClientMachine implements Machine {
         world.alive().stream().filter(one -> addressOf(one.self()).equals(address)).findFirst();
     if (connected.isEmpty()) {
       connection.fail(Connection.Fault.UNREACHABLE, "connection refused");
-    } else if (!cut.contains(connected.get())) {
+    } else if (!cut.contains(connected.get()) && !ignoresNewConnections) {
       Wire wire = network.open(connected.get(), network.drawLine(), connection);
       wires.put(wire, connected.get());
       connection.open(wire, world.settings().is(Knob.PASSWORD));
@@ -217,14 +218,25 @@ public final class ClientMachine implements Machine {
     wires.forEach((wire, replica) -> wire.setSilent(cut.contains(replica)));
   }
 
+  /** New connections get no answer, as behind a proxy at its limit. The open ones still work. */
+  public void ignoreNewConnections() {
+    ignoresNewConnections = true;
+  }
+
+  /** Like {@link #cutOff}, but only for the connection that was opened last. */
+  public void cutNewestConnection() {
+    List.copyOf(wires.keySet()).get(wires.size() - 1).setSilent(true);
+  }
+
   /** The open connections still carry requests, but no replies. */
   public void holdReplies() {
     wires.keySet().forEach(wire -> wire.setReading(false));
   }
 
-  /** Ends {@link #cutOff} and {@link #holdReplies}. */
+  /** Ends all faults of the network. */
   public void heal() {
     cut.clear();
+    ignoresNewConnections = false;
     for (Wire wire : wires.keySet()) {
       wire.setSilent(false);
       wire.setReading(true);
