@@ -3,6 +3,7 @@ package synod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -20,6 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
@@ -140,6 +144,26 @@ class GuardedPortsTest {
       client.put("a", "1").join();
       assertEquals(2, client.increment("a", 1).join());
     }
+  }
+
+  @Test
+  void aJavaClientLearnsThatItLacksTlsOrACertificate(@TempDir Path trusted) throws IOException {
+    Files.copy(certificates.resolve("ca.pem"), trusted.resolve("ca.pem"));
+    try (SynodClient plain = client(Access.OPEN);
+        SynodClient unknown = client(Access.OPEN.withCertificates(trusted))) {
+      var withoutTls = plain.lock("l", Waits.TIMEOUT).acquire();
+      var withoutCertificate = unknown.lock("l", Waits.TIMEOUT).acquire();
+
+      assertFailsWith("this port speaks TLS", withoutTls);
+      assertFailsWith("certificate", withoutCertificate);
+    }
+  }
+
+  private static void assertFailsWith(String cause, Future<?> request) {
+    String text =
+        assertThrows(ExecutionException.class, () -> request.get(TIMEOUT_MS, TimeUnit.MILLISECONDS))
+            .getMessage();
+    assertTrue(text.contains(cause), text);
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import javax.net.ssl.SSLHandshakeException;
 import synod.client.core.Connection;
 import synod.client.host.ReplyReader;
 import synod.client.resp.RespWriter;
@@ -70,6 +71,10 @@ final class RespSocket implements Connection {
 
   private static Fault faultOf(IOException failure) {
     if (failure instanceof Access.RefusedException refusal && refusal.isPermanent()) {
+      return Fault.REJECTED;
+    }
+    // In TLS 1.3, a replica refuses a client's certificate after the client's handshake has ended.
+    if (failure instanceof SSLHandshakeException) {
       return Fault.REJECTED;
     }
     return failure instanceof ConnectException || failure instanceof UnknownHostException

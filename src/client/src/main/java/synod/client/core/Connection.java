@@ -32,7 +32,7 @@ public interface Connection {
   enum Fault {
     /** Nothing listens at the address, or the name is unknown. */
     UNREACHABLE,
-    /** The replica rejects the login, or one side rejects a certificate. */
+    /** The replica needs TLS or another login, or one side rejects a certificate. */
     REJECTED,
     /** The replica has not served a request in time. */
     SILENT,

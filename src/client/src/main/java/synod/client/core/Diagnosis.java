@@ -1,7 +1,9 @@
 package synod.client.core;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Why the replicas do not serve this client, for its exceptions and its log. */
@@ -11,8 +13,10 @@ final class Diagnosis {
   /** The last reason of each address, since a request was last served. */
   private final Map<String, String> reasons = new LinkedHashMap<>();
 
+  /** The addresses that have rejected the client before it was ever admitted. */
+  private final Set<String> rejecting = new LinkedHashSet<>();
+
   private boolean wasAdmitted;
-  private boolean wasRejected;
   private long unreachableInARow;
 
   Diagnosis(int givenAddresses) {
@@ -21,6 +25,7 @@ final class Diagnosis {
 
   void admitted() {
     wasAdmitted = true;
+    rejecting.clear();
   }
 
   void served() {
@@ -31,16 +36,25 @@ final class Diagnosis {
     reasons.put(address, reason);
   }
 
-  /** A replica that is slow to check a password must not hide that it has rejected it before. */
+  /**
+   * A later failure must not hide a rejection. A replica can be slow to check a password, and its
+   * reset of the connection can overtake its error.
+   */
   void failed(String address, Connection.Fault fault, String reason) {
-    if (fault == Connection.Fault.SILENT && wasNeverAdmitted()) {
-      reasons.putIfAbsent(address, reason);
-    } else {
+    if (fault == Connection.Fault.REJECTED && !wasAdmitted) {
+      rejecting.add(address);
+    }
+    boolean isVague = fault == Connection.Fault.SILENT || fault == Connection.Fault.BROKEN;
+    if (!isVague || !rejecting.contains(address)) {
       note(address, reason);
     }
-    wasRejected |= fault == Connection.Fault.REJECTED;
-    boolean isWrong = fault == Connection.Fault.UNREACHABLE || fault == Connection.Fault.REJECTED;
+    boolean isWrong = !isVague || (fault == Connection.Fault.BROKEN && rejecting.contains(address));
     unreachableInARow = isWrong ? unreachableInARow + 1 : 0;
+  }
+
+  /** Whether no replica has admitted or rejected the client so far. */
+  boolean hasNoVerdict() {
+    return !wasAdmitted && rejecting.isEmpty();
   }
 
   /** Each address has turned the client away from the start, so its settings may be wrong. */
@@ -48,9 +62,9 @@ final class Diagnosis {
     return !wasAdmitted && unreachableInARow >= givenAddresses;
   }
 
-  /** Probably the password, a certificate or the database is wrong. */
+  /** Probably the login, the TLS settings or the database is wrong. */
   boolean wasNeverAdmitted() {
-    return !wasAdmitted && wasRejected;
+    return !rejecting.isEmpty();
   }
 
   /** The reasons, each after a semicolon. Empty if none is known. */

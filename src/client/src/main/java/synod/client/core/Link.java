@@ -181,7 +181,7 @@ final class Link {
 
   private void require(Object reply, String context) {
     if (reply instanceof Failure failure) {
-      boolean isMistake = context.isEmpty() ? failure.deniesAccess() : failure.isPermanent();
+      boolean isMistake = failure.isPermanent() && !failure.isAboutMaxClients();
       drop(
           isMistake ? Connection.Fault.REJECTED : Connection.Fault.BROKEN,
           context + failure.text());
@@ -318,6 +318,9 @@ final class Link {
 
   /** Closes the connection, and soon tries the next address. */
   void drop(Connection.Fault fault, String reason) {
+    if (fault == Connection.Fault.REJECTED && diagnosis.hasNoVerdict()) {
+      environment.warn("The client cannot use the replica " + address + ": " + reason);
+    }
     diagnosis.failed(address, fault, reason);
     failures++;
     boolean wasInUse = isReady;

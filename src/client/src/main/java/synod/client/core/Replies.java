@@ -30,6 +30,11 @@ public final class Replies {
       return is("NOAUTH") || is("WRONGPASS") || is("DENIED");
     }
 
+    /** Redis gives this error no code, so its whole text is part of the protocol. */
+    boolean isAboutMaxClients() {
+      return text.equals("ERR max number of clients reached");
+    }
+
     /** A mistake of the application or of its rights, which no retry will mend. */
     boolean isPermanent() {
       return deniesAccess() || is("NOPERM") || is("WRONGTYPE") || is("ERR");

@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.client.core.Replies.Failure;
 import synod.client.core.Replies.Push;
 
 /** Replicas that a simulated cluster lacks: of another cluster, old, or slow with each reply. */
 final class OtherStoresTest implements Environment, Connection {
   private final List<String> sent = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private final List<Object> events = new ArrayList<>();
   private final ClientCore core =
       new ClientCore(
@@ -38,7 +41,9 @@ final class OtherStoresTest implements Environment, Connection {
   }
 
   @Override
-  public void warn(String text) {}
+  public void warn(String text) {
+    warnings.add(text);
+  }
 
   @Override
   public void send(List<byte[]> words, boolean isAlone) {
@@ -144,6 +149,36 @@ final class OtherStoresTest implements Environment, Connection {
 
     assertEquals(List.of("SYNOD WATCH k FROM 70", "SYNOD UNWATCH k"), sent);
     assertEquals(List.of(80L), events);
+  }
+
+  /** For six seconds, each attempt gets the error. The reset of every second one overtakes it. */
+  private void waitForALockWhileRefused(String error) {
+    LockTerms lock = new LockTerms("k", "", 3 * Timers.SECOND, Timers.SECOND, 0);
+    step(() -> core.locks().acquire(lock, new Grants()));
+    for (int i = 0; i < 3; i++) {
+      step(replica::opened);
+      answer(new Failure(error));
+      pass(1_000);
+      fail(Fault.BROKEN);
+      pass(1_000);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ERR this port speaks TLS", "NOAUTH log in first"})
+  void aMissingSettingIsLoggedOnceAndEndsAWait(String error) {
+    waitForALockWhileRefused(error);
+
+    assertEquals(List.of("The client cannot use the replica a:1: " + error), warnings);
+    String reason = "no replica can be reached within 5000 ms; a:1: " + error;
+    assertEquals(List.of(new Outcome.NotDone(reason, true)), events);
+  }
+
+  @Test
+  void aFullReplicaEndsNoWait() {
+    waitForALockWhileRefused("ERR max number of clients reached");
+
+    assertEquals(List.of(), events);
   }
 
   /** Returns the first connection. Afterwards, {@link #replica} is that of the renewals. */
