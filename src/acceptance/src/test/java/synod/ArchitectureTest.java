@@ -620,18 +620,20 @@ class ArchitectureTest {
               "scala.concurrent.ExecutionContext.*global[(].*",
               "akka[.].*[.](AskPattern|Patterns)[.].*"));
 
-  /** An application that embeds a replica may fill that pool, which can have a single thread. */
+  /**
+   * It tells the pool of a caller, if there is one, that this thread blocks. It submits nothing.
+   */
+  private static final String MANAGED_BLOCK = "java.util.concurrent.ForkJoinPool.managedBlock(";
+
+  /** An application may fill that pool, which can have a single thread. */
   @Test
-  void aReplicaUsesOnlyThreadsThatItOwns() {
+  void aReplicaAndTheClientUseOnlyThreadsThatTheyOwn() {
     List<String> found =
-        CLASSES
-            .that(
-                resideOutsideOfPackages(
-                    "synod.tools..", "synod.client..", "synod.akka..", "synod.lease.."))
-            .stream()
+        CLASSES.that(resideOutsideOfPackage("synod.tools..")).stream()
             .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
             .filter(
                 access -> OF_THE_COMMON_POOL.matcher(access.getTarget().getFullName()).matches())
+            .filter(access -> !access.getTarget().getFullName().startsWith(MANAGED_BLOCK))
             .map(JavaAccess::getDescription)
             .toList();
 
