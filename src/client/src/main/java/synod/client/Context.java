@@ -23,6 +23,7 @@ import synod.client.host.Machine;
 /** The state that all objects of one {@link SynodClient} share, and the order in which it ends. */
 final class Context {
   private static final long ON_LOST_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+  private static final long EXIT_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
   final Host host;
   final Listeners listeners;
@@ -46,6 +47,7 @@ final class Context {
     this.uncollected = new UncollectedLocks(host);
     this.closed = new ClientFuture<>(host);
     host.wake();
+    machine.atExit(this::finishRequests);
   }
 
   long timeout() {
@@ -111,6 +113,17 @@ final class Context {
       lossTasks.remove(end);
       end.complete(true);
     }
+  }
+
+  /**
+   * The client's threads are daemons. Without this wait, a program that releases a lock and returns
+   * from {@code main} could exit before the request has left. The client stays open, since other
+   * shutdown hooks may use it.
+   */
+  private void finishRequests() {
+    ClientFuture<Boolean> finished = new ClientFuture<>(host);
+    host.post(core -> core.afterOpenRequests(() -> finished.complete(true)));
+    finished.awaitUninterruptibly(EXIT_TIMEOUT);
   }
 
   /** See {@link SynodClient#close}. */

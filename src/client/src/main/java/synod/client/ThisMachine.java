@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -27,6 +28,7 @@ final class ThisMachine implements Machine {
   private final ClientThread thread = new ClientThread(daemons("synod-client"), this::logFailure);
   private final ThreadPoolExecutor callbacks = pool("synod-client-callbacks");
   private final ThreadPoolExecutor sockets = pool("synod-client-socket");
+  private volatile Optional<Thread> exitHook = Optional.empty();
 
   /** {@code clock}: the wall clock. */
   ThisMachine(Clock clock, Access access) {
@@ -108,7 +110,23 @@ final class ThisMachine implements Machine {
   }
 
   @Override
+  public void atExit(Runnable task) {
+    Thread hook = daemons("synod-client-exit").newThread(task);
+    exitHook = Optional.of(hook);
+    unlessExiting(() -> Runtime.getRuntime().addShutdownHook(hook));
+  }
+
+  private static void unlessExiting(Runnable changeOfHooks) {
+    try {
+      changeOfHooks.run();
+    } catch (IllegalStateException exiting) {
+      // A shutdown hook of the application has opened or closed the client.
+    }
+  }
+
+  @Override
   public void close() {
+    exitHook.ifPresent(hook -> unlessExiting(() -> Runtime.getRuntime().removeShutdownHook(hook)));
     thread.close();
     for (ThreadPoolExecutor pool : List.of(callbacks, sockets)) {
       pool.setKeepAliveTime(IDLE_MS_AFTER_CLOSE, TimeUnit.MILLISECONDS);

@@ -157,6 +157,28 @@ final class LocksTest extends ClientFixture {
   }
 
   @Test
+  void aLockThatIsClosedJustBeforeTheProcessExitsIsReleased() {
+    acquired().close();
+
+    local.exit();
+    pass(100);
+
+    assertEquals(List.of(), keys());
+  }
+
+  @Test
+  void anOutageDelaysTheExitByASecond() {
+    HeldLock held = acquired();
+    local.cutOff(world.replicas());
+    held.close();
+    long begin = world.timeline().now();
+
+    local.exit();
+
+    assertEquals(1_000, (world.timeline().now() - begin) / 1_000, 50);
+  }
+
+  @Test
   void aSilentReplicaCostsAThirdOfTheTimeout() {
     pass(200);
     local.cutOff(List.of(local.connected().orElseThrow()));

@@ -130,6 +130,11 @@ public final class ClientCore {
     return timer::stop;
   }
 
+  /** Runs a task once the requests of the application that are open now have their outcomes. */
+  public void afterOpenRequests(Runnable task) {
+    requests.afterOpenOnes(task);
+  }
+
   /** Finishes the open requests and ends the session, as far as {@link #CLOSE_TIMEOUT} allows. */
   public void close(Runnable then) {
     onClosed = Optional.of(then);

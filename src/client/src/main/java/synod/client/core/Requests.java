@@ -100,6 +100,18 @@ final class Requests {
     return open.isEmpty();
   }
 
+  void afterOpenOnes(Runnable task) {
+    afterAllUpTo(lastId, task);
+  }
+
+  private void afterAllUpTo(long id, Runnable task) {
+    if (open.isEmpty() || open.iterator().next().id > id) {
+      task.run();
+    } else {
+      timers.after(Timers.MILLISECOND, () -> afterAllUpTo(id, task));
+    }
+  }
+
   /** How long the most urgent request lets a replica be silent. */
   long maxSilence() {
     return silences.isEmpty() ? Long.MAX_VALUE : silences.firstKey();

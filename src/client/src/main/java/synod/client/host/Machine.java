@@ -40,6 +40,9 @@ public interface Machine {
   /** Writes to the log of the application, which may block. */
   void warn(String text, @Nullable Throwable cause);
 
+  /** Runs a task that may block when the process exits, unless the client is closed by then. */
+  void atExit(Runnable task);
+
   /** The client is closed, so idle threads may end. All methods still work. */
   void close();
 }

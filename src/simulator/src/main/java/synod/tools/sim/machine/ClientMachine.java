@@ -44,6 +44,7 @@ public final class ClientMachine implements Machine {
   private final Processor processor;
   private final Map<Wire, SimulatedReplica> wires = new LinkedHashMap<>();
   private final Set<SimulatedReplica> cut = new LinkedHashSet<>();
+  private final List<Runnable> exitHooks = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private Function<List<String>, Optional<String>> errors = request -> Optional.empty();
   private Optional<SimulatedReplica> connected = Optional.empty();
@@ -155,6 +156,11 @@ public final class ClientMachine implements Machine {
     }
   }
 
+  @Override
+  public void atExit(Runnable task) {
+    exitHooks.add(task);
+  }
+
   /** The threads end with the process. */
   @Override
   public void close() {}
@@ -254,6 +260,12 @@ public final class ClientMachine implements Machine {
    */
   public void intercept(Function<List<String>, Optional<String>> next) {
     errors = next;
+  }
+
+  /** Like {@link #kill}, but it runs the shutdown hooks first. */
+  public void exit() {
+    exitHooks.forEach(Runnable::run);
+    kill();
   }
 
   /** Ends the process. Only the thread of the simulator may call it. */
