@@ -2,7 +2,6 @@ package synod.server.call;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -150,7 +149,7 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
   @Override
   public void applied(SlotEvents events) {
     loop.check();
-    countExpired(events);
+    stats.expiredKeys.add(events.expired());
     stats.evictedKeys.add(events.evicted());
     if (!events.orphaned().isEmpty()) {
       events.orphaned().forEach(this::count);
@@ -182,14 +181,6 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
   @Override
   public void skipped() {
     post(() -> tell(Listener::skipped));
-  }
-
-  /** A slot removes the expired keys before it runs its commands. */
-  private void countExpired(SlotEvents events) {
-    List<SlotEvents.KeyChange> all = events.changes();
-    for (int i = 0; i < all.size() && all.get(i).event().equals("expired"); i++) {
-      stats.expiredKeys.increment();
-    }
   }
 
   private void count(SlotEvents.Orphaned orphans) {

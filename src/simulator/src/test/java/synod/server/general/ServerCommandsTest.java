@@ -75,6 +75,19 @@ final class ServerCommandsTest extends SimulatedFixture {
     assertFalse(say("INFO commandstats").contains("cmdstat_set:"));
   }
 
+  @Test
+  void expiredKeysCountsThoseThatASlotRemovesAfterItsCommands() {
+    String script = "for i = 1, 2000 do redis.call('set', ARGV[1] .. ':' .. i, 1, 'px', 1) end";
+    TestClient client = connect();
+    for (int round = 0; round < 3; round++) {
+      client.call("EVAL", script, "0", "" + round).reply();
+      pass(3);
+    }
+    pass(1_000);
+
+    assertEquals("6000", info("expired_keys"));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "NAME worker, 1",

@@ -21,6 +21,7 @@ import synod.store.tables.StoredValue;
  * @param misses the attempts of blocked clients that found nothing to take
  * @param log lines that scripts have written
  * @param changeUsers whether a user has changed
+ * @param expired how many expired keys were removed, by the clean-up or by a write
  * @param evicted how many of the changes are evictions
  * @param orphaned held pops whose replicas have not reported on them
  */
@@ -31,6 +32,7 @@ public record SlotEvents(
     List<Miss> misses,
     List<String> log,
     boolean changeUsers,
+    int expired,
     int evicted,
     List<Orphaned> orphaned) {
 
@@ -179,6 +181,6 @@ public record SlotEvents(
   public SlotEvents withoutValues() {
     List<KeyChange> bare = changes.stream().map(KeyChange::superseded).toList();
     return new SlotEvents(
-        bare, notifications, messages, misses, log, changeUsers, evicted, orphaned);
+        bare, notifications, messages, misses, log, changeUsers, expired, evicted, orphaned);
   }
 }

@@ -53,6 +53,7 @@ public final class EventCollector {
   private long recordBytes;
 
   private boolean changeUsers;
+  private int expired;
   private int evicted;
 
   /** The index in {@link #changes} at which {@link #takeClearings} starts to search. */
@@ -67,7 +68,15 @@ public final class EventCollector {
 
   public SlotEvents all() {
     return new SlotEvents(
-        changes, notifications.all(), messages, misses, log, changeUsers, evicted, orphaned);
+        changes,
+        notifications.all(),
+        messages,
+        misses,
+        log,
+        changeUsers,
+        expired,
+        evicted,
+        orphaned);
   }
 
   /** Turns on keyspace notifications for this slot. They are off by default. */
@@ -91,7 +100,9 @@ public final class EventCollector {
   Runnable mark() {
     int count = changes.size();
     long bytes = recordBytes;
+    int expiredBefore = expired;
     return () -> {
+      expired = expiredBefore;
       changes.subList(count, changes.size()).clear();
       recordBytes = bytes;
     };
@@ -99,6 +110,15 @@ public final class EventCollector {
 
   void userChanged() {
     changeUsers = true;
+  }
+
+  /** The number of expired keys that the slot has removed or overwritten so far. */
+  int expired() {
+    return expired;
+  }
+
+  void setExpired(int count) {
+    expired = count;
   }
 
   /** Records and counts the eviction of the key that was just deleted. */

@@ -94,6 +94,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return record.isPresent() && (!record.mayExpire() || space.isAlive(record));
   }
 
+  /** Whether the key's own time has passed, and its record is still there. */
+  private boolean hasExpired() {
+    return record.isPresent() && record.expiresAt() < keys.now() && !space.isImporting();
+  }
+
   /** Whether the record has fields that have expired, while the key's own time has not passed. */
   boolean hasExpiredFields() {
     return !space.isImporting()
@@ -163,6 +168,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
    */
   private void replace(KeyRecord next, @Nullable Draft nextDraft, int keptOfDraft) {
     boolean isVisible = !space.isDropped();
+    boolean hasExpired = isVisible && hasExpired();
     if (isVisible) {
       keys.events().notifications().willChange(this);
       if (keys.side().watchesMissingKeys() && exists() != next.isPresent()) {
@@ -183,6 +189,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (keys.undo().isActive()) {
       log(last, lastDraft, kept);
     }
+    if (hasExpired) {
+      keys.events().setExpired(keys.events().expired() + 1);
+    }
     keys.copied(next.size());
     if (isVisible) {
       keys.events().touched(this);
@@ -194,11 +203,13 @@ final class StagedKey extends CachedRecord implements Database.Key {
    * to retain only the first record.
    */
   private void log(KeyRecord last, @Nullable Draft lastDraft, long kept) {
+    int expired = keys.events().expired();
     Runnable restore =
         () -> {
           space.changed(this, count(last) - count(record));
           setRecord(last, lastDraft);
           logged = -1;
+          keys.events().setExpired(expired);
           keys.events().forgetTouched();
         };
     Undo undo = keys.undo();
