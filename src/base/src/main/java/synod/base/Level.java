@@ -198,6 +198,9 @@ public final class Level {
   /** A large write removes only a limited number of small expired or flushed keys. */
   public static final int BOUNDED_CLEANUP = 13;
 
+  /** A reply with too many groups or consumers has its own refusal, which asks for no count. */
+  public static final int CONSUMER_REFUSALS = 13;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

@@ -32,6 +32,11 @@ public final class MemoryLimit {
     return ofReply(database, overhead(database), RefusalCode.LARGE_ENTRIES);
   }
 
+  /** The same for the groups or consumers of a stream, which no count limits. */
+  public static MemoryLimit ofConsumers(Database database) {
+    return ofReply(database, overhead(database), RefusalCode.MANY_CONSUMERS);
+  }
+
   /** The same for the values of several keys. The request has paid for what surrounds them. */
   public static MemoryLimit ofValues(Database database) {
     return ofReply(database, 0, RefusalCode.LARGE_VALUES);

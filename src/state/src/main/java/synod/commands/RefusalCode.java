@@ -24,6 +24,9 @@ public enum RefusalCode {
   LARGE_REPLY(
       "ERR the reply is larger than %b: ask for less at once, or use a SCAN command", REPLY),
   LARGE_ENTRIES("ERR the reply is larger than %b: give a smaller count", REPLY),
+  MANY_CONSUMERS(
+      "ERR the reply is larger than %b: it lists too many groups or consumers, delete unused ones",
+      REPLY),
   LARGE_VALUES("ERR the values are larger than %b: ask for fewer at once", REPLY),
   LARGE_ENTRY("ERR the fields and values of an entry are larger than %b", REPLY),
   MANY_MEMBERS("ERR value is out of range: at most %s members at once", REPLY),

@@ -7,8 +7,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.commands.CommandLimits;
+import synod.paxos.ReplicaId;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.store.log.Command;
 
 /** The tools of an operator still work after much has piled up (rule 43). */
 final class LongOperationTest extends SimulatedFixture {
@@ -73,6 +76,10 @@ final class LongOperationTest extends SimulatedFixture {
   @Test
   @Tag("slow")
   void forgottenConsumersCanBeListed() {
+    var limits = new CommandLimits(25_000_000, 16 * MIB, 64 * MIB);
+    write(
+        new Command.Announce(
+            new ReplicaId(9), new Command.Capacity(300 * MIB, 1024 * MIB, 8 * MIB, limits)));
     ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
     for (int i = 0; i < 10; i++) {
       ask(
@@ -85,5 +92,7 @@ final class LongOperationTest extends SimulatedFixture {
     String list = ask("XINFO", "CONSUMERS", "s", "g");
 
     assertEquals(200_000, list.split("pending", -1).length - 1, list.substring(0, 60));
+    String full = ask("XINFO", "STREAM", "s", "FULL", "COUNT", "1");
+    assertEquals(200_000, full.split("seen-time", -1).length - 1, full.substring(0, 60));
   }
 }

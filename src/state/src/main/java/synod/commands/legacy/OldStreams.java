@@ -9,6 +9,7 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Decimal;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.Claim;
 import synod.commands.stream.ConsumerGroup;
@@ -19,12 +20,20 @@ import synod.commands.stream.GroupCommands;
 import synod.commands.stream.PendingEntryCommands;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamReadCommands;
+import synod.commands.usage.RedisCommand;
 import synod.commands.usage.StreamRead;
 
 /** The commands that read streams, and those of groups. */
 final class OldStreams {
   static final List<Difference> ALL =
       List.of(
+          below(
+                  Level.CONSUMER_REFUSALS,
+                  "xinfo stream",
+                  "xinfo groups",
+                  "xinfo consumers",
+                  "xpending")
+              .wraps(OldStreams::askingForSmallerCount),
           below(Level.FAIR_STREAM_READS, "xread", "xreadgroup")
               .runs((arguments, database) -> new GreedyRead(arguments, database).readAll()),
           below(Level.APPLIED_LIMITS, "xgroup delconsumer").runs(OldStreams::deleteConsumer),
@@ -39,6 +48,18 @@ final class OldStreams {
   private static final int MAX_FORGOTTEN = 50_000;
 
   private OldStreams() {}
+
+  private static RedisCommand.Function askingForSmallerCount(RedisCommand.Function later) {
+    return (arguments, database) -> {
+      try {
+        return later.run(arguments, database);
+      } catch (CommandError error) {
+        throw error.is(RefusalCode.MANY_CONSUMERS)
+            ? RefusalCode.LARGE_ENTRIES.error(database.limits().maxReply())
+            : error;
+      }
+    };
+  }
 
   private static Reply deleteConsumer(Arguments arguments, Database database) {
     ConsumerGroup group =

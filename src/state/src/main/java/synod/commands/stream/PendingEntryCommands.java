@@ -158,7 +158,7 @@ public final class PendingEntryCommands {
     if (group.pendingCount() == 0) {
       return Reply.array(count, Reply.NIL, Reply.NIL, Reply.NO_ARRAY);
     }
-    MemoryLimit limit = MemoryLimit.ofEntries(database);
+    MemoryLimit limit = MemoryLimit.ofConsumers(database);
     List<Reply> owners = new ArrayList<>();
     group.scanConsumers(
         each ->

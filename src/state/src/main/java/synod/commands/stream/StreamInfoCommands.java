@@ -6,12 +6,14 @@ import static synod.commands.usage.RedisCommand.reads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Consumer;
 import synod.commands.stream.ConsumerGroup.Pending;
@@ -87,7 +89,7 @@ public final class StreamInfoCommands {
   }
 
   private static Reply groups(Arguments arguments, Database database) {
-    MemoryLimit limit = MemoryLimit.ofEntries(database);
+    MemoryLimit limit = MemoryLimit.ofConsumers(database);
     List<Reply> all = new ArrayList<>();
     StreamCommands.existing(arguments.get(2), database)
         .scanGroups(
@@ -101,54 +103,70 @@ public final class StreamInfoCommands {
     return new Reply.Array(all);
   }
 
-  /**
-   * The command has no count, so a read on a frozen state builds the entries only as they are sent.
-   */
   private static Reply consumers(Arguments arguments, Database database) {
     ConsumerGroup group =
         GroupCommands.group(StreamCommands.existing(arguments.get(2), database), arguments);
-    MemoryLimit limit = MemoryLimit.ofEntries(database);
-    if (database.isFrozen()) {
-      LazyConsumers all = new LazyConsumers(database);
-      group.scanConsumers(consumer -> all.keep(consumer, limit));
-      return new Reply.Array(all);
-    }
-    List<Reply> all = new ArrayList<>();
-    group.scanConsumers(consumer -> all.add(describe(consumer, database.now(), limit)));
-    return new Reply.Array(all);
+    Consumers all = new Consumers(database, MemoryLimit.ofConsumers(database));
+    long now = database.now();
+    group.scanConsumers(
+        each -> {
+          all.charge(each, 0);
+          return all.add(
+              each,
+              fields ->
+                  fields
+                      .with("pending", each.pending())
+                      .with("idle", since(each.seenAt(), now))
+                      .with("inactive", since(each.activeAt(), now)));
+        });
+    return all.reply();
   }
 
-  private static Reply describe(Consumer consumer, long now, MemoryLimit limit) {
-    return Fields.named(consumer.name(), limit)
-        .with("pending", consumer.pending())
-        .with("idle", since(consumer.seenAt(), now))
-        .with("inactive", since(consumer.activeAt(), now))
-        .reply();
-  }
-
-  private static final class LazyConsumers extends Reply.LazyItems {
-    private final List<Consumer> consumers = new ArrayList<>();
-    private final long now;
+  /**
+   * The consumers in a reply. No count limits them, so a read on a frozen state builds their maps
+   * only as they are sent.
+   */
+  private static final class Consumers extends Reply.LazyItems {
+    private final boolean isLazy;
+    private final MemoryLimit limit;
+    private final List<Item> items = new ArrayList<>();
     private long bytes;
 
-    LazyConsumers(Database database) {
-      this.now = database.now();
+    private record Item(Bytes name, UnaryOperator<Fields> details) {}
+
+    Consumers(Database database, MemoryLimit limit) {
+      this.isLazy = database.isFrozen();
+      this.limit = limit;
     }
 
-    boolean keep(Consumer consumer, MemoryLimit limit) {
+    /** Counts a consumer with so many pending entries against the limit, before it is added. */
+    void charge(Consumer consumer, int pending) {
+      if (!isLazy) {
+        limit.add(MEMBER_BYTES);
+      }
       limit.add(consumer.name());
       bytes += MEMBER_BYTES + consumer.name().size();
-      return consumers.add(consumer);
+      bytes += (long) pending * PendingEntryCommands.PENDING_BYTES;
+    }
+
+    /** {@code details} may run after the command, so it must not read the database. */
+    boolean add(Consumer consumer, UnaryOperator<Fields> details) {
+      return items.add(new Item(consumer.name(), details));
+    }
+
+    Reply reply() {
+      return new Reply.Array(isLazy ? this : List.copyOf(this));
     }
 
     @Override
     public Reply get(int index) {
-      return describe(consumers.get(index), now, MemoryLimit.none());
+      Item item = items.get(index);
+      return item.details().apply(new Fields().with("name", new Reply.Bulk(item.name()))).reply();
     }
 
     @Override
     public int size() {
-      return consumers.size();
+      return items.size();
     }
 
     @Override
@@ -173,11 +191,7 @@ public final class StreamInfoCommands {
             .with("entries-added", stream.past().added())
             .with("recorded-first-entry-id", stream.first().reply());
     if (arguments.size() > 3) {
-      Full full = new Full(database, count(arguments), MemoryLimit.ofEntries(database));
-      return fields
-          .with("entries", full.entries(stream))
-          .with("groups", full.groups(stream))
-          .reply();
+      return new Full(database, count(arguments)).addTo(fields, stream).reply();
     }
     return fields
         .with("groups", stream.groupCount())
@@ -199,14 +213,39 @@ public final class StreamInfoCommands {
   }
 
   /** The parts of {@code XINFO STREAM FULL}. Each list of entries has {@code count} at most. */
-  private record Full(Database database, long count, MemoryLimit limit) {
-    Reply entries(StreamValue stream) {
+  private static final class Full {
+    private final Database database;
+    private final long count;
+    private final MemoryLimit limit;
+
+    /** The bytes of the entries that a count of 1 would omit. */
+    private long optionalBytes;
+
+    Full(Database database, long count) {
+      this.database = database;
+      this.count = count;
+      this.limit = MemoryLimit.ofConsumers(database);
+    }
+
+    /** A refusal asks for a smaller count only if that saves a good part of the reply. */
+    Fields addTo(Fields fields, StreamValue stream) {
+      try {
+        return fields.with("entries", entries(stream)).with("groups", groups(stream));
+      } catch (CommandError error) {
+        long maxReply = database.limits().maxReply();
+        throw error.is(RefusalCode.MANY_CONSUMERS) && optionalBytes > maxReply / 4
+            ? RefusalCode.LARGE_ENTRIES.error(maxReply)
+            : error;
+      }
+    }
+
+    private Reply entries(StreamValue stream) {
       List<Reply> all = new ArrayList<>();
       stream.scan(EntryId.ZERO, entry -> add(all, entry.reply(), entry.replyBytes()));
       return new Reply.Array(all);
     }
 
-    Reply groups(StreamValue stream) {
+    private Reply groups(StreamValue stream) {
       List<Reply> all = new ArrayList<>();
       stream.scanGroups(group -> all.add(group(group)));
       return new Reply.Array(all);
@@ -215,25 +254,30 @@ public final class StreamInfoCommands {
     private Reply group(ConsumerGroup group) {
       List<Reply> pending = new ArrayList<>();
       group.scanPending(EntryId.ZERO, each -> addPending(pending, each, true));
-      List<Reply> consumers = new ArrayList<>();
-      group.scanConsumers(each -> consumers.add(consumer(group, each)));
+      Consumers consumers = new Consumers(database, limit);
+      group.scanConsumers(each -> addConsumer(consumers, group, each));
       return Fields.named(group.name(), limit)
           .withPosition(group)
           .with("pel-count", group.pendingCount())
           .with("pending", new Reply.Array(pending))
-          .with("consumers", new Reply.Array(consumers))
+          .with("consumers", consumers.reply())
           .reply();
     }
 
-    private Reply consumer(ConsumerGroup group, Consumer consumer) {
+    private boolean addConsumer(Consumers all, ConsumerGroup group, Consumer consumer) {
       List<Reply> pending = new ArrayList<>();
       group.scanPending(consumer, EntryId.ZERO, each -> addPending(pending, each, false));
-      return Fields.named(consumer.name(), limit)
-          .with("seen-time", timeOfDay(consumer.seenAt()))
-          .with("active-time", timeOfDay(consumer.activeAt()))
-          .with("pel-count", consumer.pending())
-          .with("pending", new Reply.Array(pending))
-          .reply();
+      all.charge(consumer, pending.size());
+      long seen = timeOfDay(consumer.seenAt());
+      long active = timeOfDay(consumer.activeAt());
+      return all.add(
+          consumer,
+          fields ->
+              fields
+                  .with("seen-time", seen)
+                  .with("active-time", active)
+                  .with("pel-count", consumer.pending())
+                  .with("pending", new Reply.Array(pending)));
     }
 
     private boolean addPending(List<Reply> all, Pending pending, boolean withConsumer) {
@@ -247,6 +291,7 @@ public final class StreamInfoCommands {
     }
 
     private boolean add(List<Reply> all, Reply next, int bytes) {
+      optionalBytes += all.isEmpty() ? 0 : bytes;
       return limit.add(bytes) && all.add(next) && all.size() < count;
     }
 

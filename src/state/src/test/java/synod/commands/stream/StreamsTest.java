@@ -12,13 +12,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.base.Rules;
 import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.Dialect;
 import synod.commands.Reply;
+import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
+import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.tables.Table;
 
@@ -150,6 +155,50 @@ class StreamsTest {
         List.of(42, 42, 16, 0),
         IntStream.range(0, 4).mapToObj(i -> read("xreadgroup group g c streams s >")).toList());
     assertEquals(Reply.text("1-42"), items(state.call("xautoclaim s g d 0 0")).get(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "xinfo stream s full count 1, too many groups or consumers",
+    "xinfo stream s full, too many groups or consumers",
+    "xinfo stream s full count 0, give a smaller count",
+    "xinfo groups s, too many groups or consumers",
+    "xinfo consumers s g, too many groups or consumers",
+    "xpending s g, too many groups or consumers",
+    "xpending s g - + 500, give a smaller count"
+  })
+  void aRefusalAsksForASmallerCountOnlyIfThatHelps(String request, String advice) {
+    addConsumersBeyondTheReplyLimit(Level.NEWEST);
+
+    String reply = call(request);
+
+    assertTrue(reply.contains(advice), reply);
+  }
+
+  @Test
+  void belowItsLevelAScriptSeesTheOldCodeOfThatRefusal() {
+    int level = Level.CONSUMER_REFUSALS - 1;
+    addConsumersBeyondTheReplyLimit(level);
+    Command script =
+        StateMachineFixture.arguments("eval", "return redis.pcall('xpending', 's', 'g').err", "0");
+
+    assertEquals(
+        List.of(new Answer.Replied(Reply.text("ERR LARGE_ENTRIES 20000"))),
+        state.applyAt(level, script));
+  }
+
+  /** Each consumer has one pending entry, and there are as many further groups. */
+  private void addConsumersBeyondTheReplyLimit(int level) {
+    String script =
+        "redis.call('xgroup', 'create', 's', 'g', 0, 'mkstream') for i = 1, 500 do "
+            + "redis.call('xadd', 's', i, 'f', 'v') redis.call('xgroup', 'create', 's', i, 0) "
+            + "redis.call('xreadgroup', 'group', 'g', 'worker' .. i, 'streams', 's', '>') end";
+    state.applyAt(level, StateMachineFixture.arguments("eval", script, "0"));
+    var limits = new CommandLimits(25_000_000, 20_000, 1 << 20);
+    state.applyAt(
+        level,
+        new Command.Announce(
+            new ReplicaId(1), new Command.Capacity(1 << 30, 1L << 32, 1 << 20, limits)));
   }
 
   @Test
