@@ -40,9 +40,8 @@ final class FirstAttempts {
           .filter(usage -> usage.isIn(Category.WRITE) && !usage.isIn(Category.SCRIPTING))
           .toList();
 
-  private final ScriptHistory history;
   private final EventLoop loop;
-  private final ScriptQueue<ScriptWrite> queue;
+  private final ScriptQueue<ScriptWrite> queue = new ScriptQueue<>();
 
   /** Saves a search of all commands for each script. */
   private final Map<Rights, Boolean> writers = new WeakHashMap<>();
@@ -51,35 +50,48 @@ final class FirstAttempts {
   private @Nullable ScriptWrite emptiedBy;
   private boolean isInFlight;
 
-  FirstAttempts(ScriptHistory history, EventLoop loop) {
-    this.history = history;
+  FirstAttempts(EventLoop loop) {
     this.loop = loop;
-    this.queue = new ScriptQueue<>(history);
     this.emptyUntil = loop.now();
   }
 
-  /** A user that may only read must not be able to hold up the writes. */
-  boolean getsFullBudget(int kind, Rights rights) {
-    return !mustQueue(kind)
-        && (rights.areUnlimited()
-            || writers.computeIfAbsent(rights, each -> each.allowAWrite(WRITES)));
-  }
-
   /**
-   * Twice what the script is known to need. An endless loop of {@code SCAN} would hold up replicas
-   * that share their cores for seconds, if it got the most at once.
+   * Returns the steps of a first attempt: 0 for the small budget, or else the full one.
+   *
+   * <p>The full budget is twice the script's longest run. An endless loop of {@code SCAN} would
+   * hold up replicas that share their cores for seconds, if it got the maximum at once. After a run
+   * that no first attempt can cover, the script starts from the minimum, since it would only waste
+   * more.
+   *
+   * @param limit the steps that a command may take
    */
-  long fullSteps(int kind) {
-    return Math.max(MIN_STEPS, Math.min(MAX_STEPS, 2 * history.maxSteps(kind)));
+  long steps(ScriptRecord script, Rights rights, long limit) {
+    if (mustQueue(script) || !mayWrite(rights)) {
+      return 0;
+    }
+    boolean isCovered = script.lastSteps() <= Math.min(MAX_STEPS, limit);
+    return isCovered && raisesBudget(script)
+        ? Math.min(MAX_STEPS, 2 * script.maxSteps())
+        : MIN_STEPS;
   }
 
-  boolean mustQueue(int kind) {
-    return kind != 0
-        && switch (history.of(kind)) {
-          case ORDINARY -> false;
-          case UNKNOWN, LONG -> loop.now() - emptyUntil < 0;
-          case FAILED -> true;
-        };
+  /** Whether the script has needed so much that its full budget exceeds that of a new one. */
+  static boolean raisesBudget(ScriptRecord script) {
+    return 2 * script.maxSteps() > MIN_STEPS;
+  }
+
+  /** A user that may only read must not be able to hold up the writes. */
+  private boolean mayWrite(Rights rights) {
+    return rights.areUnlimited()
+        || writers.computeIfAbsent(rights, each -> each.allowAWrite(WRITES));
+  }
+
+  boolean mustQueue(ScriptRecord script) {
+    return switch (script.standing()) {
+      case ORDINARY -> false;
+      case UNKNOWN, LONG -> loop.now() - emptyUntil < 0;
+      case FAILED -> true;
+    };
   }
 
   /** An attempt has exceeded its budget, and was undone. */

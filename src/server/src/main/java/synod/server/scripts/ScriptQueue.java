@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import synod.store.log.Outcome.Cause;
 
 /**
- * Scripts that wait, in the order of their {@link ScriptHistory.Standing}.
+ * Scripts that wait, in the order of their {@link ScriptRecord.Standing}.
  *
  * <p>A script stays if its client leaves, so a backlog drains although each attempt times out. It
  * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run.
@@ -18,12 +18,7 @@ final class ScriptQueue<T extends ScriptRequest> {
   /** Of different scripts that have not been seen to end. Each may be endless. */
   private static final int MAX_ABANDONED = 16;
 
-  private final ScriptHistory history;
   private final List<T> waiting = new ArrayList<>();
-
-  ScriptQueue(ScriptHistory history) {
-    this.history = history;
-  }
 
   boolean isEmpty() {
     return waiting.isEmpty();
@@ -41,7 +36,7 @@ final class ScriptQueue<T extends ScriptRequest> {
   }
 
   private int compare(T one, T other) {
-    return history.of(one.kind).compareTo(history.of(other.kind));
+    return one.script.standing().compareTo(other.script.standing());
   }
 
   List<T> removeAll(Predicate<T> isWanted) {
@@ -52,12 +47,12 @@ final class ScriptQueue<T extends ScriptRequest> {
 
   /** A refusal may add the next script of its connection to this queue. */
   void dropAbandoned() {
-    Set<Integer> unproven = new HashSet<>();
+    Set<ScriptRecord> unproven = new HashSet<>();
     for (T request : waiting.stream().filter(this::isAbandoned).sorted(this::compare).toList()) {
-      boolean isFutile = history.hasFailedSince(request.kind, request.failuresBefore);
+      boolean isFutile = request.script.failures() > request.failuresBefore;
       boolean isSurplus =
-          history.maxSteps(request.kind) == 0
-              && unproven.add(request.kind)
+          request.script.maxSteps() == 0
+              && unproven.add(request.script)
               && unproven.size() > MAX_ABANDONED;
       if ((isFutile || isSurplus) && waiting.remove(request)) {
         request.refuse(Cause.SCRIPT_DROPPED);
@@ -66,6 +61,6 @@ final class ScriptQueue<T extends ScriptRequest> {
   }
 
   private boolean isAbandoned(T request) {
-    return request.hasClientLeft() && history.isLong(request.kind);
+    return request.hasClientLeft() && request.script.isLong();
   }
 }

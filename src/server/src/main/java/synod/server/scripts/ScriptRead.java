@@ -19,7 +19,7 @@ final class ScriptRead extends ScriptRequest {
   private final Consumer<Reply> then;
 
   ScriptRead(Call call, Pipeline.Read read, Trials trials, Consumer<Reply> then) {
-    super(call, ScriptHistory.kindOf(call), trials.history);
+    super(call, trials.history.of(call));
     this.read = read;
     this.state = trials.state();
     this.then = then;

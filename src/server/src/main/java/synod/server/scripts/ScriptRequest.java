@@ -10,17 +10,15 @@ import synod.store.log.ScriptGrant;
 /** A request that may need a trial. */
 abstract sealed class ScriptRequest permits ScriptRead, ScriptWrite {
   final Call call;
+  final ScriptRecord script;
 
-  /** See {@link ScriptHistory#kindOf}. */
-  final int kind;
-
-  /** {@link ScriptHistory#failures} when it began. */
+  /** {@link ScriptRecord#failures} when it began. */
   final long failuresBefore;
 
-  ScriptRequest(Call call, int kind, ScriptHistory history) {
+  ScriptRequest(Call call, ScriptRecord script) {
     this.call = call;
-    this.kind = kind;
-    this.failuresBefore = history.failures();
+    this.script = script;
+    this.failuresBefore = script.failures();
   }
 
   /** A client that has closed only its side counts too: the server cannot tell them apart. */

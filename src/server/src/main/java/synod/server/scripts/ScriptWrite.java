@@ -8,7 +8,7 @@ import synod.commands.Reply;
 import synod.gateway.PiggybackedReads;
 import synod.server.call.Call;
 import synod.server.call.Guards;
-import synod.server.scripts.UnusedGrants.Measured;
+import synod.server.scripts.ScriptRecord.Measured;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Answer;
 import synod.store.log.Command;
@@ -29,6 +29,7 @@ final class ScriptWrite extends ScriptRequest {
   /** Its place among the writes of its connection. */
   final long number;
 
+  private final boolean hasScript;
   private final Command command;
   private final PiggybackedReads piggybacked;
   private final Optional<User> user;
@@ -41,11 +42,13 @@ final class ScriptWrite extends ScriptRequest {
   /** The steps of the last run that has exceeded its budget. */
   private long wastedSteps;
 
-  /** A write as its connection has started it. {@code kind} is 0 if it has no script. */
-  record Started(Call call, Command command, int kind, Consumer<Outcome> then) {}
+  /** A write as its connection has started it. */
+  record Started(
+      Call call, Command command, Optional<ScriptRecord> script, Consumer<Outcome> then) {}
 
   ScriptWrite(Started write, long number, WriteOrder order, ScriptWrites shared) {
-    super(write.call(), write.kind(), shared.trials.history);
+    super(write.call(), write.script().orElseGet(ScriptRecord::new));
+    this.hasScript = write.script().isPresent();
     this.command = write.command();
     this.then = write.then();
     this.piggybacked = call.connection().pipeline().piggybacked();
@@ -53,20 +56,25 @@ final class ScriptWrite extends ScriptRequest {
     this.number = number;
     this.order = order;
     this.shared = shared;
-    this.terms = kind == 0 ? ScriptGrant.Terms.NONE : shared.newTerms();
+    this.terms = hasScript ? shared.newTerms() : ScriptGrant.Terms.NONE;
   }
 
   boolean needsTrial() {
     return trials > 0;
   }
 
+  /** Whether it may be sent only while no other write of its connection is active. */
+  boolean runsAlone() {
+    return needsTrial() || (hasScript && shared.firstAttempts.mustQueue(script));
+  }
+
   /** Sends it with the initial budget. {@link WriteOrder} hears if it is postponed. */
   void send(long generation, Runnable afterOutcome) {
-    boolean isFull =
-        terms.seed() != 0
-            && user.isPresent()
-            && shared.firstAttempts.getsFullBudget(kind, user.get().rights());
-    terms = new ScriptGrant.Terms(terms.seed(), isFull ? shared.firstAttempts.fullSteps(kind) : 0);
+    if (terms.seed() != 0 && user.isPresent()) {
+      long steps =
+          shared.firstAttempts.steps(script, user.get().rights(), shared.trials.stepsOfCommand());
+      terms = new ScriptGrant.Terms(terms.seed(), steps);
+    }
     send(
         ScriptGrant.initial(generation),
         outcome -> {
@@ -75,8 +83,8 @@ final class ScriptWrite extends ScriptRequest {
             wastedSteps = ((Outcome.Done) outcome).cost();
             postponed(later);
           } else {
-            if (kind != 0 && answer instanceof Answer.Replied) {
-              shared.trials.history.ended(kind, ((Outcome.Done) outcome).cost());
+            if (answer instanceof Answer.Replied) {
+              script.ended(((Outcome.Done) outcome).cost());
             }
             end(outcome);
           }
@@ -92,7 +100,7 @@ final class ScriptWrite extends ScriptRequest {
     shared.closed(later.closed());
     if (later.hasRun()) {
       trials++;
-      shared.trials.history.exceeded(kind, terms.initialSteps() > 0);
+      script.exceeded(terms.initialSteps() > 0);
       shared.firstAttempts.wasted(this);
     }
     order.postponed(this);
@@ -112,12 +120,21 @@ final class ScriptWrite extends ScriptRequest {
   void obtainGrant() {
     shared.retries.lead(this);
     Optional<Measured> unused =
-        hasClientLeft() ? Optional.empty() : shared.unusedGrants.take(owner());
-    unused.ifPresentOrElse(this::runWith, () -> shared.trials.add(this, wastedSteps));
+        hasClientLeft() ? Optional.empty() : script.takeGrant(caller(), now());
+    unused.ifPresentOrElse(this::runWith, this::queueTrial);
   }
 
-  private UnusedGrants.Owner owner() {
-    return new UnusedGrants.Owner(ScriptHistory.identityOf(call, command), user, call.database());
+  /** A short trial would be wasted on a script that has just needed a long one. */
+  private void queueTrial() {
+    shared.trials.add(this, Math.max(wastedSteps, script.lastSteps()));
+  }
+
+  private ScriptRecord.Caller caller() {
+    return new ScriptRecord.Caller(user, call.database());
+  }
+
+  private long now() {
+    return call.connection().loop().now();
   }
 
   @Override
@@ -133,7 +150,7 @@ final class ScriptWrite extends ScriptRequest {
   void endTrial(ScriptTrial.Result result) {
     shared.firstAttempts.settle(this, result.end() != ScriptTrial.End.FAILED);
     if (result.end() == ScriptTrial.End.WROTE) {
-      runWith(new Measured(result.grant(), result.work(), call.connection().loop().now()));
+      runWith(new Measured(result.grant(), result.work(), now()));
     } else {
       answer(result.answer(), result.steps());
     }
@@ -146,7 +163,7 @@ final class ScriptWrite extends ScriptRequest {
           if (outcome instanceof Outcome.Done done
               && !(done.answer() instanceof Answer.Postponed)
               && done.cost() < measured.work()) {
-            shared.unusedGrants.keep(owner(), measured);
+            script.keepGrant(caller(), measured, now());
           }
           ranWithGrant(outcome);
         });
@@ -156,7 +173,7 @@ final class ScriptWrite extends ScriptRequest {
     if (!(answerOf(outcome) instanceof Answer.Postponed)) {
       end(outcome);
     } else if (trials++ < MAX_TRIALS) {
-      shared.trials.add(this, wastedSteps);
+      queueTrial();
     } else {
       answer(OUTGROWN, 0);
     }

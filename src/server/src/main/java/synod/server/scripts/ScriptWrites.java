@@ -1,6 +1,7 @@
 package synod.server.scripts;
 
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.Level;
 import synod.base.Rules;
@@ -22,7 +23,6 @@ public final class ScriptWrites {
   final Trials trials;
   final FirstAttempts firstAttempts;
   final Retries retries = new Retries();
-  final UnusedGrants unusedGrants;
 
   private final ReplicatedStore replica;
   private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
@@ -33,8 +33,7 @@ public final class ScriptWrites {
   public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
     this.replica = replica;
     this.trials = trials;
-    this.firstAttempts = new FirstAttempts(trials.history, loop);
-    this.unusedGrants = new UnusedGrants(loop::now);
+    this.firstAttempts = new FirstAttempts(loop);
   }
 
   /**
@@ -42,16 +41,16 @@ public final class ScriptWrites {
    * outcome, which is never {@link synod.store.log.Answer.Postponed}.
    */
   public void write(Call call, Command command, Consumer<Outcome> then) {
-    int kind = ScriptHistory.kindOf(call, command);
+    Optional<ScriptRecord> script = trials.history.of(call, command);
     WriteOrder order = orders.isEmpty() ? null : orders.get(call.connection());
-    if (order == null && kind != 0 && Rules.of(replica.level()).postponesScripts()) {
+    if (order == null && script.isPresent() && Rules.of(replica.level()).postponesScripts()) {
       order = new WriteOrder(this, call.connection());
       orders.put(call.connection(), order);
     }
     if (order == null) {
       send(call, command, call.connection().pipeline().piggybacked(), then);
     } else {
-      order.add(new ScriptWrite.Started(call, command, kind, then));
+      order.add(new ScriptWrite.Started(call, command, script, then));
     }
   }
 

@@ -13,7 +13,7 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.LongScript;
 import synod.server.call.StoreEvents;
-import synod.server.scripts.ScriptHistory.Standing;
+import synod.server.scripts.ScriptRecord.Standing;
 import synod.store.StoreReader;
 import synod.store.keys.ScriptTrial;
 import synod.store.log.Outcome.Cause;
@@ -55,15 +55,15 @@ public final class Trials implements AutoCloseable {
    * connections would hold up the loop for a hundred budgets.
    */
   public Reply readAtOnce(Call call, Pipeline.Read read) {
-    int kind = ScriptHistory.kindOf(call);
-    if (isBusy() && history.of(kind) != Standing.ORDINARY) {
+    ScriptRecord script = history.of(call);
+    if (isBusy() && script.standing() != Standing.ORDINARY) {
       return Reply.NEEDS_TRIAL;
     }
     Reply reply = read.reply(state());
     if (reply instanceof Reply.NeedsTrial) {
-      history.exceeded(kind, false);
-    } else {
-      history.ended(kind, 0);
+      script.exceeded(false);
+    } else if (!(reply instanceof Reply.Failure)) { // NOSCRIPT says nothing about the script
+      script.ended(0);
     }
     return reply;
   }
@@ -87,9 +87,13 @@ public final class Trials implements AutoCloseable {
     return replica.state();
   }
 
-  /** {@code steps}: so many were too few. */
+  long stepsOfCommand() {
+    return state().capacity().commands().maxSteps();
+  }
+
+  /** {@code steps}: the request is expected to need at least so many. */
   void add(ScriptRequest request, long steps) {
-    (steps < state().capacity().commands().maxSteps() ? shortTrials : longTrials).add(request);
+    (steps < stepsOfCommand() ? shortTrials : longTrials).add(request);
   }
 
   private boolean isBusy() {
@@ -102,7 +106,7 @@ public final class Trials implements AutoCloseable {
     if (victim == null) {
       return false;
     }
-    history.failed(victim.kind);
+    victim.script.failed();
     for (Stage stage : List.of(shortTrials, longTrials)) {
       stage.cancel(victim::isSameAs).forEach(request -> request.endTrial(ScriptTrial.KILLED));
       stage.runNext();
@@ -134,7 +138,7 @@ public final class Trials implements AutoCloseable {
   private final class Stage {
     private final EventLoop.Worker worker;
     private final boolean isLong;
-    private final ScriptQueue<ScriptRequest> queue = new ScriptQueue<>(history);
+    private final ScriptQueue<ScriptRequest> queue = new ScriptQueue<>();
     private @Nullable ScriptRequest running;
     private AtomicBoolean cancellation = new AtomicBoolean();
 
@@ -156,7 +160,7 @@ public final class Trials implements AutoCloseable {
       queue.dropAbandoned();
       while (running == null && !queue.isEmpty()) {
         ScriptRequest request = queue.poll().orElseThrow();
-        long steps = isLong ? Long.MAX_VALUE : state().capacity().commands().maxSteps();
+        long steps = isLong ? Long.MAX_VALUE : stepsOfCommand();
         request.beginTrial(ScriptGrant.of(steps, 0)).ifPresent(trial -> run(request, trial));
       }
     }
@@ -189,11 +193,11 @@ public final class Trials implements AutoCloseable {
 
     private void ended(ScriptRequest request, ScriptTrial.Result result) {
       if (result.end() != ScriptTrial.End.FAILED) {
-        history.ended(request.kind, result.steps());
+        request.script.ended(result.steps());
       } else if (isLong) {
-        history.failed(request.kind);
+        request.script.failed();
       } else {
-        history.exceeded(request.kind, true);
+        request.script.exceeded(true);
         longTrials.add(request);
         return;
       }

@@ -65,7 +65,7 @@ final class WriteOrder {
       return;
     }
     isAdvancing = true;
-    while (!waiting.isEmpty() && (active == 0 || !(isHeld || runsAlone(waiting.element())))) {
+    while (!waiting.isEmpty() && (active == 0 || !(isHeld || waiting.element().runsAlone()))) {
       start(waiting.remove());
     }
     isAdvancing = false;
@@ -74,13 +74,9 @@ final class WriteOrder {
     }
   }
 
-  private boolean runsAlone(ScriptWrite write) {
-    return write.needsTrial() || shared.firstAttempts.mustQueue(write.kind);
-  }
-
   private void start(ScriptWrite write) {
     generation = active++ == 0 ? shared.generation() : generation;
-    isHeld = runsAlone(write);
+    isHeld = write.runsAlone();
     if (shared.retries.join(write)) {
       isHeld = true;
     } else if (write.needsTrial()) {

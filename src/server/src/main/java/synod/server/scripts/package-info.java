@@ -16,7 +16,7 @@
  *   <li>An ordinary script runs once. {@code FirstAttempts} bounds the work that the others waste.
  *   <li>All runs of a request draw the same random numbers, and its retries share one trial.
  *   <li>If a script does not use its measured budget, its next attempt gets that budget without a
- *       trial ({@code UnusedGrants}).
+ *       trial ({@code ScriptRecord}).
  * </ol>
  *
  * <p><b>Bounded queues.</b>

@@ -64,13 +64,13 @@ final class LeaksTest extends SimulatedFixture {
           "synod.tools.sim.world.Storage.");
 
   /**
-   * Two hash tables of a fixed size, which fill ever more slowly, and the nodes of the tables. The
+   * Two caches of a fixed size, which fill ever more slowly, and the nodes of the tables. The
    * census counts records instead of nodes.
    */
   private static final List<String> UNCOUNTED =
       List.of(
           "synod.server.net.PipelineLimits.costs",
-          "synod.server.scripts.ScriptHistory.entries",
+          "synod.server.scripts.ScriptHistory.recent",
           "synod.store.tables.BPlusTree.root");
 
   /** Bounded histories and caches that only the long run fills. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.RawClient.frame;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,8 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.CommandLimits;
+import synod.commands.Sha1;
 import synod.paxos.ReplicaId;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -77,6 +81,46 @@ final class FirstAttemptsTest extends SimulatedFixture {
     holdTrials();
 
     assertTrue(runsAtOnce("tried", "30000"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theTrialOfATextServesItsHashAfterManyOtherScripts() {
+    startAnew(worldSettings());
+    assertEquals(":0", ask("EVAL", COUNT, "0", "30000"));
+    ask("SCRIPT", "LOAD", COUNT);
+    holdTrials();
+    for (int i = 0; i < 15; i++) {
+      Stream<String> others =
+          IntStream.range(1000 * i, 1000 * i + 1000)
+              .mapToObj(n -> frame("EVAL", "return " + n, "0"));
+      TestClient client = connect().send(others.collect(Collectors.joining()));
+      IntStream.range(0, 1000).forEach(n -> client.reply());
+    }
+
+    TestClient client = connect().call("EVALSHA", Sha1.hex(Bytes.utf8(COUNT)).utf8(), "0", "30000");
+    pass(50);
+
+    assertTrue(client.hasReply());
+  }
+
+  /** The loop makes no calls, so the minimum of the full budget is 500,000 steps. */
+  @Test
+  @Tag("slow")
+  void afterARunThatNoFirstAttemptCoversTheNextOneWastesOnlyTheMinimum() {
+    String loop = "for i = 1, ARGV[1] + 0 do end return 1";
+    endTrials();
+    assertEquals(":1", ask("EVAL", loop, "0", "2500000"));
+    holdTrials();
+
+    TestClient client = connect().call("EVAL", loop, "0", "700000");
+    pass(50);
+
+    assertFalse(client.hasReply());
+    machine.process().orElseThrow().loop().hangWorkers("short-scripts");
+    assertEquals(":1", client.reply());
+    holdTrials();
+    assertEquals(":1", ask("EVAL", loop, "0", "700000"));
   }
 
   @Test
