@@ -479,6 +479,51 @@ class ArchitectureTest {
     assertEquals(Objects.toString(owners, ""), String.join(" ", found));
   }
 
+  /** The classes that create a file without {@code PrivateFiles}, each with its reason. */
+  private static final Map<String, String> NOT_PRIVATE_FILES =
+      Map.of(
+          "Authority",
+          "fills a file that FilePermissions has created; certificates are public",
+          "SharedNames",
+          "host names, which the certificates show too",
+          "MetricsFile",
+          "the node exporter reads it as another user",
+          "AkkaDefaults",
+          "derived from the jars",
+          "ClassArchives",
+          "derived from the jars",
+          "SyncedWrites",
+          "a temporary file without data, which measures the disk",
+          "NativeLibrary",
+          "a temporary file without data",
+          "SpoolFile",
+          "opens a temporary file, which the JDK creates private");
+
+  private static final Pattern CREATES_A_FILE =
+      Pattern.compile(
+          "java.nio.file.StandardOpenOption.CREATE.*"
+              + "|java.nio.file.Files.(write|newOutputStream|newBufferedWriter|create[FD]).*"
+              + "|java.nio.file.Files.copy.*, java.nio.file.Path, .*"
+              + "|java.io.File.(mkdir|create).*"
+              + "|java.io.(FileOutputStream|FileWriter|PrintStream|PrintWriter).<init>"
+              + ".(java.io.File|java.lang.String)[,)].*"
+              + "|java.io.RandomAccessFile.write.*");
+
+  /** Otherwise the umask would decide who can read a new file. */
+  @Test
+  void newFilesArePrivate() {
+    Set<String> found = new TreeSet<>();
+    for (JavaClass type :
+        CLASSES.that(resideOutsideOfPackages("synod.system", "synod.tools.sim.."))) {
+      if (type.getAccessesFromSelf().stream()
+          .anyMatch(access -> CREATES_A_FILE.matcher(access.getTarget().getFullName()).matches())) {
+        found.add(type.getName().replaceAll(".*[.]|[$].*", ""));
+      }
+    }
+
+    assertEquals(new TreeSet<>(NOT_PRIVATE_FILES.keySet()), found);
+  }
+
   /** The simulator would prove little about a server whose roles were connected in another way. */
   @Test
   void oneFactoryBuildsTheRoles() {

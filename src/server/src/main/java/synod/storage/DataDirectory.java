@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import synod.base.Invariant;
 import synod.base.StoreException;
+import synod.base.UserText;
 import synod.paxos.Incarnation;
 import synod.paxos.Journal;
 import synod.paxos.Members;
@@ -32,6 +34,7 @@ import synod.storage.log.LogReader;
 import synod.storage.snapshots.SnapshotSchedule;
 import synod.store.KvStateMachine;
 import synod.system.DirectIo;
+import synod.system.PrivateFiles;
 
 /**
  * The data directory of a replica, open for one process. It owns all open files. After it is closed
@@ -213,6 +216,7 @@ public final class DataDirectory implements AutoCloseable {
               new Resources(closing, latch, watch, options.warn(), segmentBytes));
       repaired.ifPresent(directory.notes::add);
       reserve.create().ifPresent(directory.notes::add);
+      exposure(path).ifPresent(directory.notes::add);
       return directory;
     } catch (RuntimeException e) {
       closing.closeAfter(e);
@@ -242,10 +246,21 @@ public final class DataDirectory implements AutoCloseable {
 
   private static void create(Path path) {
     try {
-      Files.createDirectories(path);
+      PrivateFiles.createDirectories(path);
     } catch (IOException e) {
       throw DurableFiles.failure("make the data directory", path, e);
     }
+  }
+
+  /** Versions before 0.7.0 left the modes to the umask. Only the operator knows who needs them. */
+  private static Optional<String> exposure(Path path) {
+    if (Stream.of("log", "snapshots").noneMatch(part -> PrivateFiles.isExposed(path, part))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the permissions of the data directory let other users read the stored values. To make it"
+            + " private, run: chmod -R go= "
+            + UserText.quoteForShell(path.toAbsolutePath().toString()));
   }
 
   /** The incarnation of this process on this directory. */

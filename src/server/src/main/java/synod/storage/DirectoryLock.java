@@ -13,6 +13,7 @@ import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.system.FileSync;
+import synod.system.PrivateFiles;
 
 /**
  * Keeps everybody else out of a data directory until it is closed. The operating system releases
@@ -79,16 +80,18 @@ public final class DirectoryLock implements AutoCloseable {
    * for the operating system. A directory cannot be locked in another way.
    */
   private boolean takeShared(Path directory) {
-    return take(directory, true, StandardOpenOption.READ);
+    return take(directory, true);
   }
 
   private boolean takeExclusive(Path file) {
-    return take(file, false, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    return take(file, false);
   }
 
-  private boolean take(Path path, boolean shared, StandardOpenOption... options) {
+  private boolean take(Path path, boolean shared) {
     try {
-      FileChannel channel = closing.push(FileChannel.open(path, options));
+      FileChannel channel =
+          closing.push(
+              shared ? FileChannel.open(path, StandardOpenOption.READ) : PrivateFiles.open(path));
       Optional<FileLock> lock = Optional.ofNullable(channel.tryLock(0, Long.MAX_VALUE, shared));
       lock.ifPresent(closing::push);
       return lock.isPresent();

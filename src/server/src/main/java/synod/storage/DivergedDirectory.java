@@ -6,8 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,6 +14,7 @@ import synod.base.StoreException;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.files.DurableFiles;
+import synod.system.PrivateFiles;
 
 /**
  * Marks a data directory whose state differs from those of the other replicas, and makes room for a
@@ -46,12 +45,7 @@ final class DivergedDirectory {
             .map(ReplicaId::toString)
             .collect(Collectors.joining(" ", divergence.slot() + " ", "\n"));
     Path draft = data.resolve(MARK + ".new");
-    try (FileChannel file =
-        FileChannel.open(
-            draft,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
+    try (FileChannel file = PrivateFiles.overwrite(draft)) {
       DurableFiles.writeAll(file, ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)));
       file.force(true);
     } catch (IOException e) {
@@ -127,7 +121,7 @@ final class DivergedDirectory {
     Path copy = aside.resolve(Identity.FILE);
     try {
       if (!Files.exists(copy)) {
-        Files.copy(data.resolve(Identity.FILE), copy, StandardCopyOption.COPY_ATTRIBUTES);
+        PrivateFiles.write(copy, Files.readAllBytes(data.resolve(Identity.FILE)));
       }
     } catch (IOException e) {
       throw DurableFiles.failure("write", copy, e);

@@ -6,7 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +26,7 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.storage.files.DurableFiles;
 import synod.store.log.SessionId;
+import synod.system.PrivateFiles;
 
 /**
  * The file {@code identity}: the replica that owns a data directory, and the processes that have
@@ -170,12 +170,7 @@ public record Identity(
   void write(Path data) {
     Path file = data.resolve(FILE);
     Path draft = data.resolve("identity.new");
-    try (FileChannel channel =
-        FileChannel.open(
-            draft,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
+    try (FileChannel channel = PrivateFiles.overwrite(draft)) {
       DurableFiles.writeAll(channel, ByteBuffer.wrap(text().getBytes(StandardCharsets.ISO_8859_1)));
       channel.force(true);
     } catch (IOException e) {

@@ -24,6 +24,8 @@ import java.util.Set;
  */
 public final class FilePermissions {
   private static final int GROUP_WRITES = 0020;
+  private static final int ALL_READ = 0004;
+  private static final int ALL_ENTER = 0001;
 
   private FilePermissions() {}
 
@@ -34,6 +36,7 @@ public final class FilePermissions {
 
   /** Also creates missing parents. Leaves an existing directory as it is. */
   public static void createDirectories(Path directory, String mode) throws IOException {
+    // Before JDK 20, createDirectories refuses a link to a directory.
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, attributes(directory, mode));
       setAccessList(directory, mode);
@@ -42,10 +45,18 @@ public final class FilePermissions {
 
   /** Opens a new file for writing. It has its mode before it has any content. */
   public static FileChannel createFile(Path file, String mode) throws IOException {
-    var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    return open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);
+  }
+
+  /** The mode applies only if this call creates the file. */
+  static FileChannel open(Path file, Set<StandardOpenOption> options, String mode)
+      throws IOException {
+    boolean needsAccessList = !isUnix(file) && Files.notExists(file);
     FileChannel channel = FileChannel.open(file, options, attributes(file, mode));
     try {
-      setAccessList(file, mode);
+      if (needsAccessList) {
+        setAccessList(file, mode);
+      }
       return channel;
     } catch (IOException e) {
       channel.close();
@@ -82,7 +93,23 @@ public final class FilePermissions {
       if (Files.isDirectory(path)) {
         owner.setFlags(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT);
       }
-      Files.setAttribute(path, "acl:acl", List.of(owner.build()));
+      try {
+        Files.setAttribute(path, "acl:acl", List.of(owner.build()));
+      } catch (FileSystemException e) {
+        // A network share can let a user write files, but not their lists. The inherited list
+        // stays.
+        return;
+      }
+    }
+  }
+
+  /** Whether any user may read this file, or enter this directory. False if that is unknown. */
+  static boolean isOpenToAll(Path path) {
+    try {
+      int right = Files.isDirectory(path) ? ALL_ENTER : ALL_READ;
+      return isUnix(path) && ((int) Files.getAttribute(path, "unix:mode") & right) != 0;
+    } catch (IOException missing) {
+      return false;
     }
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -81,7 +80,7 @@ public final class Signals {
         resume(process);
       }
     } else if (process.isAlive()) {
-      Files.write(stopFile(process, run), new byte[0]);
+      PrivateFiles.open(stopFile(process, run)).close();
     }
   }
 

@@ -28,6 +28,7 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.NonBlockingReader;
 import synod.base.UserText;
 import synod.client.Endpoint;
+import synod.system.PrivateFiles;
 import synod.tools.console.remote.ClusterClient;
 
 /** Reads commands from the terminal, with history and completion. */
@@ -74,10 +75,21 @@ final class Prompt {
       commands.useTerminal(terminal);
       commands.waitWith(done -> awaitKey(terminal, done));
       LineReader reader = createReader(terminal, commands);
-      reader.setVariable(LineReader.HISTORY_FILE, directory.resolve("history"));
+      keepHistory(reader, directory);
       terminal.writer().println("Synod. 'help' lists the commands, 'demo' shows what it does.");
       readCommands(reader, commands);
       return 0;
+    }
+  }
+
+  /** Typed commands hold keys and values, and JLine would create the file by the umask. */
+  static void keepHistory(LineReader reader, Path directory) {
+    try {
+      Path file = PrivateFiles.createDirectories(directory).resolve("history");
+      PrivateFiles.prepare(file);
+      reader.setVariable(LineReader.HISTORY_FILE, file);
+    } catch (IOException notWritable) {
+      // The history then lasts only for this session.
     }
   }
 

@@ -2,7 +2,9 @@ package synod.tools.certificates;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import synod.base.TextInput;
 import synod.system.FilePermissions;
+import synod.system.PrivateFiles;
 
 /**
  * A certificate authority of its own for one cluster. Its key stays in {@code authority.p12}, which
@@ -33,15 +36,15 @@ public final class Authority {
   private final Path directory;
   private final Path store;
 
-  private Authority(Path directory) {
+  private Authority(Path directory, String store) {
     this.directory = directory;
-    this.store = directory.resolve("authority.p12");
+    this.store = directory.resolve(store);
   }
 
   /** Makes an authority, unless the directory has one. */
   public static Authority in(Path directory) throws IOException, GeneralSecurityException {
-    FilePermissions.createDirectories(directory, "rwx------");
-    Authority authority = new Authority(directory);
+    PrivateFiles.createDirectories(directory);
+    Authority authority = new Authority(directory, "authority.p12");
     if (!Files.exists(authority.store)) {
       if (Files.exists(directory.resolve("ca.pem"))) {
         throw new IOException(
@@ -49,14 +52,26 @@ public final class Authority {
                 + " has the ca.pem of an authority, but not its authority.p12. Replicas would refuse"
                 + " the certificates of a new one: put that file back, or name an empty directory");
       }
-      authority.keytool(
-          OWN,
-          AUTHORITY_DAYS,
-          List.of("-ext", "bc:critical=ca:true,pathlen:0", "-ext", "ku:critical=keyCertSign"));
-      FilePermissions.set(authority.store, "rw-------");
+      Authority draft = new Authority(directory, "authority.p12.new");
+      draft.createStore();
+      Files.move(draft.store, authority.store, StandardCopyOption.ATOMIC_MOVE);
     }
     authority.addToTrusted();
     return authority;
+  }
+
+  /** keytool would create the file by the umask, but keeps the mode of an existing one. */
+  private void createStore() throws IOException, GeneralSecurityException {
+    KeyStore empty = KeyStore.getInstance("PKCS12");
+    empty.load(null, null);
+    Files.deleteIfExists(store);
+    try (OutputStream out = Channels.newOutputStream(PrivateFiles.create(store))) {
+      empty.store(out, PASSWORD.toCharArray());
+    }
+    keytool(
+        OWN,
+        AUTHORITY_DAYS,
+        List.of("-ext", "bc:critical=ca:true,pathlen:0", "-ext", "ku:critical=keyCertSign"));
   }
 
   /** During a change of the authority, {@code ca.pem} has a second one. That must stay. */

@@ -1,10 +1,13 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import synod.system.PrivateFiles;
 import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.TemporaryFile;
@@ -44,7 +47,9 @@ final class DashArguments {
   private static int withInput(List<String> arguments, int at, Program program)
       throws Refused, IOException, WrongUse {
     try (TemporaryFile file = new TemporaryFile("standard-input")) {
-      Files.copy(System.in, file.path());
+      try (OutputStream out = Channels.newOutputStream(PrivateFiles.create(file.path()))) {
+        System.in.transferTo(out);
+      }
       return run(with(file, arguments, at), at + 1, program);
     }
   }

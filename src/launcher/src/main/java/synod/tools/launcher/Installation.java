@@ -8,7 +8,6 @@ import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +20,7 @@ import synod.config.BadSettings;
 import synod.config.Settings;
 import synod.diagnostics.Version;
 import synod.storage.DataDirectory;
+import synod.system.PrivateFiles;
 import synod.tools.console.shell.Await;
 
 /**
@@ -193,10 +193,7 @@ record Installation(
   static boolean canWrite(Path... directories) {
     for (Path directory : directories) {
       try {
-        // Before JDK 20, createDirectories refuses a link to a directory.
-        if (!Files.isDirectory(directory)) {
-          Files.createDirectories(directory);
-        }
+        PrivateFiles.createDirectories(directory);
       } catch (IOException e) {
         return false;
       }
@@ -258,8 +255,7 @@ record Installation(
 
   /** The lock ends with the channel. */
   static FileChannel lock(Path file, String holder) throws Refused, IOException {
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    FileChannel channel = PrivateFiles.open(file);
     if (new Await(Duration.ofSeconds(LOCK_SECONDS), POLL_MS)
         .until(() -> channel.tryLock() != null)) {
       return channel;

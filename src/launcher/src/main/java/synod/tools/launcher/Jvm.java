@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import synod.system.Background;
 import synod.system.OperatingSystem;
+import synod.system.PrivateFiles;
 import synod.system.Signals;
 
 /** The command lines of the JVMs that the launcher starts. */
@@ -128,6 +129,7 @@ final class Jvm {
   static Process detach(Installation installation, List<String> command, Path output)
       throws IOException {
     List<String> line = Background.detached(command);
+    PrivateFiles.open(output).close();
     Process process =
         start(
             installation,

@@ -1,12 +1,12 @@
 package synod.tools.launcher;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import synod.storage.files.DurableFiles;
+import synod.system.PrivateFiles;
 import synod.system.ProcessTable;
 import synod.system.Signals;
 import synod.tools.console.shell.Await;
@@ -62,7 +62,7 @@ record StartedProcesses(Path run) {
   }
 
   void record(String id, Process process) throws IOException {
-    Files.writeString(pidFile(id), process.pid() + "\n");
+    PrivateFiles.write(pidFile(id), process.pid() + "\n");
   }
 
   Path pidFile(String id) {

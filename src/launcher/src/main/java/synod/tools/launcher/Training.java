@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import synod.config.Settings;
 import synod.replica.remote.AkkaDefaults;
+import synod.system.PrivateFiles;
 import synod.system.Signals;
 import synod.tools.certificates.Authority;
 import synod.tools.console.shell.Await;
@@ -106,8 +107,8 @@ final class Training implements AutoCloseable {
 
   private synchronized void configure(String settings) throws IOException {
     requireOpen();
-    Files.createDirectory(directory);
-    Files.writeString(directory.resolve("two.conf"), settings + tlsSettings());
+    PrivateFiles.createDirectories(directory);
+    PrivateFiles.write(directory.resolve("two.conf"), settings + tlsSettings());
     AkkaDefaults.save(directory.resolve(ClassArchives.AKKA_DEFAULTS));
   }
 

@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import synod.base.StoreException;
+import synod.system.PrivateFiles;
 
 /**
  * A file that reserves space for a start on a full disk. A new process writes its identity and to
@@ -100,12 +100,7 @@ public final class DiskReserve {
     ByteBuffer block = ByteBuffer.allocate(BLOCK);
     SplittableRandom random = new SplittableRandom(1);
     random.nextBytes(block.array());
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
+    try (FileChannel channel = PrivateFiles.overwrite(file)) {
       for (int i = 0; i < blocks; i++) {
         for (int page = 0; page < BLOCK; page += PAGE) {
           block.putLong(page, random.nextLong());

@@ -24,6 +24,7 @@ import synod.base.StoreException;
 import synod.system.DirectIo;
 import synod.system.Disks;
 import synod.system.FileSync;
+import synod.system.PrivateFiles;
 
 /**
  * File operations that survive a power cut. A file is durable when its content and the entry in its
@@ -100,7 +101,7 @@ public final class DurableFiles {
   /** Creates the directory if there is none. Its name is durable when this returns. */
   public static void create(Path directory) {
     try {
-      Files.createDirectories(directory);
+      PrivateFiles.createDirectories(directory);
       FileSync.sync(parent(directory));
     } catch (IOException e) {
       throw failure("make the directory", directory, e);

@@ -1,8 +1,5 @@
 package synod.storage.files;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,10 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import synod.system.FileSync;
+import synod.system.PrivateFiles;
 
 /**
- * A new file that gets its name when it is complete and on disk. Until then it is a part with a
- * random name, so that the part of a killed process is in nobody's way.
+ * A new private file that gets its name when it is complete and on disk. Until then it is a part
+ * with a random name, so that the part of a killed process is in nobody's way.
  */
 public final class WholeFile implements AutoCloseable {
   private final Path file;
@@ -33,7 +31,7 @@ public final class WholeFile implements AutoCloseable {
     this.part = Path.of(file + "." + mark + ".part");
     // Ctrl-C and SIGTERM end the JVM without a call of close.
     part.toFile().deleteOnExit();
-    this.channel = FileChannel.open(part, CREATE_NEW, WRITE);
+    this.channel = PrivateFiles.create(part);
     this.out = new BufferedOutputStream(Channels.newOutputStream(channel));
   }
 

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +17,7 @@ import synod.paxos.DiskStatus;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.storage.log.BoundsRecord.Ceiling;
+import synod.system.PrivateFiles;
 
 /**
  * Bounds of the log, kept in two files beside it. A log that has lost its end looks like a shorter
@@ -82,7 +82,7 @@ public final class LogBounds implements AutoCloseable {
 
   private static FileChannel channel(Path path) {
     try {
-      return FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      return PrivateFiles.open(path);
     } catch (IOException e) {
       throw DurableFiles.failure("open", path, e);
     }

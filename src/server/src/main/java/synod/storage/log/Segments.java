@@ -12,6 +12,7 @@ import java.util.Optional;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.storage.files.OpenFile;
+import synod.system.PrivateFiles;
 
 /**
  * The files of the {@link Log}, with consecutive numbers. Groups are appended to the last file. A
@@ -150,22 +151,20 @@ public final class Segments implements AutoCloseable {
 
     /** Opens the file, and creates it if there is none. */
     static Segment open(Path directory, long number) {
-      return open(
-          directory,
-          number,
-          StandardOpenOption.CREATE,
-          StandardOpenOption.READ,
-          StandardOpenOption.WRITE);
+      return open(directory, number, true);
     }
 
     static Segment openToRead(Path directory, long number) {
-      return open(directory, number, StandardOpenOption.READ);
+      return open(directory, number, false);
     }
 
-    private static Segment open(Path directory, long number, StandardOpenOption... options) {
+    private static Segment open(Path directory, long number, boolean writes) {
       Path path = path(directory, number);
       try {
-        FileChannel file = FileChannel.open(path, options);
+        FileChannel file =
+            writes
+                ? PrivateFiles.open(path, StandardOpenOption.READ)
+                : FileChannel.open(path, StandardOpenOption.READ);
         Segment segment = new Segment(number, path, file, file.size());
         segment.isReopened = true;
         return segment;

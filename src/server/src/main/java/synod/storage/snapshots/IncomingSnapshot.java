@@ -16,6 +16,7 @@ import synod.paxos.learner.Snapshots.Stage;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.Job;
 import synod.store.encoding.MalformedException;
+import synod.system.PrivateFiles;
 
 /**
  * A snapshot that a peer is sending, in a file named {@code SLOT-ID-BYTES}. A new process continues
@@ -109,8 +110,7 @@ public final class IncomingSnapshot {
   }
 
   public void write(Bytes piece) {
-    try (FileChannel to =
-        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+    try (FileChannel to = PrivateFiles.open(file)) {
       DurableFiles.writeAll(to.position(written), ByteBuffer.wrap(piece.array()));
       written += piece.size();
       unsynced += piece.size();

@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +29,7 @@ import synod.store.encoding.MalformedException;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.system.PrivateFiles;
 
 /**
  * A snapshot in a file. In a data directory the file is named {@code SLOT-ID}.
@@ -95,8 +95,7 @@ public record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   public static Optional<SnapshotFile> write(SnapshotWriter from, Path directory, Job job) {
     Path draft = directory.resolve(DRAFT);
     DurableFiles.delete(draft);
-    try (FileChannel to =
-        FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+    try (FileChannel to = PrivateFiles.create(draft)) {
       OutputStream buffer = new BufferedOutputStream(Channels.newOutputStream(to), BYTES_PER_WRITE);
       long unsynced = 0;
       for (Optional<Bytes> piece = from.next(); piece.isPresent(); piece = from.next()) {

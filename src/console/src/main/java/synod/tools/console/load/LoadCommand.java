@@ -2,7 +2,6 @@ package synod.tools.console.load;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import synod.system.PrivateFiles;
 import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -189,8 +189,8 @@ public final class LoadCommand {
         "load-" + result.plan().kind() + "-" + FILE_TIME.format(result.startedAt()) + ".svg";
     Path file = directory.resolve(name).toAbsolutePath();
     try {
-      Files.createDirectories(directory);
-      return Files.writeString(file, Chart.svg(result, marks));
+      PrivateFiles.createDirectories(directory);
+      return PrivateFiles.write(file, Chart.svg(result, marks));
     } catch (IOException e) {
       throw new ConsoleCommand.Failed(file + " cannot be written: " + e.getMessage());
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.diagnostics.Entry;
+import synod.system.PrivateFiles;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.Poll;
@@ -264,7 +265,7 @@ public final class TraceCommand {
     Path write(String text) throws ConsoleCommand.Failed {
       Path path = file.orElseThrow();
       try {
-        return Files.writeString(path, text);
+        return PrivateFiles.write(path, text);
       } catch (IOException e) {
         throw new ConsoleCommand.Failed(path + " cannot be written: " + e.getMessage());
       }

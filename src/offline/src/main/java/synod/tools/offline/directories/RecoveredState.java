@@ -24,6 +24,7 @@ import synod.store.encoding.MalformedException;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.system.FileSync;
+import synod.system.PrivateFiles;
 
 /**
  * The result of a {@link Recovery}, in a directory that can be copied to other machines. All
@@ -136,7 +137,7 @@ public final class RecoveredState {
   private static void describe(Path to, String text) {
     Path file = to.resolve(DRAFT);
     try {
-      Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+      PrivateFiles.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
       FileSync.sync(file);
     } catch (IOException e) {
       throw DurableFiles.failure("write", file, e);

@@ -18,6 +18,7 @@ import synod.store.SnapshotWriter;
 import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.system.PrivateFiles;
 import synod.tools.console.shell.HelpTable;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Options.WrongUse;
@@ -183,7 +184,7 @@ public final class Migration {
   /** The file gets its name when it is durable. */
   private static void write(Tables tables, Path to) {
     try {
-      Files.createDirectories(to.resolveSibling(""));
+      PrivateFiles.createDirectories(to.resolveSibling(""));
       try (SnapshotWriter from = new SnapshotWriter(tables);
           WholeFile file = new WholeFile(to)) {
         for (Optional<Bytes> piece = from.next(); piece.isPresent(); piece = from.next()) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.DataDirectory;
 import synod.storage.files.DurableFiles;
+import synod.system.PrivateFiles;
 
 /**
  * Puts new data directories in the places of the old ones. All new directories are complete before
@@ -78,7 +79,7 @@ final class Replacement {
     places.forEach(place -> parents.add(parent(place.data())));
     try {
       for (Path parent : parents) {
-        Files.createDirectories(parent);
+        PrivateFiles.createDirectories(parent);
         FileStore disk = Files.getFileStore(parent);
         long sum = needed.merge(disk, bytes, Long::sum);
         if (disk.getUsableSpace() < sum) {
