@@ -1,9 +1,11 @@
 package synod.replica;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.backup.writer.BackupThread;
@@ -14,6 +16,7 @@ import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
+import synod.replica.peers.Membership;
 import synod.replica.platform.Disk;
 import synod.replica.resources.BackupLog;
 import synod.replica.resources.DiskGuard;
@@ -29,7 +32,8 @@ final class ReplicaHealth {
 
   private final Disk disk;
   private final FlightRecorder recorder;
-  private final Supplier<Optional<Instant>> certificateEnds;
+  private final Membership membership;
+  private final Supplier<Optional<Instant>> linkCertificate;
   private final StateMemory memory;
   private final DiskGuard space;
   private final LargeWriteQuota largeWrites;
@@ -40,17 +44,19 @@ final class ReplicaHealth {
   private final Optional<BackupThread> backupThread;
   private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
+  private Optional<Supplier<Instant>> clientCertificate = Optional.empty();
 
   /**
-   * Creates the health checks, and starts any scheduled backups. {@code certificateEnds} supplies
-   * the expiry time of the certificate: see {@link Upkeep}.
+   * Creates the health checks, and starts any scheduled backups. {@code linkCertificate} supplies
+   * the expiry time of the links' certificate: see {@link Upkeep}.
    */
   ReplicaHealth(
-      ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> certificateEnds) {
+      ReplicaParts parts, FlightRecorder recorder, Supplier<Optional<Instant>> linkCertificate) {
     this.loop = parts.loop();
     this.disk = parts.storage().disk();
     this.recorder = recorder;
-    this.certificateEnds = certificateEnds;
+    this.membership = parts.membership();
+    this.linkCertificate = linkCertificate;
     this.memory = new StateMemory(parts.storage().machine(), parts.capacities());
     this.space = new DiskGuard(memory::used, disk);
     this.largeWrites = new LargeWriteQuota(memory::isFull);
@@ -70,10 +76,24 @@ final class ReplicaHealth {
     return largeWrites;
   }
 
+  void watchClientCertificate(Supplier<Instant> expiry) {
+    clientCertificate = Optional.of(expiry);
+  }
+
+  /** The first expiry among the certificates in use. The links of a sole replica use none. */
+  private Optional<Instant> certificateEnds() {
+    Optional<Instant> ofClients = clientCertificate.map(Supplier::get);
+    if (ofClients.isPresent() && membership.others().isEmpty()) {
+      return ofClients;
+    }
+    return Stream.concat(ofClients.stream(), linkCertificate.get().stream())
+        .min(Comparator.naturalOrder());
+  }
+
   void checkResources() {
     space.check();
     largeWrites.refill();
-    certificateEnds.get().ifPresent(end -> certificate.check(end, loop.timeOfDay()));
+    certificateEnds().ifPresent(end -> certificate.check(end, loop.timeOfDay()));
     refusals.check(
         memory
             .shortage()
@@ -125,10 +145,7 @@ final class ReplicaHealth {
         diskHealth(),
         memory.isFull() ? "memory" : space.isShort() ? "disk" : "",
         pauses.describe(loop.nowMs()),
-        certificateEnds
-            .get()
-            .map(end -> CertificateExpiry.describe(end, loop.timeOfDay()))
-            .orElse(""));
+        certificateEnds().map(end -> CertificateExpiry.describe(end, loop.timeOfDay())).orElse(""));
   }
 
   /** Returns the word {@code right} for a healthy disk, or else a description of the problem. */
@@ -146,7 +163,7 @@ final class ReplicaHealth {
         space.reserve(),
         backups.flatMap(Backups::lastSnapshot),
         backups.flatMap(Backups::lastBackup),
-        certificateEnds.get(),
+        certificateEnds(),
         disk.progress());
   }
 }

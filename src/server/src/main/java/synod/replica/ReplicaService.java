@@ -2,12 +2,14 @@ package synod.replica;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import synod.config.Settings;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Contact;
@@ -354,6 +356,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public LeaseUse leaseUse() {
     return new LeaseUse(parts.lease().remainingMs(), parts.lease().reads());
+  }
+
+  @Override
+  public void watchClientCertificate(Supplier<Instant> expiry) {
+    health.watchClientCertificate(expiry);
   }
 
   @Override

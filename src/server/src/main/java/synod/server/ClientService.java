@@ -50,6 +50,7 @@ public final class ClientService {
     this.parts = parts;
     this.tls = tls;
     this.loop = parts.shared().events().loop();
+    tls.ifPresent(port -> replica.watchClientCertificate(port::expires));
     parts.start(replica);
     this.sentinel =
         parts

@@ -305,8 +305,13 @@ public final class Tls implements AutoCloseable {
     }
     try {
       SSLContext next = files.load();
+      Instant end = files.expires();
+      if (!now.equals(timesOf(files))) {
+        // The files were replaced meanwhile, so the expiry may be that of other certificates.
+        return;
+      }
       require(check, next, files);
-      expires = files.expires();
+      expires = end;
       context = next;
       used = now;
       LOG.info("new connections use the new certificates: {}", files.all());

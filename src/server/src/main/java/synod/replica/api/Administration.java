@@ -1,9 +1,11 @@
 package synod.replica.api;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.TakeoverOutcome;
 import synod.gateway.ChangeOutcome;
@@ -23,6 +25,13 @@ public interface Administration extends Diagnostics {
    * @param needed members that must answer, since their disks are new
    */
   void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then);
+
+  /**
+   * Names the expiry of the client port's certificate, for the status and the warnings. After a
+   * renewal that only one port has accepted, it differs from that of the links. Call this on the
+   * event loop.
+   */
+  void watchClientCertificate(Supplier<Instant> expiry);
 
   /** Starts an election. */
   void elect();
