@@ -90,6 +90,14 @@ show_progress() {
 
 say() { printf '%s\n' "$1" >&2; }
 
+# The JVM crashes on a class-data archive that is cut short or changed. ArchiveIndex records the checksum.
+is_intact() {
+  [ -s "$1" ] || return 1
+  # The image has no cksum. Its layers are read-only, and were verified by their digests.
+  [ "${1%/*}" != "$here/lib/archives" ] || command -v cksum >/dev/null || return 0
+  grep -qsxF "cksum ${1##*/} $(cksum 2>/dev/null <"$1")" "${1%/*}/fits"
+}
+
 # Becomes the JVM that does a command. Its heap begins small, and grows for the large values of a
 # backup, an import or an export. Most commands end before early compiling would pay off.
 launch() {
@@ -105,7 +113,7 @@ launch() {
   case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-Xshare* | *SharedArchiveFile*) [ "$version" -lt 25 ] || archive= ;; # it would refuse both
   esac
-  if [ -s "$archive" ]; then
+  if is_intact "$archive"; then
     if [ "$version" -lt 25 ]; then set -- "-XX:SharedArchiveFile=$archive" "$@"; else set -- "-XX:AOTCache=$archive" "$@"; fi
   fi
   [ ! -t 0 ] || set -- -Dsynod.input=terminal "$@"

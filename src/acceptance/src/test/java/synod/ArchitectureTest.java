@@ -490,8 +490,6 @@ class ArchitectureTest {
           "the node exporter reads it as another user",
           "AkkaDefaults",
           "derived from the jars",
-          "ClassArchives",
-          "derived from the jars",
           "SyncedWrites",
           "a temporary file without data, which measures the disk",
           "NativeLibrary",

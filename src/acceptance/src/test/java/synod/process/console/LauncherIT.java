@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -155,15 +156,46 @@ class LauncherIT {
     assertFalse(launch(0, List.of("archives")).contains("preparing"));
 
     assertTrue(Files.exists(copy.resolve("target/akka.cbor")), made);
-    assertTrue(startsWithSavedDefaults());
-    assertFalse(startsWithSavedDefaults("JAVA_TOOL_OPTIONS", "-Dakka.logger-startup-timeout=30s"));
+    assertTrue(startsWith("-Dsynod.akka-defaults="));
+    assertFalse(
+        startsWith(
+            "-Dsynod.akka-defaults=", "JAVA_TOOL_OPTIONS", "-Dakka.logger-startup-timeout=30s"));
   }
 
-  private boolean startsWithSavedDefaults(String... environment)
+  /** The JVM would crash on each of them. */
+  @Test
+  void damagedClassArchivesAreLeftOutAndMadeAnew() throws IOException, InterruptedException {
+    launch(0, List.of("archives"));
+    for (String name : List.of("replica.jsa", "console.jsa")) {
+      Path archive = copy.resolve("target").resolve(name);
+      byte[] whole = Files.readAllBytes(archive);
+      byte[] flipped = whole.clone();
+      for (int at = 1 << 16; at < flipped.length / 2; at += 8) {
+        flipped[at] ^= 0x10;
+      }
+      assertTrue(archive.toFile().setWritable(true));
+      for (byte[] damaged : List.of(Arrays.copyOf(whole, whole.length / 2), flipped)) {
+        Files.write(archive, damaged);
+        assertEquals(
+            name.equals("console.jsa"), startsWith("replica.jsa", "SYNOD_NO_ARCHIVE", "1"), name);
+      }
+      Files.write(archive, whole);
+    }
+    assertFalse(launch(0, List.of("archives")).contains("preparing"));
+    String script = copy.resolve("run-cluster.sh").toString();
+    assertTrue(
+        execute(0, List.of("sh", "-x", script, "version"), "")
+            .matches("(?s).*exec [^\\n]*console.jsa.*"));
+
+    Files.write(copy.resolve("target/console.jsa"), new byte[] {1});
+    assertTrue(launch(0, List.of("archives")).contains("done in"));
+  }
+
+  private boolean startsWith(String option, String... environment)
       throws IOException, InterruptedException {
     try {
       launch(0, List.of("start"), environment);
-      return runs("-Dsynod.akka-defaults=");
+      return runs(option);
     } finally {
       launch(0, List.of("stop"));
     }

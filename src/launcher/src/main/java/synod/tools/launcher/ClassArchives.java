@@ -1,7 +1,5 @@
 package synod.tools.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -19,9 +17,9 @@ import synod.storage.files.DurableFiles;
  * five replicas do not parse and verify them five times. Synod starts without them as well.
  *
  * <p>An archive fits one JDK, one build, one place and one layout of objects. The JVM ignores any
- * other without a word, and starts at half the speed. Therefore the file {@code fits} says what
- * they were made for. {@code run-cluster.sh} starts the launcher itself with the archive {@code
- * console.jsa}.
+ * other without a word, and starts at half the speed. A damaged one crashes it. Therefore an {@link
+ * ArchiveIndex} says what they were made for, and what they held. {@code run-cluster.sh} starts the
+ * launcher itself with the archive {@code console.jsa}.
  *
  * <p>On JDK 17, no training gets Akka's lambdas into an archive. Scala makes each lambda
  * serializable, and {@code java.lang.invoke.LambdaProxyClassArchive} skips those.
@@ -30,9 +28,14 @@ final class ClassArchives {
   /** The file of the {@link AkkaDefaults}, which also fit only one build. */
   static final String AKKA_DEFAULTS = "akka.cbor";
 
-  private static final List<String> NAMES = List.of("replica.jsa", "console.jsa", AKKA_DEFAULTS);
-  private static final String USES =
-      Training.HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+  static final String REPLICA = "replica.jsa";
+  static final String CONSOLE = "console.jsa";
+
+  /** The option that names an archive. */
+  static final String USES = Training.HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+
+  private static final List<String> NAMES = List.of(REPLICA, CONSOLE, AKKA_DEFAULTS);
+
   private static final Pattern OWN_ARCHIVE = Pattern.compile("-Xshare|SharedArchiveFile|AOTCache");
 
   private final Installation installation;
@@ -59,12 +62,12 @@ final class ClassArchives {
     this.directory = areShipped ? shipped : own;
   }
 
-  /** The options that use the replicas' archive, if there is one that fits. */
+  /** The options that use the replicas' archive, if there is one that fits and is intact. */
   List<String> option() throws IOException {
-    Path archive = directory.resolve("replica.jsa");
+    Path archive = directory.resolve(REPLICA);
     // The JVM refuses to start with both kinds of option.
     boolean hasOwn = OWN_ARCHIVE.matcher(Jvm.given(installation)).find();
-    if (hasOwn || !doFit() || !Files.exists(archive)) {
+    if (hasOwn || !areUsable(List.of(REPLICA)) || !Files.exists(archive)) {
       return List.of();
     }
     List<String> options = new ArrayList<>(layout);
@@ -95,23 +98,16 @@ final class ClassArchives {
         + layout;
   }
 
-  private boolean doFit() throws IOException {
-    return areShipped ? layout.isEmpty() : madeFor().equals(wanted());
-  }
-
-  /** Empty if that is unknown. Another start may delete the file at any moment. */
-  private String madeFor() {
-    try {
-      return new String(Files.readAllBytes(directory.resolve("fits")), UTF_8).strip();
-    } catch (IOException missingOrUnreadable) {
-      return "";
-    }
+  private boolean areUsable(List<String> names) throws IOException {
+    ArchiveIndex index = ArchiveIndex.read(directory);
+    boolean doFit = areShipped ? layout.isEmpty() : index.isMadeFor(wanted());
+    return doFit && names.stream().allMatch(index::isUnchanged);
   }
 
   private boolean areDue() throws IOException {
     return !areShipped
-        && !doFit()
         && installation.variable("SYNOD_NO_ARCHIVE").isEmpty()
+        && !areUsable(NAMES)
         && Installation.canWrite(directory);
   }
 
@@ -122,7 +118,7 @@ final class ClassArchives {
     }
   }
 
-  /** Makes the archives anew if they are missing or do not fit. */
+  /** Makes the archives anew if they are missing or damaged, or do not fit. */
   void prepare(Duration startLimit) throws IOException {
     if (!areDue()) {
       return;
@@ -130,11 +126,19 @@ final class ClassArchives {
     try (FileChannel lock =
         Installation.lock(
             directory.resolve("archives.lock"), "another start prepares " + directory)) {
-      if (lock.isOpen() && !doFit()) {
+      if (lock.isOpen() && !areUsable(NAMES)) {
         make(startLimit);
       }
     } catch (Refused locked) {
       System.out.println(locked.getMessage() + ": goes on without class-data archives");
+    } catch (IOException e) {
+      // A replica can start on a full disk, and must not fail because of a cache.
+      System.out.println(
+          "cannot write "
+              + directory
+              + " ("
+              + DurableFiles.reason(e)
+              + "): goes on without class-data archives");
     }
   }
 
@@ -144,7 +148,7 @@ final class ClassArchives {
     System.out.flush();
     long began = System.nanoTime();
     String madeFor = wanted(); // a build may replace the jar meanwhile
-    Files.deleteIfExists(directory.resolve("fits"));
+    ArchiveIndex.delete(directory);
     for (Path old : DurableFiles.list(directory)) {
       String name = String.valueOf(old.getFileName());
       if (NAMES.contains(name) || name.matches("training\\.\\d+")) {
@@ -163,9 +167,9 @@ final class ClassArchives {
         training.publish(name);
       }
     }
-    Files.writeString(directory.resolve("fits"), madeFor + "\n");
+    ArchiveIndex.write(directory, madeFor, NAMES);
     System.out.println(
-        Files.exists(directory.resolve("replica.jsa"))
+        Files.exists(directory.resolve(REPLICA))
             ? "done in " + Serving.since(began)
             : "not possible with this JDK: starts will be slower");
   }

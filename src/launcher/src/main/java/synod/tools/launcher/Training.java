@@ -72,7 +72,10 @@ final class Training implements AutoCloseable {
     }
   }
 
-  /** Whether a replica served. One that does not has not loaded all classes that one needs. */
+  /**
+   * Whether a replica served, and the archives are whole. A replica that does not serve has not
+   * loaded all classes that one needs.
+   */
   boolean run(Duration startLimit) throws IOException {
     List<Integer> ports = freePorts();
     configure(
@@ -82,7 +85,7 @@ final class Training implements AutoCloseable {
                 + "  { id = 1, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n"
                 + "  { id = 2, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n]%n",
             ports.toArray()));
-    Process recorded = replica("1", making("replica.jsa"));
+    Process recorded = replica("1", making(ClassArchives.REPLICA));
     Process peer = replica("2", List.of());
     Await await = new Await(startLimit, POLL_MS);
     if (!await.until(() -> !recorded.isAlive() || Serving.serves("127.0.0.1", ports.get(2)))
@@ -101,8 +104,24 @@ final class Training implements AutoCloseable {
     }
     Signals.terminate(peer.toHandle(), directory);
     Signals.terminate(recorded.toHandle(), directory);
-    recorded.onExit().join();
-    return true;
+    // A full disk or a crash can end the JVM while it writes the archive.
+    return recorded.onExit().join().exitValue() == Signals.TERMINATED
+        && isAccepted(ClassArchives.REPLICA, replicaOptions())
+        && isAccepted(ClassArchives.CONSOLE, consoleOptions());
+  }
+
+  /** Lets a JVM verify an archive, if this JDK has made one. */
+  private boolean isAccepted(String name, List<String> options) throws IOException {
+    Path archive = directory.resolve(name);
+    if (Files.notExists(archive)) {
+      return true;
+    }
+    List<String> line = new ArrayList<>(options);
+    line.addAll(List.of(ClassArchives.USES + archive, "-XX:+VerifySharedSpaces"));
+    line.add(HAS_PROFILES ? "-XX:AOTMode=on" : "-Xshare:on");
+    // A crash must leave no report in the user's directory.
+    line.add("-XX:ErrorFile=" + directory.resolve("hs_err.log"));
+    return start("check", line, "-version").onExit().join().exitValue() == 0;
   }
 
   private synchronized void configure(String settings) throws IOException {
@@ -136,7 +155,7 @@ final class Training implements AutoCloseable {
         : List.of("-XX:ArchiveClassesAtExit=" + archive);
   }
 
-  private Process replica(String id, List<String> more) throws IOException {
+  private List<String> replicaOptions() {
     List<String> options =
         new ArrayList<>(
             Jvm.replica(
@@ -144,6 +163,11 @@ final class Training implements AutoCloseable {
                 memory -> Math.min(memory / 2, TRAINING_HEAP),
                 CompilerOptions.QUICK_START));
     options.addAll(layout);
+    return options;
+  }
+
+  private Process replica(String id, List<String> more) throws IOException {
+    List<String> options = new ArrayList<>(replicaOptions());
     options.addAll(more);
     options.add(ClassArchives.akkaDefaultsIn(directory));
     options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
@@ -151,13 +175,19 @@ final class Training implements AutoCloseable {
   }
 
   /** With the options that {@code run-cluster.sh} gives the launcher. */
-  private Process console() throws IOException {
+  private List<String> consoleOptions() {
     List<String> options =
         new ArrayList<>(
             List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms96m", "-Xlog:disable"));
-    options.addAll(making("console.jsa"));
+
     options.addAll(Jvm.nativeAccess());
     options.add("-Dsynod.script=" + installation.script());
+    return options;
+  }
+
+  private Process console() throws IOException {
+    List<String> options = new ArrayList<>(consoleOptions());
+    options.addAll(making(ClassArchives.CONSOLE));
     return start("console", options, "synod.tools.launcher.Main", "train");
   }
 
