@@ -19,6 +19,7 @@ case $dist in /*) ;; *) dist=$here/$dist ;; esac
 name=synod-$version
 root=$dist/$name
 jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 
 commit=
 SOURCE_DATE_EPOCH=1767225600 # 2026-01-01, as the jars, where the sources come without their history
@@ -83,6 +84,7 @@ archive() {
   jars=$(libraries)
   [ -n "$jars" ] || { echo "${0##*/}: target/synod.jar names no libraries: build it with Maven" >&2 && exit 1; }
   for library in $jars; do cp "target/$library" "$root/lib"; done
+  "$java" src/dist/notices/Notices.java src/dist/notices/libraries.txt "$root/lib" "$root/THIRD-PARTY-NOTICES" >&2
   repack target/lib/sim/synod-sim.jar "$root/lib/sim"
   cp -R conf src/dist/monitoring "$root"
   src/dist/manual.sh "$root"
@@ -135,6 +137,8 @@ package() {
   mv "$home/docs" "$home/README.md" "$tree/usr/share/doc/synod"
   mv "$home/share/man" "$home/share/bash-completion" "$tree/usr/share"
   mv "$home/share/zsh/site-functions" "$tree/usr/share/zsh/vendor-completions"
+  # Beside the jars: minimal systems leave out /usr/share/doc.
+  ln -s ../../synod/THIRD-PARTY-NOTICES "$tree/usr/share/doc/synod"
   rm -r "$home/share" "$home/LICENSE"
   gzip -9n "$tree/usr/share/man/man1/synod.1"
   ln -s /etc/synod "$home/conf"

@@ -43,6 +43,8 @@ debian=$work/debian java=$work/java synod=$work/synod
 
 # ---------------------------------------------------------------- Debian
 
+# The licence of libgcc and libstdc++ is in a package whose name has the version of GCC.
+packages="$packages $(apt-cache depends libgcc-s1 2>/dev/null | sed -n 's/.*Depends: \(gcc-.*-base\)$/\1/p')"
 mkdir -p "$work/packages" "$debian/usr/bin" "$debian/usr/lib" "$debian/usr/lib64" "$debian/usr/sbin"
 for directory in bin lib lib64 sbin; do ln -s usr/$directory "$debian/$directory"; done
 # shellcheck disable=SC2086 # several words
@@ -55,7 +57,8 @@ for package in "$work"/packages/*.deb; do
   dpkg-deb --field "$package" >"$debian/var/lib/dpkg/status.d/$(dpkg-deb --field "$package" Package)"
 done
 architecture=$(dpkg-deb --field "$(ls "$work"/packages/libc6_*.deb)" Architecture)
-rm -rf "$debian/usr/share/doc" "$debian/usr/share/man" "$debian/usr/share/lintian" "$debian/usr/share/info" \
+find "$debian/usr/share/doc" -type f ! -name copyright -delete
+rm -rf "$debian/usr/share/man" "$debian/usr/share/lintian" "$debian/usr/share/info" \
   "$debian"/usr/lib/*/gconv "$debian/usr/share/gcc" "$debian/usr/share/gdb" "$debian/usr/share/locale"
 "$debian/usr/bin/busybox" --list | while read -r name; do
   [ -e "$debian/usr/bin/$name" ] || ln -s busybox "$debian/usr/bin/$name"

@@ -14,6 +14,9 @@ typed {{kubernetes.md#the-image: docker stop .. docker start}}
 await redis-cli -e -p 7001 synod ready 2>/dev/null
 same hello "$(redis-cli -p 7001 get greeting)"
 docker stop synod-1
+for licence in opt/synod/THIRD-PARTY-NOTICES usr/share/doc/{busybox,libgcc-s1}/copyright; do
+  test -s $image/root/$licence
+done
 
 pods='1 2'
 for n in $pods; do machine 10.0.0.$n; done

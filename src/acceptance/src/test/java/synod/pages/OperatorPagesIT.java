@@ -177,6 +177,27 @@ class OperatorPagesIT {
   }
 
   @Test
+  void theArchiveAndThePackageHaveANoticeForEachJar(@TempDir Path files)
+      throws IOException, InterruptedException {
+    run("tar", "-xf", shared.resolve("dist/synod-" + VERSION + ".tar.gz"), "-C", files)
+        .assertSuccess();
+    run("dpkg-deb", "-x", shared.resolve("dist/synod_" + VERSION + "_all.deb"), files)
+        .assertSuccess();
+
+    for (Path home : List.of(files.resolve("synod-" + VERSION), files.resolve("usr/share/synod"))) {
+      String notices = Files.readString(home.resolve("THIRD-PARTY-NOTICES"));
+      try (Stream<Path> all = Files.walk(home)) {
+        List<String> uncovered =
+            all.map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> name.endsWith(".jar") && !notices.contains("  " + name + ": texts"))
+                .sorted()
+                .toList();
+        assertEquals(List.of("synod-sim.jar", "synod.jar"), uncovered);
+      }
+    }
+  }
+
+  @Test
   void lintianAcceptsThePackage() throws IOException, InterruptedException {
     Tools.need("lintian", "lintian");
     Path file = shared.resolve("dist/synod_" + VERSION + "_all.deb");
