@@ -56,10 +56,11 @@ final class ScriptHistory {
 
   private void evict() {
     if (recent.size() > MAX_RECENT) {
-      Long oldest = recent.keySet().iterator().next();
-      ScriptRecord script = recent.remove(oldest);
+      Map.Entry<Long, ScriptRecord> oldest = Map.Entry.copyOf(recent.entrySet().iterator().next());
+      ScriptRecord script = oldest.getValue();
+      recent.remove(oldest.getKey());
       if (script.isLong() || script.hasGrants() || FirstAttempts.raisesBudget(script)) {
-        costly.put(oldest, script);
+        costly.put(oldest.getKey(), script);
       }
     }
     if (costly.size() > MAX_COSTLY) {
