@@ -66,10 +66,10 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   private volatile Phase phase = Phase.WAITING;
   private Optional<HeldLock> granted = Optional.empty();
-  private final List<CompletableFuture<?>> stages = new ArrayList<>();
+  private final List<ClientFuture<?>> stages = new ArrayList<>();
 
-  /** The stages that ended before the grant. The JDK still counts them as dependents. */
-  private volatile int endedStages;
+  /** The stages that the JDK counted as dependents at the grant. */
+  private volatile int linkedStages;
 
   /** The application has stopped waiting, and may never come back. */
   private boolean wasLeft;
@@ -192,7 +192,8 @@ final class LockFuture<T> extends ClientFuture<T> {
         return false;
       }
       granted = Optional.of(lock);
-      endedStages = Math.min(stages.size(), getNumberOfDependents());
+      long linked = stages.stream().filter(ClientFuture::isLinked).count();
+      linkedStages = (int) Math.min(linked, getNumberOfDependents());
       wasLeft |= !stages.isEmpty();
       phase = Phase.GRANTED;
       return true;
@@ -211,7 +212,7 @@ final class LockFuture<T> extends ClientFuture<T> {
    * number. An error can delay the lock or keep it, but cannot give it two owners.
    */
   boolean hasCombinedFuture() {
-    return getNumberOfDependents() > endedStages;
+    return getNumberOfDependents() > linkedStages;
   }
 
   private boolean hasOpenStage() {
@@ -294,8 +295,8 @@ final class LockFuture<T> extends ClientFuture<T> {
   }
 
   @Override
-  public <U> CompletableFuture<U> newIncompleteFuture() {
-    CompletableFuture<U> stage = super.newIncompleteFuture();
+  public <U> ClientFuture<U> newIncompleteFuture() {
+    ClientFuture<U> stage = super.newIncompleteFuture();
     synchronized (guard) {
       if (phase == Phase.WAITING) {
         stages.add(stage);

@@ -146,6 +146,17 @@ final class UncollectedLocksTest extends ClientFixture {
   }
 
   @Test
+  void aLockStaysIfItWasCombinedAfterLosingToAnotherFuture() {
+    CompletableFuture<HeldLock> request = acquire();
+    CompletableFuture<HeldLock> timeout = new CompletableFuture<>();
+    CompletableFuture<HeldLock> either = request.applyToEither(timeout, lock -> lock);
+    timeout.complete(null);
+    assertTrue(either.isDone());
+
+    assertKeptAfterCancel(request, Combination.ANY_OF);
+  }
+
+  @Test
   void aCombinedFutureNeverGetsALockWhoseCancellationSucceeded() {
     CompletableFuture<HeldLock> request = acquire();
     pass(300);

@@ -18,6 +18,7 @@ public class ClientFuture<T> extends CompletableFuture<T> {
   private final @Nullable ClientFuture<?> source;
 
   private volatile boolean hasContinuation;
+  private volatile boolean wasEndedByCall;
 
   public ClientFuture(Host host) {
     this(host, null);
@@ -39,13 +40,46 @@ public class ClientFuture<T> extends CompletableFuture<T> {
   }
 
   @Override
-  public <U> CompletableFuture<U> newIncompleteFuture() {
+  public <U> ClientFuture<U> newIncompleteFuture() {
     hasContinuation = true;
     return new ClientFuture<>(host, source());
   }
 
   private ClientFuture<?> source() {
     return source == null ? this : source;
+  }
+
+  /**
+   * Whether this stage is still a dependent of its incomplete source. The JDK unlinks a stage that
+   * it has completed from another source, as in {@code applyToEither}. It keeps one that a call or
+   * a timeout has ended.
+   */
+  public final boolean isLinked() {
+    return !isDone() || wasEndedByCall;
+  }
+
+  @Override
+  public boolean cancel(boolean mayInterrupt) {
+    noteEndByCall();
+    return super.cancel(mayInterrupt);
+  }
+
+  @Override
+  public boolean complete(T result) {
+    noteEndByCall();
+    return super.complete(result);
+  }
+
+  @Override
+  public boolean completeExceptionally(Throwable failure) {
+    noteEndByCall();
+    return super.completeExceptionally(failure);
+  }
+
+  private void noteEndByCall() {
+    if (!isDone()) {
+      wasEndedByCall = true;
+    }
   }
 
   // ---------------------------------------------------------------- waiting
