@@ -1,5 +1,6 @@
 package synod.client;
 
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,10 @@ import synod.client.host.ClientFuture;
  *    ENDED <-----+  PASSED_ON -+
  * </pre>
  */
-final class LockFuture<T> extends ClientFuture<T> {
+class LockFuture<T> extends ClientFuture<T> {
+  private static final Optional<Constructor<?>> SUBCLASS =
+      LockFutureSubclass.define(Context.class, BiFunction.class, Function.class, Optional.class);
+
   private enum Phase {
     /** The claim asks the store. */
     WAITING,
@@ -76,7 +80,8 @@ final class LockFuture<T> extends ClientFuture<T> {
 
   private boolean hasWarned;
 
-  private LockFuture(
+  /** Only {@link #create} and the {@link LockFutureSubclass} call it. */
+  LockFuture(
       Context context,
       BiFunction<Locks, Claim.Listener, Claim> newClaim,
       Function<HeldLock, T> withLock,
@@ -89,13 +94,29 @@ final class LockFuture<T> extends ClientFuture<T> {
     claim();
   }
 
+  @SuppressWarnings("unchecked") // the subclass adds no type
+  private static <T> LockFuture<T> create(
+      Context context,
+      BiFunction<Locks, Claim.Listener, Claim> newClaim,
+      Function<HeldLock, T> withLock,
+      Optional<T> withoutLock) {
+    if (SUBCLASS.isEmpty()) {
+      return new LockFuture<>(context, newClaim, withLock, withoutLock);
+    }
+    try {
+      return (LockFuture<T>) SUBCLASS.get().newInstance(context, newClaim, withLock, withoutLock);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot create the future of a lock", e);
+    }
+  }
+
   static LockFuture<HeldLock> acquire(Context context, LockTerms lock) {
-    return new LockFuture<>(
+    return create(
         context, (locks, listener) -> locks.acquire(lock, listener), it -> it, Optional.empty());
   }
 
   static LockFuture<HeldLock> acquireAny(Context context, String prefix, List<LockTerms> any) {
-    return new LockFuture<>(
+    return create(
         context,
         (locks, listener) -> locks.acquireAny(prefix, any, listener),
         it -> it,
@@ -103,7 +124,7 @@ final class LockFuture<T> extends ClientFuture<T> {
   }
 
   static LockFuture<Optional<HeldLock>> tryAcquire(Context context, List<LockTerms> any) {
-    return new LockFuture<>(
+    return create(
         context,
         (locks, listener) -> locks.tryAcquireAny(any, listener),
         Optional::of,
@@ -114,7 +135,7 @@ final class LockFuture<T> extends ClientFuture<T> {
   static LockFuture<Optional<HeldLock>> within(
       Context context, Duration timeout, BiFunction<Locks, Claim.Listener, Claim> newClaim) {
     long nanos = TimeUnit.NANOSECONDS.convert(timeout);
-    return new LockFuture<>(
+    return create(
         context,
         newClaim.andThen(claim -> claim.endingAfter(nanos)),
         Optional::of,

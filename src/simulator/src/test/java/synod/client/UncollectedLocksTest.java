@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -221,6 +224,26 @@ final class UncollectedLocksTest extends ClientFixture {
 
     assertInstanceOf(HeldLock.class, result.getClass().getMethod("resultNow").invoke(result));
     assertHeldLater("l");
+  }
+
+  private static String stateOf(Future<?> future) throws ReflectiveOperationException {
+    return Future.class.getMethod("state").invoke(future).toString();
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_19)
+  void stateReportsAGrantWithoutCollectingIt() throws ReflectiveOperationException {
+    CompletableFuture<HeldLock> granted = acquire();
+    CompletableFuture<HeldLock> failing = acquire().orTimeout(1, TimeUnit.SECONDS);
+    pass(300);
+    assertEquals(List.of("SUCCESS", "RUNNING"), List.of(stateOf(granted), stateOf(failing)));
+    pass(1_000);
+
+    assertTrue(granted.cancel(false));
+    pass(300);
+
+    assertEquals(List.of("CANCELLED", "FAILED"), List.of(stateOf(granted), stateOf(failing)));
+    assertEquals(List.of(), keys());
   }
 
   @Test
