@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.backup.RestorePoint;
+import synod.commands.HashFields;
 import synod.store.KvStateMachine;
 import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
@@ -106,6 +107,14 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
   }
 
   /**
+   * For a change that no command has made. The clean-up after a slot's commands removes expired
+   * fields too, and a hash with its last field. A command can emit the same events.
+   */
+  private static boolean isCleanup(KeyChange change) {
+    return isRemoval(change) || change.event().equals(HashFields.EXPIRED) || change.isDeletion();
+  }
+
+  /**
    * Takes changes that no command has made out of the map. {@code before} of all {@code writes}
    * precede them. A lock that is handed over, or a job that goes back, is no match.
    */
@@ -113,12 +122,12 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
       Map<Long, List<KeyChange>> due, RestorePoint slot, int before, int writes) {
     List<Match> matches = new ArrayList<>(0);
     for (List<KeyChange> some : due.values()) {
-      keys.apply(some.stream().filter(change -> !isRemoval(change)).toList());
+      keys.apply(some.stream().filter(change -> !isCleanup(change)).toList());
       for (boolean isEviction : List.of(false, true)) {
         Effect effect =
             keys.apply(
                 some.stream()
-                    .filter(SlotMatcher::isRemoval)
+                    .filter(SlotMatcher::isCleanup)
                     .filter(change -> change.event().equals(KeyChange.EVICTED) == isEviction)
                     .toList());
         if (query.command().isEmpty() && counts(effect)) {

@@ -239,6 +239,21 @@ final class BackupsTest {
   }
 
   @Test
+  void findsExpiredFieldsThatTheCleanUpRemovesAfterTheCommands() throws IOException {
+    String fill = "for~i=1,3000~do~redis.call('hsetex','many','px',1500,'fields',1,i,1)~end";
+    history.slot("hset many stays 1", "hsetex whole px 2700 fields 1 goes 1");
+    long first =
+        history.slot(
+            "eval " + fill + " 0", "hset late stays 1", "hsetex late px 1600 fields 1 goes 1");
+    history.slot();
+    long slot = history.slot("eval for~i=1,3000~do~redis.call('set',i,i)~end 0");
+
+    assertEquals(List.of(slot, first, first), found("--key", "late"));
+    assertPrinted("the time to live ended");
+    assertEquals(List.of(slot), found("--key", "whole", "--deleted"));
+  }
+
+  @Test
   void findsTheDeletionOfALockThatWasHandedOver() throws IOException {
     history.slot("synod lock job bob px 60000 wait");
     long release = history.slot("del job");
