@@ -202,6 +202,12 @@ public final class Level {
   public static final int CONSUMER_REFUSALS = 13;
 
   /**
+   * A replica that knows this level has flow control on its links. That changes no slot, so it does
+   * not wait for the level of the log.
+   */
+  public static final int FLOW_CONTROL = 13;
+
+  /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
    * <p>To add a level, raise this number. Keep {@link #OLDEST_SPOKEN}, the oldest level accepted

@@ -15,6 +15,7 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.flow.LinkView;
 import synod.paxos.proposer.BusyReplicas;
 import synod.store.InterimState;
 import synod.store.log.Command;
@@ -42,14 +43,16 @@ import synod.store.log.Outcome.NotDone;
  *   |<---------------| the local state has the slot: the client reads it
  * }</pre>
  *
- * <p><b>Commands.</b> If no answer arrives, or a slot has deferred the command, the gateway sends
- * the command again under the same number, together with all later ones. The state machine applies
- * each number once and in order. {@link CongestionWindow} limits the rate. {@link PendingCommands}
- * chooses the session.
+ * <p><b>Commands.</b> If no answer arrives, the gateway asks the leader ({@link Inquiry}). If the
+ * command is lost, the leader has changed, or a slot has deferred the command, the gateway sends it
+ * again under the same number, together with all later ones. The state machine applies each number
+ * once and in order. {@link CongestionWindow} limits the rate. {@link PendingCommands} chooses the
+ * session.
  *
  * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
  * continues until the log has settled and saved the outcome. While a replica applies a long slot,
- * timeouts are {@link #BUSY_FACTOR} times as long: the outcomes are late, and not in doubt.
+ * or the commands move over a slow link or disk, timeouts are {@link #BUSY_FACTOR} times as long:
+ * the outcomes are late, and not in doubt.
  *
  * <p><b>Reads.</b> If no read index arrives for a read, the gateway sends an empty command in its
  * place and answers the read once that command is applied. It does the same for a read that touches
@@ -97,6 +100,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final MemberChange members;
   private final Capacities capacities;
   private final CongestionWindow window = new CongestionWindow();
+  private final Inquiry inquiry;
   private final Host host;
   private boolean wasWakingUp;
   private boolean isPaused;
@@ -104,8 +108,11 @@ public final class Gateway implements Role<Message.ToGateway> {
   private long applied;
   private long now;
 
-  /** The time that does not count towards timeouts, because a replica applied a long slot. */
+  /** The time that does not count towards timeouts, because the outcomes were only late. */
   private long graceMs;
+
+  /** Until when the leader's last receipt vouches that the commands are moving. */
+  private long movingUntil = Long.MIN_VALUE;
 
   /** The time of the last answer to a command, or the current time while no command is pending. */
   private long lastAnswer;
@@ -116,7 +123,7 @@ public final class Gateway implements Role<Message.ToGateway> {
    */
   private long lastReadIndex;
 
-  /** How often in a row the gateway has sent everything again. */
+  /** How often in a row the gateway has asked in vain. */
   private int retries;
 
   /** Earliest time of the next announcement; {@code Long.MAX_VALUE} while one is in flight. */
@@ -142,8 +149,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     /**
      * The timeouts of a gateway.
      *
-     * @param retryMs the time after which unanswered commands are sent again; doubles with every
-     *     retry
+     * @param retryMs the time after which it asks for unanswered commands; doubles with every retry
      * @param timeoutMs the time after which a client gets an outcome in any case
      */
     public record Timing(long retryMs, long timeoutMs) {}
@@ -153,6 +159,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   public interface Host {
     /** Tells which replicas are busy. The gateway does not retry while the leader is busy. */
     BusyReplicas busyReplicas();
+
+    LinkView links();
 
     /**
      * Returns the log time in ms if this replica holds a lease that allows a local read now.
@@ -172,6 +180,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.settings = settings;
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
     this.reads = new PendingReads(settings.session());
+    this.inquiry = new Inquiry(PendingReads.firstId(settings.session()));
     this.view = view;
     this.members = new MemberChange(view);
   }
@@ -357,6 +366,8 @@ public final class Gateway implements Role<Message.ToGateway> {
       applied(slot, out);
     } else if (message instanceof Message.ReadIndex index) {
       lastReadIndex = reads.index(index, applied) ? now : lastReadIndex;
+    } else if (message instanceof Message.Receipt receipt) {
+      received(receipt, out);
     } else if (message instanceof Message.DiskIs disk) {
       members.answered(envelope.from(), disk);
     } else if (message instanceof Message.Leader changed) {
@@ -392,31 +403,49 @@ public final class Gateway implements Role<Message.ToGateway> {
     boolean sessionChanged = commands.session() != session;
     if (sessionChanged) {
       window.restart();
+      inquiry.end();
     }
+    inquiry.answeredBelow(commands.answeredBelow());
     boolean hasOpened = commands.isOpen() != wasOpen || commands.isHeld() != wasHeld;
-    if (isDeferred) {
+    if (isDeferred || hasLostCommands()) {
       sendAgain(out);
     } else if (window.answeredBelow(commands.answeredBelow()) || sessionChanged || hasOpened) {
       flush(out);
     }
   }
 
+  private void received(Message.Receipt receipt, Outbox out) {
+    if (!inquiry.take(receipt)) {
+      return;
+    }
+    if (hasLostCommands()) {
+      sendAgain(out);
+    } else {
+      retries = 0;
+      movingUntil = receipt.isMoving() ? now + 2 * settings.timing().retryMs() : movingUntil;
+    }
+  }
+
+  private boolean hasLostCommands() {
+    return inquiry.showsLoss(applied) && !host.busyReplicas().isInGracePeriod(leader.replica());
+  }
+
   /**
-   * Handles a new leader, or a restored link to the leader. Earlier messages may be lost, so
-   * everything is sent again at once, and soon again if there is no answer.
+   * Handles a new leader, which gets everything again at once. After a restored link to the same
+   * leader, the gateway asks at once.
    */
   private void leaderChanged(Ballot ballot, Outbox out) {
     boolean hasRetried = retries > 0;
     retries = 0;
-    if (!ballot.equals(leader) || hasRetried) {
+    if (!ballot.equals(leader)) {
       leader = ballot;
       sendAgain(out);
+    } else if (hasRetried) {
+      askAgain(out);
     }
   }
 
-  /**
-   * Handles a refusal from a replica that does not lead. The next tick sends the messages again.
-   */
+  /** Handles a refusal from a replica that does not lead. The next tick asks again. */
   private void notLeading(Message.NotLeading refusal, Outbox out) {
     if (refusal.promised().compareTo(leader) >= 0) {
       leader = isMember(out) ? leader : refusal.promised();
@@ -430,7 +459,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   @Override
   public void tick(long time, Outbox out) {
-    if (host.busyReplicas().holdUpSlots()) {
+    if (areOutcomesLate()) {
       graceMs += (time - now) - (time - now) / BUSY_FACTOR;
     }
     now = time;
@@ -442,7 +471,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       guessLeader(view.epoch(), out);
     }
     if (host.busyReplicas().isInGracePeriod(leader.replica())) {
-      restartTimers(now);
+      lastReadIndex = now;
     }
     lastAnswer = commands.isEmpty() ? now : lastAnswer;
     lastReadIndex = reads.isAsking() ? lastReadIndex : now;
@@ -455,11 +484,17 @@ public final class Gateway implements Role<Message.ToGateway> {
         reads.stopAsking();
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
-      sendAgain(out);
+      askAgain(out);
     } else if (wasHeld && !commands.isHeld()) {
       flush(out);
     }
     sendOwnCommands(out);
+  }
+
+  private boolean areOutcomesLate() {
+    return host.busyReplicas().holdUpSlots()
+        || now < movingUntil
+        || (!commands.isEmpty() && host.links().isSending(leader.replica()));
   }
 
   /**
@@ -510,7 +545,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   private boolean isOverdue(long since) {
-    return now - since >= (settings.timing().retryMs() + commands.transferMs()) << retries;
+    return now - since >= settings.timing().retryMs() << retries;
   }
 
   private void restartTimers(long time) {
@@ -522,7 +557,18 @@ public final class Gateway implements Role<Message.ToGateway> {
     commands.add(PendingCommands.EMPTY, deadline(), then);
   }
 
+  /** Asks the leader for the unanswered commands, and repeats the reads. */
+  private void askAgain(Outbox out) {
+    restartTimers(now);
+    reads.askAllAgain();
+    flush(out);
+    if (commands.hasSent() && !leader.equals(Ballot.NONE)) {
+      out.send(leader.replica(), inquiry.ask(commands.lastSent()));
+    }
+  }
+
   private void sendAgain(Outbox out) {
+    inquiry.end();
     restartTimers(now);
     if (commands.sendAllAgain()) {
       window.restart();

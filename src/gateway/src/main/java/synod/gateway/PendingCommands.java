@@ -48,6 +48,11 @@ final class PendingCommands implements InterimState.Observer {
   /** Above this many bytes of saved answers, the gateway uses an extra slot to free them. */
   private static final int LARGE_ANSWERS = 256 << 10;
 
+  /**
+   * With one more command, five gateways stay within the default of {@code proposer.max-waiting}.
+   */
+  private static final int MAX_IN_FLIGHT = 4 << 20;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   /** The number of the command that opens the session. */
@@ -112,6 +117,11 @@ final class PendingCommands implements InterimState.Observer {
     return sent.isEmpty() && unsent.isEmpty();
   }
 
+  /** Whether a command has been sent, and has no answer yet. */
+  boolean hasSent() {
+    return !sent.isEmpty();
+  }
+
   long bytes() {
     return bytes;
   }
@@ -159,18 +169,15 @@ final class PendingCommands implements InterimState.Observer {
   }
 
   /**
-   * Returns whether sending is paused because a large command is in flight, or several that are
-   * large together. Otherwise one gateway could fill the leader's queue, and the leader would
-   * refuse the commands of other gateways.
+   * Returns whether sending is paused because a large command is in flight, or {@link
+   * #MAX_IN_FLIGHT} bytes of others. Otherwise one gateway could fill the leader's queue, and the
+   * leader would refuse the commands of other gateways.
    */
   boolean isHeld() {
-    return (sendAgainFrom > lastLarge && transferMs() > 0)
-        || (Batch.isLarge(bytes - unsentBytes) && !hasRepeats());
-  }
-
-  /** Returns the extra time that a large command in flight adds to the retry timeout. */
-  long transferMs() {
-    return sent.contains(lastLarge) ? Batch.transferMs(sent.get(lastLarge).size()) : 0;
+    return (sendAgainFrom > lastLarge
+            && sent.contains(lastLarge)
+            && Batch.isLarge(sent.get(lastLarge).size()))
+        || (bytes - unsentBytes > MAX_IN_FLIGHT && !hasRepeats());
   }
 
   private boolean hasRepeats() {

@@ -33,7 +33,7 @@
  *       {@code gateway.command-timeout} {@code BUSY} or {@code UNKNOWN}.
  *   <li>Commands of more than 2 MiB without an answer ({@code Gateway}). Bound: a tenth of the
  *       heap, and one more; one is in flight at a time. At the bound: {@code BUSY}.
- *   <li>Commands in transit from one gateway ({@code PendingCommands}). Bound: 2 MiB and one more,
+ *   <li>Commands in transit from one gateway ({@code PendingCommands}). Bound: 4 MiB and one more,
  *       so that the queue of the leader holds those of all gateways. At the bound: they wait in the
  *       gateway.
  * </ul>

@@ -1,12 +1,14 @@
 package synod.gateway;
 
 import java.util.OptionalLong;
+import synod.paxos.flow.LinkView;
 import synod.paxos.proposer.BusyReplicas;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredCapacities;
 
 /** The conditions of a gateway's replica, as a test sets them. */
 final class TestHost implements Gateway.Host {
+  LinkView links = LinkView.UNLIMITED;
   BusyReplicas busy = BusyReplicas.NONE;
   OptionalLong timeUnderLease = OptionalLong.empty();
   boolean isShortOfMemory;
@@ -19,6 +21,11 @@ final class TestHost implements Gateway.Host {
   @Override
   public BusyReplicas busyReplicas() {
     return busy;
+  }
+
+  @Override
+  public LinkView links() {
+    return links;
   }
 
   @Override

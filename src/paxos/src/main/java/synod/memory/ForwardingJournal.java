@@ -116,6 +116,11 @@ public abstract class ForwardingJournal implements Journal {
   }
 
   @Override
+  public long partialSyncs() {
+    return journal.partialSyncs();
+  }
+
+  @Override
   public boolean isFull() {
     return journal.isFull();
   }

@@ -18,7 +18,6 @@ import synod.base.Level;
  */
 public record Batch(int level, long time, long timeOfDay, Run run, Bytes commands) {
   private static final int LARGE = 2 << 20;
-  private static final int BYTES_PER_MS = 30_000;
 
   public Batch {
     Invariant.check(level >= Level.FIRST, "a batch of level %s", level);
@@ -61,16 +60,8 @@ public record Batch(int level, long time, long timeOfDay, Run run, Bytes command
     return commands.size() + 16;
   }
 
-  /** Whether this many bytes of commands take a noticeable time to reach the replicas. */
+  /** Whether this many bytes of commands are so large that queues take only one such unit. */
   public static boolean isLarge(long bytes) {
     return bytes > LARGE;
-  }
-
-  /**
-   * The ms that timeouts add for this many bytes of commands: the time to send them to four
-   * replicas at 1 Gbit/s. It is 0 unless they are {@linkplain #isLarge large}.
-   */
-  public static long transferMs(long bytes) {
-    return isLarge(bytes) ? bytes / BYTES_PER_MS : 0;
   }
 }

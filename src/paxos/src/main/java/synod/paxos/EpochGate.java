@@ -137,11 +137,14 @@ public final class EpochGate {
   private static boolean isForAll(Message message) {
     return message instanceof Message.Fetch
         || message instanceof Message.Learned
+        || message instanceof Message.AskGap
+        || message instanceof Message.Gap
         || message instanceof Message.SnapshotOffer
         || message instanceof Message.FetchSnapshot
         || message instanceof Message.SnapshotPiece
         || (message instanceof Message.Chosen chosen && chosen.ballot().equals(Ballot.NONE))
         || message instanceof Message.Submit
+        || message instanceof Message.AskReceipt
         || message instanceof Message.Read
         || (message instanceof Message.ToGateway && !(message instanceof Message.Local))
         || message instanceof Message.AskDisk;

@@ -52,6 +52,14 @@ public interface JournalView {
   /** Whether so many writes wait for the disk that no further batches should be learned for now. */
   boolean isFull();
 
+  /**
+   * Counts the parts of long syncs that have reached the disk. While the number rises, the disk is
+   * slow and does not hang.
+   */
+  default long partialSyncs() {
+    return 0;
+  }
+
   /** This incarnation of the replica, and those before it on the same directory. */
   IncarnationHistory incarnations();
 

@@ -46,12 +46,22 @@ import synod.base.Level;
  *     |--- Token ----->|--- Token ----->|--- Token ----->|   each hop answered by TokenAck
  *     |<---------------- Coordinator, to all ------------|
  *
+ * An answer is late (package paxos.flow). A question travels behind the payload
+ *
+ *  gateway      leader's proposer      acceptors
+ *     |-- AskReceipt ->|--- AskVotes ----->|   votes for the batches that it holds
+ *     |<-- Receipt ----|<-- Missing -------|   names those that it lacks
+ *     |--- Submit ---->|--- Accept ------->|   only now a payload is sent again
+ *
  * Catching up, by slots or by a snapshot
  *
- *  learner        a peer's learner
+ *  learner        a peer's learner, the leader's if it is heard
  *     |--- Fetch ----->|
- *     |<-- Learned ----|                       as many slots as fit
- *     |<-- SnapshotOffer --|                   or, where they are truncated
+ *     |<-- Learned ----|                       page after page, within the budget of the peer's
+ *     |--- Fetch ----->|                       Progress; each page is acknowledged
+ *     |<-- AskGap -----|                       if a fetch acknowledges nothing
+ *     |--- Gap ------->|                       if a page or an accept was lost
+ *     |<-- SnapshotOffer --|                   where the slots are truncated
  *     |--- FetchSnapshot ->|
  *     |<-- SnapshotPiece --|                   and so on, piece by piece
  *
@@ -84,6 +94,14 @@ public sealed interface Message {
     Ballot ballot();
   }
 
+  /**
+   * Asks whether earlier payloads have arrived. It takes their path, so the receiver knows. The
+   * answer repeats the number, which the sender changes when it sends a payload again.
+   */
+  interface Question {
+    long question();
+  }
+
   // ---------------------------------------------------------------- to an acceptor
 
   sealed interface ToAcceptor extends Message {}
@@ -107,6 +125,19 @@ public sealed interface Message {
       this(ballot, slot, batch, chosen, true);
     }
   }
+
+  /**
+   * Phase 2a without the batches: asks for the votes in slots {@code first} to {@code last}, whose
+   * accepts were sent before.
+   */
+  record AskVotes(Ballot ballot, long first, long last, long question)
+      implements ToAcceptor, AtBallot, Question {}
+
+  /**
+   * From a learner that has sent all slots before {@code next}. It is for the learner here, but
+   * must not overtake the accepts that wait for the acceptor's disk.
+   */
+  record AskGap(long next, long question) implements ToAcceptor, Question {}
 
   /** From the local learner, at each change and from time to time: this prefix is applied here. */
   record Known(long chosen) implements ToAcceptor, Local {}
@@ -176,6 +207,12 @@ public sealed interface Message {
    */
   record Rejected(Ballot ballot, Ballot promised) implements ToProposer, AtBallot {}
 
+  /** The answer to {@link AskVotes}, if the acceptor does not hold the batches of these slots. */
+  record Missing(Ballot ballot, long question, List<Long> slots) implements ToProposer, AtBallot {}
+
+  /** The acceptor that has promised this ballot is silent, because its disk is in a long write. */
+  record Writing(Ballot ballot) implements ToProposer, AtBallot {}
+
   /** The acceptor has promised no higher ballot. */
   record Confirmed(Ballot ballot, long number) implements ToProposer, AtBallot {}
 
@@ -191,6 +228,9 @@ public sealed interface Message {
    * repair sends it without commands, to ask an idle leader for another slot.
    */
   record Submit(Bytes commands) implements ToProposer {}
+
+  /** From a gateway: asks where the commands are that it has submitted so far. */
+  record AskReceipt(long question) implements ToProposer, Question {}
 
   /**
    * From a replica whose operator wants other members: the next epoch, encoded. The leader proposes
@@ -253,10 +293,19 @@ public sealed interface Message {
       implements ToLearner, Local, AtBallot {}
 
   /**
-   * From the local disk, to a learner that has restarted: an acceptance of the local acceptor, read
-   * back from the journal.
+   * From the local disk: the acceptances of the local acceptor from this slot on, for a learner
+   * that has restarted or could not hold them.
    */
-  record Recalled(Acceptance accepted) implements ToLearner, Local {}
+  record Recalled(long from, List<Acceptance> accepted) implements ToLearner, Local {}
+
+  /** From the local disk: the applied batches from this slot on, which the peer is owed. */
+  record PageRead(ReplicaId peer, long from, List<Batch> batches) implements ToLearner, Local {}
+
+  /** From the local acceptor, which has passed on all accepts before this {@link AskGap}. */
+  record GapAsked(ReplicaId peer, long next, long question) implements ToLearner, Local {}
+
+  /** The answer to {@link AskGap}, if this slot has been sent and the learner does not hold it. */
+  record Gap(long question, long from) implements ToLearner {}
 
   /**
    * From the leader at this ballot: the prefix is chosen, and each slot of it that was proposed at
@@ -264,7 +313,7 @@ public sealed interface Message {
    */
   record Chosen(Ballot ballot, long chosen) implements ToLearner, AtBallot {}
 
-  /** From a learner that is behind: it asks for the chosen batches from this slot on. */
+  /** From a learner that has applied all slots before this one, and asks for the later ones. */
   record Fetch(long from) implements ToLearner {}
 
   /** This peer is in a later epoch, so it has slots that are missing here. */
@@ -414,6 +463,17 @@ public sealed interface Message {
 
   /** From a leader whose queue of commands or reads is full: the gateway tries again later. */
   record Busy(Ballot ballot) implements ToGateway {}
+
+  /**
+   * The answer to {@link AskReceipt}.
+   *
+   * @param slot the commands that have arrived before the question are in the slots up to this one;
+   *     {@link #QUEUED} while some of them wait for a slot
+   * @param isMoving they are not all chosen yet, but the leader makes progress
+   */
+  record Receipt(long question, long slot, boolean isMoving) implements ToGateway {
+    public static final long QUEUED = Long.MAX_VALUE;
+  }
 
   /**
    * The read may be answered from any state that has applied this slot.

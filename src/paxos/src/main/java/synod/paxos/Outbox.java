@@ -28,7 +28,7 @@ public final class Outbox {
   private final List<Event> emitted = new ArrayList<>();
 
   /** At most this many reads wait for the disk. Further ones are lost, as on a network. */
-  private static final int MAX_READS = 64;
+  private static final int MAX_READS = 256;
 
   private long readsBegun;
 
@@ -160,11 +160,11 @@ public final class Outbox {
 
   /**
    * Reads from the disk and sends the result. The role does not wait, and {@code reading} may run
-   * on another thread.
+   * on another thread. Returns false if too many reads wait, so that this one is dropped.
    */
-  public void sendRead(ReplicaId to, Supplier<Optional<Message>> reading) {
+  public boolean sendRead(ReplicaId to, Supplier<Optional<Message>> reading) {
     if (readsBegun - readsEnded >= MAX_READS) {
-      return;
+      return false;
     }
     readsBegun++;
     long ended = readsBegun;
@@ -173,6 +173,7 @@ public final class Outbox {
           reading.get().ifPresent(found -> network.accept(new Envelope<>(self, to, found)));
           readsEnded = ended;
         });
+    return true;
   }
 
   public void sendAll(List<ReplicaId> to, Message message) {

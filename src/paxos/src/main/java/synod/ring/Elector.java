@@ -123,6 +123,7 @@ public final class Elector implements Role<Message.ToElector> {
       state.clocks.compare(state.reach.at(now), outbox);
     }
     noticeLink(outbox);
+    doubtALostPredecessor(outbox);
     election.tick(now, outbox);
     request.tick(now, outbox);
     suspectIfDue(outbox);
@@ -146,6 +147,17 @@ public final class Elector implements Role<Message.ToElector> {
       state.leadership.repeat(outbox);
     }
     reachedLeader = reaches;
+  }
+
+  /**
+   * A candidate hears its own prepares, so its timer never suspects the old leader. After a long
+   * phase 1 it would seem to be cut off from a leader that still serves.
+   */
+  private void doubtALostPredecessor(Outbox outbox) {
+    Optional<ReplicaId> old = state.leadership.leader();
+    if (state.leadership.isCandidate() && old.isPresent() && !state.reach.reaches(old.get(), now)) {
+      state.leadership.doubt(outbox);
+    }
   }
 
   private void suspectIfDue(Outbox outbox) {

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import synod.base.Bytes;
-import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -90,6 +89,9 @@ public final class MessageText {
       return new Route(message, "gateway", "proposer")
           .says("from which slot may read " + m.id() + " be answered?");
     }
+    if (message instanceof Message.AskReceipt) {
+      return new Route(message, "gateway", "proposer").says("where are my commands?");
+    }
     if (message instanceof Message.Change) {
       return new Route(message, "gateway", "proposer").says("a person wants other members");
     }
@@ -113,6 +115,12 @@ public final class MessageText {
     }
     if (message instanceof Message.Confirmed m) {
       return route.says(m.ballot(), "no higher ballot here, number " + m.number());
+    }
+    if (message instanceof Message.Missing m) {
+      return route.says(m.ballot(), "has no batch for the slots " + m.slots());
+    }
+    if (message instanceof Message.Writing m) {
+      return route.says(m.ballot(), "the disk is in a long write");
     }
     return electorToProposer(message);
   }
@@ -155,6 +163,16 @@ public final class MessageText {
     if (message instanceof Message.Prepare m) {
       return new Route(message, "proposer", "acceptor")
           .says(m.ballot(), m.from(), "prepare all slots from " + m.from());
+    }
+    if (message instanceof Message.AskVotes m) {
+      return new Route(message, "proposer", "acceptor")
+          .says(
+              m.ballot(),
+              m.first(),
+              "accept the slots " + m.first() + " to " + m.last() + " as sent before");
+    }
+    if (message instanceof Message.AskGap m) {
+      return new Route(message, "learner", "acceptor").says(m.next(), gapQuestion(m.next()));
     }
     if (message instanceof Message.Release m) {
       return new Route(message, "proposer", "acceptor").says(m.ballot(), "I give up my lease");
@@ -209,9 +227,13 @@ public final class MessageText {
           .says(m.ballot(), m.slot(), "on disk: slot " + m.slot() + ", " + batch(m.batch()));
     }
     if (message instanceof Message.Recalled m) {
-      Acceptance accepted = m.accepted();
       return new Route(message, "acceptor", "learner")
-          .says(accepted.ballot(), accepted.slot(), "accepted before: slot " + accepted.slot());
+          .says(
+              m.from(),
+              "accepted before: " + m.accepted().size() + " slots from " + m.from() + " on");
+    }
+    if (message instanceof Message.GapAsked m) {
+      return new Route(message, "acceptor", "learner").says(m.next(), gapQuestion(m.next()));
     }
     if (message instanceof Message.Proposed m) {
       return new Route(message, "acceptor", "learner")
@@ -237,6 +259,13 @@ public final class MessageText {
       return m.batches().isEmpty()
           ? route.says("no chosen slots from " + m.from() + " on")
           : route.says(m.from(), m.batches().size() + " chosen slots from " + m.from() + " on");
+    }
+    if (message instanceof Message.PageRead m) {
+      return route.says(
+          m.from(), "the disk has read " + m.batches().size() + " slots for replica " + m.peer());
+    }
+    if (message instanceof Message.Gap m) {
+      return route.says(m.from(), "slot " + m.from() + " has not arrived");
     }
     if (message instanceof Message.SnapshotOffer m) {
       return route.says(
@@ -365,6 +394,12 @@ public final class MessageText {
       return new Route(message, "proposer", "gateway")
           .says(m.ballot(), "the queue is full: retry later");
     }
+    if (message instanceof Message.Receipt m) {
+      Route route = new Route(message, "proposer", "gateway");
+      return m.slot() == Message.Receipt.QUEUED
+          ? route.says("the commands wait for a slot")
+          : route.says(m.slot(), "what has arrived is in the slots up to " + m.slot());
+    }
     if (message instanceof Message.DiskIs m) {
       return new Route(message, "acceptor", "gateway")
           .says(m.applied(), "has disk " + m.incarnation() + ", and applied " + m.applied());
@@ -375,6 +410,10 @@ public final class MessageText {
   }
 
   // ---------------------------------------------------------------- parts of a text
+
+  private static String gapQuestion(long next) {
+    return "is a slot before " + next + " missing?";
+  }
 
   /** Empty if there is no ballot. */
   static String text(Ballot ballot) {

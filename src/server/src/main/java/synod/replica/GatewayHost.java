@@ -10,6 +10,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Incarnation;
 import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Verdict;
+import synod.paxos.flow.LinkView;
 import synod.paxos.proposer.BusyReplicas;
 
 /**
@@ -20,8 +21,10 @@ final class GatewayHost implements MemberView, Gateway.Host {
 
   private final ReplicaParts parts;
   private final BusyReplicas busy;
+  private final LinkView links;
 
-  GatewayHost(ReplicaParts parts, BusyReplicas busy) {
+  GatewayHost(ReplicaParts parts, BusyReplicas busy, LinkView links) {
+    this.links = links;
     this.parts = parts;
     this.busy = busy;
   }
@@ -29,6 +32,11 @@ final class GatewayHost implements MemberView, Gateway.Host {
   @Override
   public BusyReplicas busyReplicas() {
     return busy;
+  }
+
+  @Override
+  public LinkView links() {
+    return links;
   }
 
   @Override

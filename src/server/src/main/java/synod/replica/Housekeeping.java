@@ -8,6 +8,7 @@ import synod.base.Bytes;
 import synod.config.Settings;
 import synod.diagnostics.Outages;
 import synod.diagnostics.StatusBoard;
+import synod.gateway.WriteBudget;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
@@ -37,6 +38,8 @@ final class Housekeeping {
   private final ReplicaHealth health;
   private final CutOffWatch cuts;
   private final BusyReplicas busy;
+  private final PeerFlow flow;
+  private final WriteBudget writes;
   private final Outages outages;
   private final IdleTicker ticker;
   private final Cleanup cleanup;
@@ -67,6 +70,8 @@ final class Housekeeping {
     this.health = health;
     this.cuts = new CutOffWatch(parts, board, router);
     this.busy = router.busyReplicas();
+    this.flow = router.flow();
+    this.writes = new WriteBudget(parts.loop()::nowMs);
     this.followed = parts.membership().epoch();
     long now = parts.loop().nowMs();
     Settings.Liveness liveness = parts.settings().liveness();
@@ -88,6 +93,10 @@ final class Housekeeping {
 
   IdleTicker ticker() {
     return ticker;
+  }
+
+  WriteBudget writes() {
+    return writes;
   }
 
   CutOffWatch cuts() {
@@ -115,9 +124,11 @@ final class Housekeeping {
   private void tick() {
     long now = parts.loop().nowMs();
     parts.wakeup().tick(parts.loop().now());
+    flow.tick();
     roles.tick();
     health.checkPauses();
     cuts.check(now);
+    writes.tick(cuts.lacksQuorum());
     health.checkLeader(
         !parts.checks().isDiverged() && lacksLeader() && parts.storage().machine().applied() > 0);
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {

@@ -8,7 +8,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.base.Rules;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
@@ -20,7 +19,6 @@ import synod.paxos.proposer.BusyReplicas;
 import synod.replica.hosting.RoleContext;
 import synod.replica.hosting.Roles;
 import synod.replica.hosting.TraceRecorder;
-import synod.replica.peers.LargeMessages;
 import synod.replica.peers.LongSlots;
 import synod.replica.peers.PeerChecks;
 import synod.replica.peers.TokenPaths;
@@ -53,7 +51,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   private final TokenPaths tokenPaths = new TokenPaths();
   private final Map<ReplicaId, Long> pongAt = new ConcurrentHashMap<>();
   private final LongSlots longSlots;
-  private final LargeMessages largeMessages = new LargeMessages();
+  private final PeerFlow flow;
   private volatile List<ReplicaId> cutPeers = List.of();
   private volatile Links links = Links.NONE;
   private volatile Roles roles = Roles.NONE;
@@ -67,6 +65,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     this.machine = parts.storage().machine();
     this.trace = trace;
     this.longSlots = new LongSlots(loop::nowMs);
+    this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliver);
   }
 
   /**
@@ -76,6 +75,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
    */
   void connect(Links peers, Roles own, Runnable wake) {
     links = peers;
+    flow.connect(peers);
     roles = own;
     wakeTicker = wake;
     checks.connectRoles(own::rebuild);
@@ -85,13 +85,17 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     roles.rebuild();
   }
 
+  PeerFlow flow() {
+    return flow;
+  }
+
   BusyReplicas busyReplicas() {
     return longSlots;
   }
 
   /**
    * Whether a pong of this peer has arrived lately. The elector ignores a pong that has waited long
-   * behind large messages, but such a pong shows that there is no partition.
+   * in a queue, but such a pong shows that there is no partition.
    */
   boolean hasAnsweredWithin(ReplicaId peer, Duration time) {
     Long at = pongAt.get(peer);
@@ -121,12 +125,14 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
       trace.lost(envelope);
     } else if (to.equals(self)) {
       sendLocally(message, trace.sentLocally(envelope));
-    } else if (isCut(to) || !isWorthSending(to, message)) {
+    } else if (isCut(to)) {
       trace.lost(envelope);
     } else if (Message.isOfRing(message)) {
       wakeTicker.run();
       trace.sentByAkka(envelope);
       sendToElector(envelope);
+    } else if (PeerFlow.concerns(message)) {
+      loop.run(() -> flow.send(envelope));
     } else {
       sendToPeer(envelope);
     }
@@ -140,19 +146,10 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     }
   }
 
-  private boolean isWorthSending(ReplicaId to, Message message) {
-    long timeoutMs = LargeMessages.timeoutMs(message);
-    if (timeoutMs == 0) {
-      return true;
+  private void sendUnlessCut(Envelope<?> envelope) {
+    if (!isCut(envelope.to()) && checks.maySend(envelope)) {
+      sendToPeer(envelope);
     }
-    var verdict = largeMessages.judge(to, message, loop.nowMs());
-    if (verdict == LargeMessages.Verdict.FIRST && message instanceof Message.Accept accept) {
-      longSlots.transfers(timeoutMs);
-      if (Rules.of(accept.batch().level()).takesLargeCommands()) {
-        sendToPeer(new Envelope<>(self, to, LongSlots.NOTICE));
-      }
-    }
-    return verdict != LargeMessages.Verdict.TOO_EARLY;
   }
 
   private void sendToPeer(Envelope<?> envelope) {
@@ -189,6 +186,13 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     }
   }
 
+  @Override
+  public void receivedPiece(ReplicaId peer, boolean isLast) {
+    if (!isCut(peer)) {
+      flow.receivedPiece(peer, isLast);
+    }
+  }
+
   private void arrived(Envelope<?> envelope, long connection, long position) {
     if (!admits(envelope)) {
       LOG.warn("dropped {}: not for this replica", envelope);
@@ -202,6 +206,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     if (message instanceof Message.Pong) {
       pongAt.put(envelope.from(), loop.nowMs());
     }
+    flow.received(envelope);
     boolean isNotice = longSlots.heard(envelope.from(), message);
     if (!isNotice && !(message instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
       roles.deliver(message, input);

@@ -16,6 +16,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
+import synod.paxos.flow.Link;
 import synod.replica.peers.Membership;
 import synod.replica.platform.Links;
 import synod.replica.remote.AkkaCluster;
@@ -130,6 +131,16 @@ final class RemoteLinks implements Links, AutoCloseable {
   @Override
   public void flush(List<ReplicaId> replicas) {
     network.flush(replicas);
+  }
+
+  @Override
+  public Optional<Link> linkTo(ReplicaId peer) {
+    return network.linkTo(peer);
+  }
+
+  @Override
+  public void mark() {
+    network.mark();
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class ReplicaAssembly {
 
   private HostedRoles hostedRoles() {
 
-    RoleFactory factory = new RoleFactory(parts, router.busyReplicas());
+    RoleFactory factory = new RoleFactory(parts, router.busyReplicas(), router.flow());
     Outbox.Owner owner =
         new Outbox.Owner(
             parts.self(),

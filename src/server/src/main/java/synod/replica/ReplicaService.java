@@ -27,6 +27,7 @@ import synod.diagnostics.Upkeep;
 import synod.gateway.ChangeOutcome;
 import synod.gateway.Confirmation;
 import synod.gateway.PiggybackedReads;
+import synod.gateway.WriteBudget;
 import synod.heap.Accounts;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
@@ -51,6 +52,7 @@ import synod.store.StoreReader;
 import synod.store.events.ChangeHistory;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandCodec;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
@@ -77,6 +79,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final MessageRouter router;
   private final Roles roles;
   private final GatheredRequests requests;
+  private final WriteBudget writes;
   private final IdleTicker ticker;
   private final DiskGuard space;
   private final OldMemoryLimit oldLimit;
@@ -104,6 +107,7 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.router = router;
     this.roles = roles;
     this.requests = new GatheredRequests(roles.gateway()::tell);
+    this.writes = timers.writes();
     this.ticker = timers.ticker();
     this.health = health;
     this.space = health.guard();
@@ -139,7 +143,9 @@ final class ReplicaService implements Replica, AutoCloseable {
     Consumer<Outcome> end = outcome -> then.accept(firstOutcome(command, outcome));
     if (admitted.isPresent()) {
       ticker.wake();
-      requests.add(new ControlMessage.Write(admitted.get(), piggybacked, end));
+      long number = writes.begin(CommandCodec.size(admitted.get()));
+      Consumer<Outcome> counted = outcome -> writes.end(number, outcome);
+      requests.add(new ControlMessage.Write(admitted.get(), piggybacked, counted.andThen(end)));
     } else {
       end.accept(refusal.orElseThrow());
     }
@@ -209,6 +215,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public long heap() {
     return parts.platform().heap();
+  }
+
+  @Override
+  public WriteBudget writeBudget() {
+    return writes;
   }
 
   @Override

@@ -14,6 +14,8 @@ import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
 import synod.paxos.acceptor.admission.AdmittedAcceptor;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.learner.Learner;
 import synod.paxos.learner.StateMachine;
 import synod.paxos.learner.catchup.CatchUpLearner;
@@ -48,13 +50,15 @@ final class RoleFactory {
 
   private final ReplicaParts parts;
   private final BusyReplicas busy;
+  private final ProgressTracker tracker;
   private final Settings settings;
   private final Membership membership;
   private final JournalView journal;
   private final LogClock clock;
   private final StateMachine machine;
 
-  RoleFactory(ReplicaParts parts, BusyReplicas busy) {
+  RoleFactory(ReplicaParts parts, BusyReplicas busy, LinkView links) {
+    this.tracker = new ProgressTracker(links);
     this.parts = parts;
     this.busy = busy;
     this.settings = parts.settings();
@@ -76,7 +80,9 @@ final class RoleFactory {
             new ProposerSettings.Stamps(parts.platform().hooks().levels(), settings.downtime()));
     Lease.Holder lease =
         epoch.leases() ? new LeaderLease(parts.lease(), epoch.voters()) : Lease.Holder.NONE;
-    var proposer = new Proposer(journal, options, clock, this::epochOfLog, lease, busy);
+    var proposer =
+        new Proposer(
+            journal, options, clock, new Proposer.Host(this::epochOfLog, lease, busy, tracker));
     return in(epoch, proposer);
   }
 
@@ -122,7 +128,8 @@ final class RoleFactory {
             settings.proposing().window(),
             settings.liveness().suspect().toMillis(),
             new Learner.Settings.Retain(settings.log().maxSlots(), settings.log().maxBytes()));
-    var learner = new CatchUpLearner(journal, machine, clock, options);
+    var learner =
+        new CatchUpLearner(journal, new CatchUpLearner.Host(machine, clock, tracker), options);
     learner.addContacts(membership.configuredBeside(epoch));
     return in(epoch, learner);
   }
@@ -140,7 +147,7 @@ final class RoleFactory {
 
   /** Creates the gateway. Unlike a role, it is never rebuilt while the process runs. */
   Gateway gateway() {
-    GatewayHost host = new GatewayHost(parts, busy);
+    GatewayHost host = new GatewayHost(parts, busy, tracker.links());
     Gateway gateway = new Gateway(gatewaySettings(), host, parts.capacities(), host);
     parts.storage().machine().observeWith(gateway.observer());
     return gateway;

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import synod.heap.HeapPlan;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.OldPeer;
 
 /**
  * A connection from another replica: first its greeting, then its messages. Any other input closes
@@ -46,6 +48,14 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   /** The frames since the greeting. A trace identifies a message by its position. */
   private long frames;
+
+  /** The position of the last mark. */
+  private long marked;
+
+  /** The signal that has announced the next frame as a piece, and the pieces before that one. */
+  private @Nullable Signal piece;
+
+  private @Nullable ByteBuf pieces;
 
   private long lastHeard = System.nanoTime();
 
@@ -82,12 +92,56 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
     if (from == null) {
       greeted(context, Greeting.read(frame));
+    } else if (piece != null) {
+      addPiece(from, frame, piece.value());
     } else {
-      FrameCodec.Frame decoded = network.frames().decode(frame);
-      requireAllowed(decoded.message());
-      frames++;
-      network.listener().received(envelope(from, decoded), connection, frames);
+      Signal.in(frame).ifPresentOrElse(this::signalled, () -> deliver(from, frame));
     }
+  }
+
+  private void signalled(Signal signal) {
+    if (signal.kind() == Signal.Kind.PIECE) {
+      piece = signal;
+    } else {
+      marked = signal.value();
+      channel.writeAndFlush(echo());
+    }
+  }
+
+  private ByteBuf echo() {
+    return new Signal(Signal.Kind.ECHO, marked).encode(channel.alloc());
+  }
+
+  /** The message takes memory as its pieces arrive, whatever size they announce. */
+  private void addPiece(ReplicaId from, ByteBuf bytes, long rest) {
+    piece = null;
+    ByteBuf frame = pieces == null ? channel.alloc().buffer() : pieces;
+    pieces = frame;
+    if (rest < 0 || rest > maxFrame() - frame.readableBytes() - bytes.readableBytes()) {
+      throw new IllegalArgumentException("a message of more than " + maxFrame() + " bytes");
+    }
+    frame.writeBytes(bytes);
+    network.listener().receivedPiece(from, rest == 0);
+    if (rest == 0) {
+      deliver(from, frame.skipBytes(Integer.BYTES));
+      releasePieces();
+    }
+  }
+
+  private void releasePieces() {
+    ReferenceCountUtil.release(pieces);
+    pieces = null;
+  }
+
+  private int maxFrame() {
+    return Math.max(MAX_FRAME_BYTES, network.maxMessage() + MESSAGE_OVERHEAD);
+  }
+
+  private void deliver(ReplicaId from, ByteBuf frame) {
+    FrameCodec.Frame decoded = network.frames().decode(frame);
+    requireAllowed(decoded.message());
+    frames++;
+    network.listener().received(envelope(from, decoded), connection, frames);
   }
 
   /** A gateway of version 0.1 sends commands of any size, which its own version cannot receive. */
@@ -116,12 +170,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     announced = Optional.of(greeting.sender());
     network.connectionsChanged();
     connection = greeting.connection();
-    context
-        .pipeline()
-        .replace(
-            LengthFieldBasedFrameDecoder.class,
-            "frames",
-            framing(Math.max(MAX_FRAME_BYTES, network.maxMessage() + MESSAGE_OVERHEAD)));
+    context.pipeline().replace(LengthFieldBasedFrameDecoder.class, "frames", framing(maxFrame()));
     check();
   }
 
@@ -137,13 +186,14 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     channel.writeAndFlush(answer);
   }
 
-  /** Called once a second: sends an empty frame as a sign of life, or closes the connection. */
+  /** Called once a second: sends a sign of life, or closes the connection. */
   void check() {
     long timeout = sender == null ? GREETING_TIMEOUT_NANOS : IDLE_TIMEOUT_NANOS;
     if (refused || System.nanoTime() - lastHeard > timeout) {
       channel.close();
-    } else if (sender != null) {
-      channel.writeAndFlush(channel.alloc().buffer(Integer.BYTES).writeInt(0));
+    } else if (announced.isPresent()) {
+      boolean isOld = OldPeer.hasLevel(announced.get().levels().newest());
+      channel.writeAndFlush(isOld ? channel.alloc().buffer(Integer.BYTES).writeInt(0) : echo());
     }
   }
 
@@ -173,6 +223,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
+    releasePieces();
     network.closed(this);
   }
 

@@ -14,14 +14,15 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.paxos.Envelope;
+import synod.paxos.flow.Link;
 
 /**
  * The connection to one peer. It reconnects until it is closed. Messages are lost while there is no
@@ -62,10 +63,9 @@ final class OutgoingConnection {
   private final WorkerThread lookups;
 
   private @Nullable Channel channel;
-  private long connection;
 
-  /** The messages on this connection so far. */
-  private long messages;
+  /** The writer of {@link #channel}. */
+  private @Nullable LinkWriter writer;
 
   private boolean hostResolves = true;
 
@@ -79,7 +79,6 @@ final class OutgoingConnection {
   private @Nullable Envelope<?> waiting;
 
   private boolean connecting;
-  private boolean flushing;
   private boolean closed;
   private long lastSignOfLife;
   private boolean hasEnded;
@@ -107,19 +106,15 @@ final class OutgoingConnection {
   // ---------------------------------------------------------------- messages
 
   void send(Envelope<?> envelope) {
-    Channel to = channel;
-    if (to == null || !to.isWritable()) {
+    if (writer == null) {
       listener.lost(envelope);
-      return;
+    } else {
+      writer.send(envelope, Clock.MACHINE.nowMs());
     }
-    to.write(frames.encode(envelope, to.alloc()), to.voidPromise());
-    messages++;
-    listener.sent(envelope, connection, messages);
-    if (!flushing) {
-      flushing = true;
-      // Runs after the roles have sent all messages of this pass of the event loop.
-      loop.execute(this::flush);
-    }
+  }
+
+  Optional<Link> link() {
+    return writer == null ? Optional.empty() : Optional.of(writer.link());
   }
 
   /** Sends the message on a side link, which connects once for it if necessary. */
@@ -134,10 +129,8 @@ final class OutgoingConnection {
   }
 
   void flush() {
-    boolean hasWritten = flushing;
-    flushing = false;
-    if (hasWritten && channel != null) {
-      channel.flush();
+    if (writer != null) {
+      writer.flush();
     }
   }
 
@@ -255,8 +248,8 @@ final class OutgoingConnection {
       reconnect();
       return;
     }
-    connection = ThreadLocalRandom.current().nextLong();
-    messages = 0;
+    writer = new LinkWriter(opened, frames, listener, settings.maxQueue());
+    long connection = writer.connection();
     accepted = false;
     ByteBuf greeting = opened.alloc().buffer();
     Greeting own =
@@ -302,23 +295,32 @@ final class OutgoingConnection {
     }
   }
 
-  /** Receives signs of life, which are empty frames, or the greeting of a peer that refuses. */
+  /**
+   * Receives echoes, which are also the signs of life, or the greeting of a peer that refuses. An
+   * old peer sends empty frames in place of echoes.
+   */
   private final class ReplyHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
       lastSignOfLife = System.nanoTime();
-      if (frame.isReadable()) {
+      long now = Clock.MACHINE.nowMs();
+      Optional<Signal> echo = Signal.in(frame);
+      if (echo.isPresent()) {
+        accepted();
+        link().ifPresent(link -> link.echoed(echo.get().value(), now));
+      } else if (!frame.isReadable()) {
+        accepted();
+        link().ifPresent(link -> link.answeredByOldPeer(now));
+      } else {
         attempts = QUICK_ATTEMPTS;
         refused(frame);
         context.close();
-      } else {
-        attempts = 0;
-        hasEnded = false;
-        accepted();
       }
     }
 
     private void accepted() {
+      attempts = 0;
+      hasEnded = false;
       if (!accepted) {
         accepted = true;
         compatibility.accept(peer.id());
@@ -336,7 +338,9 @@ final class OutgoingConnection {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       if (context.channel() == channel) {
+        link().ifPresent(Link::close);
         channel = null;
+        writer = null;
         reconnect();
       }
     }

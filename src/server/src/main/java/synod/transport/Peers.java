@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
@@ -51,6 +52,10 @@ final class Peers {
   void connect() {
     connects = true;
     peers.values().forEach(peer -> peer.connection().connect());
+  }
+
+  void forEach(Consumer<OutgoingConnection> action) {
+    peers.values().forEach(peer -> action.accept(peer.connection()));
   }
 
   // ---------------------------------------------------------------- members and guests

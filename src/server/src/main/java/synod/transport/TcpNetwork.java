@@ -25,6 +25,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.Network;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.Link;
 
 /**
  * Sends messages to the other replicas over TCP, and receives theirs. Any thread may send; all else
@@ -51,6 +52,9 @@ public final class TcpNetwork implements Network, AutoCloseable {
      * @param position the number of the message on that connection, from 1, as the sender counts
      */
     void received(Envelope<?> envelope, long connection, long position);
+
+    /** A piece of a large message has arrived. The message follows the last one. */
+    default void receivedPiece(ReplicaId peer, boolean isLast) {}
 
     /** A message was sent, with this position on this connection. */
     default void sent(Envelope<?> envelope, long connection, long position) {}
@@ -302,6 +306,16 @@ public final class TcpNetwork implements Network, AutoCloseable {
     }
   }
 
+  /** Returns the link to a peer, while there is a connection. Only the event loop may call it. */
+  public Optional<Link> linkTo(ReplicaId peer) {
+    return peers.to(peer).flatMap(OutgoingConnection::link);
+  }
+
+  /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
+  public void mark() {
+    peers.forEach(connection -> connection.link().ifPresent(Link::mark));
+  }
+
   private void sendOnLoop(Envelope<?> envelope) {
     Optional<TransportSettings.Member> side = sideAddress(envelope);
     if (side.isPresent()) {
@@ -320,7 +334,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
           .map(at -> TransportSettings.Member.of(to, at))
           .filter(side -> !peers.leadsTo(side));
     }
-    boolean fetches = message instanceof Message.Fetch || message instanceof Message.FetchSnapshot;
+    boolean fetches =
+        message instanceof Message.Fetch
+            || message instanceof Message.Gap
+            || message instanceof Message.FetchSnapshot;
     return fetches && peers.to(to).filter(OutgoingConnection::isUp).isEmpty()
         ? contacts.stream().filter(side -> side.id().equals(to) && !peers.leadsTo(side)).findFirst()
         : Optional.empty();

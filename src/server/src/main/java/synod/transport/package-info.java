@@ -5,9 +5,9 @@
  *
  * <ol>
  *   <li>Each direction of each pair of replicas has its own connection, which the sender opens. The
- *       receiver only returns signs of life.
+ *       receiver only returns echoes, for the flow control of {@link synod.paxos.flow.Link}.
  *   <li>A message may be lost with its connection, or at a full queue. A connection never
- *       duplicates or reorders messages, but two connections may.
+ *       duplicates messages, but small ones may overtake payloads.
  *   <li>The connections follow the members of the cluster ({@link synod.transport.Peers}).
  *   <li>Everything runs on one {@link synod.transport.EventLoopThread}.
  * </ol>
@@ -19,7 +19,11 @@
  *              8 bytes  id of the cluster
  *              8 bytes  mark of the sender's epoch
  *              message  as the codec encodes it
- *   an empty frame is a sign of life of the receiver; a receiver that refuses answers with a greeting
+ *   signal     4 bytes  9, its length
+ *              1 byte   mark, echo or piece    {@link synod.transport.Signal}
+ *              8 bytes  value
+ *   piece      4 bytes  length, and so many bytes of a frame; it follows its signal
+ *   the receiver repeats its echo as a sign of life; a receiver that refuses answers with a greeting
  * </pre>
  *
  * <p>The receiver of a greeting refuses a sender of another cluster, one without a common level,

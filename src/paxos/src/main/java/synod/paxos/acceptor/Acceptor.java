@@ -1,5 +1,6 @@
 package synod.paxos.acceptor;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Invariant;
@@ -39,8 +40,12 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   /** Bytes of accepted batches in a page of a promise, unless a single one is larger. */
   static final int PAGE_BYTES = 128 * 1024;
 
+  /** The largest window of a leader. It bounds the work for one request for votes. */
+  private static final int MAX_VOTES = 128;
+
   private final JournalView journal;
   private final Lease.Grantor leases;
+  private final OpenAccepts open = new OpenAccepts();
   private Ballot promised;
   private Ballot prepared = Ballot.NONE;
   private long applied;
@@ -78,6 +83,8 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
       accept(from, accept, out);
     } else if (message instanceof Message.Prepare prepare) {
       prepare(from, prepare, out);
+    } else if (message instanceof Message.AskVotes ask) {
+      vote(from, ask, out);
     } else if (message instanceof Message.Confirm confirm) {
       confirm(from, confirm, out);
     } else if (message instanceof Message.Release release) {
@@ -85,8 +92,18 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
       answerDelayed(out);
     } else if (message instanceof Message.GrantEnded) {
       answerDelayed(out);
-    } else if (message instanceof Message.Known known) {
-      applied = Math.max(applied, known.chosen());
+    } else {
+      relay(from, message, out);
+    }
+  }
+
+  /** Handles the messages that need no vote. */
+  private void relay(ReplicaId from, Message.ToAcceptor message, Outbox out) {
+    if (message instanceof Message.AskGap ask) {
+      out.sendSelf(new Message.GapAsked(from, ask.next(), ask.question()));
+    } else if (message instanceof Message.Known known && known.chosen() > applied) {
+      applied = known.chosen();
+      open.forgetUpTo(applied);
     }
   }
 
@@ -106,18 +123,22 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   /**
    * Handles a message without voting or replying. Proposed batches still go to the local learner.
    */
-  public void listen(Message.ToAcceptor message, Outbox out) {
+  public void listen(Envelope<Message.ToAcceptor> envelope, Outbox out) {
+    Message.ToAcceptor message = envelope.message();
     if (message instanceof Message.Accept accept) {
       passOn(accept, out);
     } else if (message instanceof Message.Confirm confirm) {
       hear(confirm.ballot());
-    } else if (message instanceof Message.Known known) {
-      applied = Math.max(applied, known.chosen());
+    } else if (message instanceof Message.AskVotes ask) {
+      hear(ask.ballot());
+    } else {
+      relay(envelope.from(), message, out);
     }
   }
 
-  /** Drops a delayed promise, because the acceptor may no longer vote. */
+  /** Drops a delayed promise and the held accepts, because the acceptor may no longer vote. */
   public void suspend() {
+    open.clear();
     delayed = Optional.empty();
   }
 
@@ -204,6 +225,7 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     if (refused(ballot, from, out)) {
       return;
     }
+    boolean isNew = open.hold(accept);
     if (!accept.requestsVote()) {
       passOn(accept, out);
       return;
@@ -211,12 +233,33 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     promise(ballot, out);
     leases.grant(ballot);
     long slot = accept.slot();
-    if (slot > journal.truncated()) {
+    if (isNew && slot > journal.truncated()) {
       out.accept(new Acceptance(slot, ballot, accept.batch()));
     }
     out.emit(new Event.Accepted(ballot, slot));
     out.send(ballot.replica(), new Message.Accepted(ballot, slot));
     out.sendSelf(new Message.Journaled(ballot, slot, accept.batch(), accept.chosen()));
+  }
+
+  /** Accepts the batches that it holds for these slots, and names the slots that it lacks. */
+  private void vote(ReplicaId from, Message.AskVotes ask, Outbox out) {
+    if (refused(ask.ballot(), from, out)) {
+      return;
+    }
+    hear(ask.ballot());
+    List<Long> missing = new ArrayList<>();
+    long count = Math.min(MAX_VOTES, ask.last() - ask.first() + 1);
+    for (long slot = ask.first(); slot - ask.first() < count; slot++) {
+      Optional<Message.Accept> held = open.request(ask.ballot(), slot);
+      if (held.isPresent()) {
+        accept(from, held.get(), out);
+      } else {
+        missing.add(slot);
+      }
+    }
+    if (!missing.isEmpty()) {
+      out.send(from, new Message.Missing(ask.ballot(), ask.question(), List.copyOf(missing)));
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package synod.paxos.learner;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -15,6 +16,7 @@ import synod.paxos.Outbox;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.flow.Progress;
 import synod.paxos.time.LogClock;
 
 /**
@@ -35,8 +37,8 @@ import synod.paxos.time.LogClock;
  *       (I6).
  *   <li>After a membership change it applies only what a peer has applied: another leader may have
  *       had something accepted there, which is void. The learner of the next epoch goes on.
- *   <li>It holds at most {@code 4 * window} slots beyond the applied one in memory. The journal and
- *       the peers hold the rest, and package {@code catchup} fetches it.
+ *   <li>It holds a bounded number of bytes beyond the applied slot in memory. The journal and the
+ *       peers hold the rest, and package {@code catchup} fetches it.
  * </ol>
  *
  * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role, wrapped in {@code
@@ -50,14 +52,17 @@ public final class Learner implements Role<Message.ToLearner> {
 
   private final int epoch;
 
-  /** The number of slots beyond the applied one that are held in memory. */
+  /** The number of slots beyond the applied one for which a counted quorum is remembered. */
   private final int reach;
 
   /** Batches that the local acceptor has accepted. */
-  private final SlotRing<Acceptance> journaled;
+  private final HeldSlots journaled = new HeldSlots(Progress.MAX_BUDGET);
 
   /** Batches that other acceptors accept. They are written to the log before they are applied. */
-  private final SlotRing<Acceptance> proposed;
+  private final HeldSlots proposed = new HeldSlots(Progress.MAX_BUDGET);
+
+  /** Chosen batches from a peer, which wait for the disk. They have no ballot. */
+  private final HeldSlots fetched = new HeldSlots(Progress.MAX_BUDGET);
 
   /** The ballot at which this learner has counted a quorum for a slot. */
   private final SlotRing<Ballot> counted;
@@ -68,8 +73,6 @@ public final class Learner implements Role<Message.ToLearner> {
 
   private long now;
   private long announcedAt;
-
-  private boolean waitsForTick;
 
   /**
    * The configuration of a learner.
@@ -119,8 +122,6 @@ public final class Learner implements Role<Message.ToLearner> {
     this.count = new AcceptanceCount(settings.quorums(), settings.window());
     this.epoch = settings.epoch();
     this.reach = 4 * settings.window();
-    this.journaled = new SlotRing<>(reach);
-    this.proposed = new SlotRing<>(reach);
     this.counted = new SlotRing<>(reach);
     this.known = machine.applied();
   }
@@ -128,6 +129,21 @@ public final class Learner implements Role<Message.ToLearner> {
   /** The last slot that is known to be chosen somewhere, applied here or not. */
   public long known() {
     return known;
+  }
+
+  /** The highest ballot at which a leader has announced a chosen prefix. */
+  public Ballot announcedBy() {
+    return announcedBy;
+  }
+
+  /** Returns whether the next slot is chosen somewhere, and its chosen batch is not held here. */
+  public boolean lacksNext() {
+    long slot = machine.applied() + 1;
+    return slot <= known
+        && fetched.get(slot) == null
+        && (isOver()
+            || Stream.of(journaled.get(slot), proposed.get(slot))
+                .noneMatch(held -> held != null && isChosen(held)));
   }
 
   /** When a leader has last announced a chosen prefix, in ms. */
@@ -141,6 +157,8 @@ public final class Learner implements Role<Message.ToLearner> {
     announcedAt = time;
     tellClock(out);
     out.emit(new Event.Applied(machine.applied(), 0));
+    // The gateway may wait for a slot whose results the previous incarnation has lost.
+    out.sendSelf(new Message.Applied(machine.applied(), List.of()));
     if (isOver()) {
       // The previous incarnation of the learner applied the membership change, and then crashed.
       enterEpoch(out);
@@ -156,10 +174,7 @@ public final class Learner implements Role<Message.ToLearner> {
   @Override
   public void tick(long time, Outbox out) {
     now = time;
-    if (waitsForTick) {
-      waitsForTick = false;
-      applyChosen(out);
-    }
+    applyChosen(out);
   }
 
   @Override
@@ -172,7 +187,7 @@ public final class Learner implements Role<Message.ToLearner> {
     } else if (message instanceof Message.Proposed m) {
       take(new Acceptance(m.slot(), m.ballot(), m.batch()), proposed, m.chosen(), out);
     } else if (message instanceof Message.Recalled recalled) {
-      hold(recalled.accepted(), journaled);
+      recalled.accepted().forEach(own -> hold(own, journaled));
       applyChosen(out);
     } else if (message instanceof Message.Chosen chosen) {
       announced(chosen.ballot(), chosen.chosen());
@@ -198,8 +213,7 @@ public final class Learner implements Role<Message.ToLearner> {
       // Delay a large slot until the next tick, so that the leader announces it first and all
       // replicas apply it in parallel.
       Acceptance own = journaled.get(slot);
-      waitsForTick = own != null && Batch.isLarge(own.batch().commands().size());
-      if (!waitsForTick) {
+      if (own == null || !Batch.isLarge(own.batch().commands().size())) {
         applyChosen(out);
       }
     }
@@ -211,15 +225,15 @@ public final class Learner implements Role<Message.ToLearner> {
     return List.of(array);
   }
 
-  private void take(Acceptance heard, SlotRing<Acceptance> among, long chosen, Outbox out) {
+  private void take(Acceptance heard, HeldSlots among, long chosen, Outbox out) {
     hold(heard, among);
     announced(heard.ballot(), chosen);
     applyChosen(out);
   }
 
-  private void hold(Acceptance heard, SlotRing<Acceptance> among) {
-    if (isWithinReach(heard.slot())) {
-      among.put(heard.slot(), heard);
+  private void hold(Acceptance heard, HeldSlots among) {
+    if (heard.slot() > machine.applied()) {
+      among.put(heard);
     }
   }
 
@@ -244,10 +258,7 @@ public final class Learner implements Role<Message.ToLearner> {
     known = Math.max(known, learned.chosen());
     long slot = learned.from();
     for (Batch batch : learned.batches()) {
-      if (slot == machine.applied() + 1 && !machine.isLoading()) {
-        learnAndApply(slot, batch, out);
-      }
-      slot++;
+      hold(new Acceptance(slot++, Ballot.NONE, batch), fetched);
     }
     applyChosen(out);
   }
@@ -261,10 +272,17 @@ public final class Learner implements Role<Message.ToLearner> {
   }
 
   private boolean applyNext(Outbox out) {
-    if (isOver() || machine.isLoading()) {
+    if (machine.isLoading()) {
       return false;
     }
     long slot = machine.applied() + 1;
+    Acceptance ofPeer = fetched.get(slot);
+    if (ofPeer != null) {
+      return learnAndApply(slot, ofPeer.batch(), out);
+    }
+    if (isOver()) {
+      return false;
+    }
     Acceptance own = journaled.get(slot);
     if (own != null && isChosen(own)) {
       apply(slot, own.batch(), out);
@@ -298,8 +316,7 @@ public final class Learner implements Role<Message.ToLearner> {
     out.apply(slot);
     List<CommandResult> results = machine.apply(slot, batch);
     listener.applied(slot, batch);
-    journaled.remove(slot);
-    proposed.remove(slot);
+    forgetApplied();
     passed(slot, results, out);
     if (batch.endsEpoch()) {
       enterEpoch(out);
@@ -318,13 +335,18 @@ public final class Learner implements Role<Message.ToLearner> {
    * applies the chosen slots that follow.
    */
   public void installed(Outbox out) {
-    journaled.removeUpTo(machine.applied());
-    proposed.removeUpTo(machine.applied());
+    forgetApplied();
     passed(machine.applied(), List.of(), out);
     if (isOver()) {
       enterEpoch(out);
     }
     applyChosen(out);
+  }
+
+  private void forgetApplied() {
+    journaled.removeUpTo(machine.applied());
+    proposed.removeUpTo(machine.applied());
+    fetched.removeUpTo(machine.applied());
   }
 
   private void passed(long slot, List<CommandResult> results, Outbox out) {

@@ -33,22 +33,6 @@ final class SlotRing<T> {
     values[index] = value;
   }
 
-  void remove(long slot) {
-    int index = (int) slot & mask;
-    if (slots[index] == slot) {
-      values[index] = null;
-    }
-  }
-
-  /** Removes this slot and all earlier ones. Visits the whole ring. */
-  void removeUpTo(long slot) {
-    for (int index = 0; index < slots.length; index++) {
-      if (slots[index] <= slot) {
-        values[index] = null;
-      }
-    }
-  }
-
   void clear() {
     Arrays.fill(values, null);
   }

@@ -15,7 +15,8 @@ import synod.paxos.Outbox;
  *       the largest open one holds. A few commands share a slot, and many fill the window.
  *   <li>With a distant quorum the slots of the window are spread evenly over the round trip.
  *       Otherwise the first commands of a burst would take all of them, and the rest would wait for
- *       a whole round trip. An {@link Message.Alarm} ends the pause, since a tick is too late.
+ *       a whole round trip. An {@link Message.Alarm} ends the pause, since a tick is too late. A
+ *       batch takes all that has gathered, so the window holds as many bytes as the path needs.
  * </ul>
  */
 final class BatchingPolicy {
@@ -48,21 +49,18 @@ final class BatchingPolicy {
       return true;
     }
     int largest = window.largestOpen();
-    if (Batch.isLarge(largest) || (largest > sizes.batchBytes() && isCongested(window))) {
+    if (Batch.isLarge(largest)) {
       return false;
     }
-    if (bytes >= sizes.batchBytes()) {
+    if (bytes >= maxBytes()) {
       return true;
     }
     return delay.isDistant() ? hasPaused(out) : bytes >= largest;
   }
 
-  /**
-   * Returns whether the open slots saturate the links. More slots would queue there until they are
-   * retransmitted, and delay the heartbeats.
-   */
-  private boolean isCongested(Window window) {
-    return !delay.isDistant() && Batch.isLarge(window.openBytes());
+  /** The size of a full batch. */
+  int maxBytes() {
+    return delay.isDistant() ? sizes.distantBatchBytes() : sizes.batchBytes();
   }
 
   private boolean hasPaused(Outbox out) {

@@ -8,6 +8,7 @@ final class CommandQueue {
   private final ArrayDeque<Bytes> waiting = new ArrayDeque<>();
   private final int bound;
   private int bytes;
+  private long added;
 
   CommandQueue(int bound) {
     this.bound = bound;
@@ -25,6 +26,7 @@ final class CommandQueue {
       return false;
     }
     waiting.add(commands);
+    added++;
     bytes += commands.size();
     return true;
   }
@@ -35,6 +37,16 @@ final class CommandQueue {
 
   int bytes() {
     return bytes;
+  }
+
+  /** The number of elements that were ever queued. */
+  long added() {
+    return added;
+  }
+
+  /** The number of elements that have left the queue. They leave in the order of their arrival. */
+  long removed() {
+    return added - waiting.size();
   }
 
   void clear() {

@@ -5,9 +5,12 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import synod.paxos.Ballot;
+import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.Progress;
+import synod.paxos.flow.ProgressTracker;
 
 /**
  * What a leader still has to tell the other replicas: accepts that it has deferred, and the chosen
@@ -19,6 +22,8 @@ import synod.paxos.ReplicaId;
  * <p>The chosen prefix travels with every accept. When no accept is in flight, the replicas that
  * wait for a slot, because they have sent commands or reads, are told at once. All others are told
  * soon ({@link Phase2#tellSoon}), or with the next tick.
+ *
+ * <p>An accept is withheld from a replica that lags, or whose link is full: see {@link Progress}.
  */
 final class Followers {
   /** The maximum number of accepts that are deferred for a replica. */
@@ -26,6 +31,8 @@ final class Followers {
 
   private final Ballot ballot;
   private final int maxBytes;
+  private final Window window;
+  private final ProgressTracker tracker;
 
   /** The followers, sorted by id. They include non-members that send requests. */
   private Follower[] all = {};
@@ -34,7 +41,9 @@ final class Followers {
    * Creates the followers of a ballot. A replica's deferred accepts are sent once their commands
    * reach {@code maxBytes}.
    */
-  Followers(Ballot ballot, int maxBytes) {
+  Followers(Ballot ballot, int maxBytes, Window window, ProgressTracker tracker) {
+    this.window = window;
+    this.tracker = tracker;
     this.ballot = ballot;
     this.maxBytes = maxBytes;
   }
@@ -51,6 +60,13 @@ final class Followers {
     all[all.length - 1] = added;
     Arrays.sort(all, Comparator.comparing(follower -> follower.id));
     return added;
+  }
+
+  /** Records which acceptors have formed the quorum of a slot. The others' votes are not needed. */
+  void chosenBy(List<ReplicaId> acceptors) {
+    for (Follower follower : all) {
+      follower.progress.setNeeded(acceptors.contains(follower.id));
+    }
   }
 
   /** Clears the waiting flag of each replica, unless a recent read keeps it waiting. */
@@ -87,6 +103,7 @@ final class Followers {
   /** The leader's record of one replica. */
   final class Follower {
     private final ReplicaId id;
+    private final Progress progress;
     private final List<Window.Open> deferred = new ArrayList<>();
     private long deferredBytes;
 
@@ -96,8 +113,36 @@ final class Followers {
     private boolean isWaiting;
     private long listensUntil = Long.MIN_VALUE;
 
+    /** See {@link Message.Question}. */
+    private long question;
+
+    /** When the replica has last shown that it works on a large accept, in ms. */
+    private long workedAt = Long.MIN_VALUE;
+
     private Follower(ReplicaId id) {
       this.id = id;
+      this.progress = tracker.of(id);
+    }
+
+    boolean takesAccepts() {
+      return progress.takesAccepts();
+    }
+
+    /** Returns whether the replica may hear no accept for a while, although slots are proposed. */
+    boolean needsKeepAlive() {
+      return !takesAccepts() || tracker.links().isSending(id);
+    }
+
+    void works(long now) {
+      workedAt = now;
+    }
+
+    /**
+     * Returns when the replica has last shown that it works on the slot, or {@link Long#MAX_VALUE}
+     * if it has accepted it.
+     */
+    long workedOn(long slot) {
+      return progress.hasAccepted(slot) ? Long.MAX_VALUE : workedAt;
     }
 
     /**
@@ -116,9 +161,47 @@ final class Followers {
       listensUntil = until;
     }
 
-    void send(Message.Accept accept, Outbox out) {
-      out.send(id, accept);
-      sentChosen = accept.chosen();
+    /** Sends an accept that requests a vote, after the deferred ones. */
+    void requestVote(Message.Accept accept, Outbox out) {
+      sendDeferred(accept.chosen(), out);
+      send(accept, out);
+    }
+
+    /** Requests the votes for all open slots, whose batches the replica should have. */
+    void requestVotes(Outbox out) {
+      sendDeferred(window.chosen(), out);
+      out.send(
+          id, new Message.AskVotes(ballot, window.chosen() + 1, window.lastProposed(), question));
+    }
+
+    /**
+     * Sends the open slots again that the replica lacks, unless that has been done since it was
+     * asked.
+     */
+    void sendMissing(Message.Missing missing, Outbox out) {
+      if (missing.question() != question) {
+        return;
+      }
+      question++;
+      for (long slot : missing.slots()) {
+        window.find(slot).ifPresent(open -> sendAgain(open, out));
+      }
+    }
+
+    private void sendAgain(Window.Open open, Outbox out) {
+      progress.setNeeded(true);
+      out.emit(new Event.Retransmitted(ballot, open.slot()));
+      send(new Message.Accept(ballot, open.slot(), open.batch(), window.chosen(), true), out);
+    }
+
+    private void send(Message.Accept accept, Outbox out) {
+      if (takesAccepts() && !tracker.links().isFull(id, window.openBytes())) {
+        progress.sentAccept(accept.slot());
+        out.send(id, accept);
+        sentChosen = accept.chosen();
+      } else {
+        progress.withheldAccept();
+      }
     }
 
     /** Queues the slot. Sends the queue if it is full, or if the replica waits. */

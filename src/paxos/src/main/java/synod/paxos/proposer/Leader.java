@@ -12,6 +12,7 @@ import synod.paxos.Lease;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.time.LogClock;
 
 /**
@@ -55,6 +56,7 @@ final class Leader {
   private final LogClock.Source clock;
   private final Stamper stamper;
   private final CommandQueue commands;
+  private final Receipts receipts;
   private final LinearizableReads reads;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
@@ -87,7 +89,7 @@ final class Leader {
 
   private long successorUntil;
 
-  Leader(ProposerSettings settings, LogClock clock, Lease.Holder lease) {
+  Leader(ProposerSettings settings, LogClock clock, Lease.Holder lease, ProgressTracker tracker) {
     this.lease = lease;
     this.settings = settings;
     this.clock = clock.source();
@@ -96,11 +98,12 @@ final class Leader {
         new QuorumSelector(
             settings.replicas(), settings.quorums().phase2(), settings.timing().quorumTimeoutMs());
     this.delay = new NetworkDelay(clock.source(), settings.timing().distantMs());
-    this.phase2 = new Phase2(settings, selector, delay);
+    this.phase2 = new Phase2(settings, selector, delay, tracker);
     this.reads =
         new LinearizableReads(settings, selector, delay, lease::asking)
             .telling(stamper::timeOfRead);
     this.commands = new CommandQueue(settings.sizes().waitingBytes());
+    this.receipts = new Receipts(commands);
     this.phase1 = new Phase1(ballot, 1, settings.quorums());
   }
 
@@ -126,6 +129,7 @@ final class Leader {
     lease.giveUp(out);
     selector.avoid(silent);
     reads.clear();
+    receipts.clear();
     successor = Optional.empty();
   }
 
@@ -159,12 +163,21 @@ final class Leader {
   }
 
   /**
-   * Returns the time of the leader's last progress, in ms: when a slot was last chosen, or when a
-   * quorum last confirmed the ballot while no slot was open. If a large slot is open, its transfer
-   * time is added.
+   * Returns the time of the leader's last progress, in ms: when a slot was last chosen or
+   * {@linkplain Phase2#lastMoved on its way} to a quorum, or when a quorum last confirmed the
+   * ballot while no slot was open.
    */
   long lastProgress() {
-    return lastProgress + Batch.transferMs(window().largestOpen());
+    return Math.max(lastProgress, phase2.lastMoved());
+  }
+
+  /** Returns the {@link Message.Receipt#slot} for a gateway's question. */
+  long slotFor(ReplicaId gateway, long question, boolean isLeading) {
+    return receipts.slotFor(gateway, question, isLeading ? window().lastProposed() : 0);
+  }
+
+  boolean isChosen(long slot) {
+    return slot <= window().chosen();
   }
 
   void tick(long time, Outbox out) {
@@ -173,7 +186,8 @@ final class Leader {
       phase2.askAll(now, out);
       reads.askAll(state(), out);
     }
-    phase2.sendAgain(now, out);
+    phase2.askAgain(lastProgress(), now, out);
+    phase2.keepAlive(now, out);
     reads.askAgain(state(), out);
     resumeIfOverdue(out);
     if (window().next() == ownNoOp) {
@@ -266,7 +280,7 @@ final class Leader {
     }
     return isHandingOver() || commands.isEmpty() || !phase2.isWorthASlot(commands.bytes(), out)
         ? Optional.empty()
-        : Optional.of(stamper.stamp(commands.take(settings.sizes().batchBytes())));
+        : Optional.of(stamper.stamp(commands.take(phase2.maxBatchBytes())));
   }
 
   private void propose(Batch batch, Outbox out) {
@@ -287,6 +301,15 @@ final class Leader {
     }
   }
 
+  void missing(ReplicaId acceptor, Message.Missing missing, Outbox out) {
+    phase2.sendMissing(acceptor, missing, out);
+  }
+
+  /** See {@link Message.Writing}. */
+  void writing(ReplicaId acceptor) {
+    phase2.works(acceptor, now);
+  }
+
   /** Proposes a membership change. Ignores it unless it leads to the very next epoch. */
   void change(Epoch next, Outbox out) {
     boolean fits =
@@ -305,7 +328,7 @@ final class Leader {
   void chosen(long slot, List<ReplicaId> acceptors, Outbox out) {
     selector.chosenBy(out.self(), acceptors, now);
     reads.chosen(slot, out);
-    boolean hasGrown = phase2.choose(slot);
+    boolean hasGrown = phase2.choose(slot, acceptors);
     lease.chosen(slot, window().chosen());
     if (!hasGrown) {
       return;
@@ -390,6 +413,7 @@ final class Leader {
    * reads.
    */
   void confirmed(ReplicaId acceptor, long confirmation, Outbox out) {
+    phase2.answered(acceptor, now);
     if (!serving) {
       return;
     }

@@ -7,10 +7,11 @@ import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.proposer.Followers.Follower;
 
 /**
- * Runs phase 2 for one ballot. It tracks the open slots, sends and retransmits accepts, and
+ * Runs phase 2 for one ballot. It tracks the open slots, sends accepts, asks for late votes, and
  * announces the chosen prefix. It does not choose the batches.
  */
 final class Phase2 {
@@ -23,7 +24,11 @@ final class Phase2 {
    */
   private static final long LISTENS_MS = 1_500;
 
+  /** No read waits for the confirmation with this number. */
+  private static final long KEEP_ALIVE = 0;
+
   private final ProposerSettings settings;
+  private final ProgressTracker tracker;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
   private final BatchingPolicy batching;
@@ -31,6 +36,7 @@ final class Phase2 {
   private Ballot ballot = Ballot.NONE;
   private Window window;
   private long lastProposal;
+  private long lastKeepAlive;
 
   /** The selected acceptors. Only {@link #select} sets this field and the next two. */
   private List<ReplicaId> quorum = List.of();
@@ -46,21 +52,27 @@ final class Phase2 {
   /** The earliest time at which {@link #tellSoon} may announce the chosen prefix again, in ms. */
   private long tellFrom = Long.MIN_VALUE;
 
-  Phase2(ProposerSettings settings, QuorumSelector selector, NetworkDelay delay) {
+  Phase2(
+      ProposerSettings settings,
+      QuorumSelector selector,
+      NetworkDelay delay,
+      ProgressTracker tracker) {
+    this.tracker = tracker;
     this.settings = settings;
     this.selector = selector;
     this.delay = delay;
     this.proposedAt = new long[settings.sizes().window()];
     this.batching = new BatchingPolicy(settings.sizes(), delay);
-    this.followers = new Followers(ballot, settings.sizes().batchBytes());
     this.window = new Window(1, settings.sizes().window());
+    this.followers = new Followers(ballot, settings.sizes().batchBytes(), window, tracker);
   }
 
   /** Starts phase 2 of a ballot, with an empty window that begins at slot {@code first}. */
   void begin(Ballot next, long first) {
     ballot = next;
     window = new Window(first, settings.sizes().window());
-    followers = new Followers(ballot, settings.sizes().batchBytes());
+    tracker.lead(ballot, settings.everybody(), first);
+    followers = new Followers(ballot, settings.sizes().batchBytes(), window, tracker);
     select(quorum);
   }
 
@@ -88,9 +100,10 @@ final class Phase2 {
     send(open, now, out);
   }
 
-  /** Marks the slot as chosen. Returns whether the chosen prefix grew. */
-  boolean choose(long slot) {
+  /** Marks the slot as chosen by these acceptors. Returns whether the chosen prefix grew. */
+  boolean choose(long slot, List<ReplicaId> acceptors) {
     if (window.isOpen(slot)) {
+      followers.chosenBy(acceptors);
       delay.slotChosen(proposedAt[place(slot)]);
     }
     return window.choose(slot);
@@ -105,6 +118,10 @@ final class Phase2 {
     return batching.isOver(bytes, window, out);
   }
 
+  int maxBatchBytes() {
+    return batching.maxBytes();
+  }
+
   void alarmRang() {
     batching.alarmRang();
   }
@@ -116,7 +133,7 @@ final class Phase2 {
     }
     Message.Accept accept = accept(open);
     for (Follower acceptor : inQuorum) {
-      acceptor.send(accept, out);
+      acceptor.requestVote(accept, out);
     }
     for (Follower other : outsideQuorum) {
       other.defer(open, accept.chosen(), out);
@@ -140,31 +157,90 @@ final class Phase2 {
 
   /** Whether the selected quorum is too slow for an open slot. */
   boolean isOverdue(long now) {
-    return window.open().stream().anyMatch(open -> selector.isOverdue(open.arrivesAt(), now));
+    return window.open().stream().anyMatch(open -> selector.isOverdue(open.sentAt(), now));
   }
 
   /**
-   * Sends the open slots to the acceptors outside the quorum, and begins a trial of the {@link
+   * Asks the acceptors outside the quorum for their votes, and begins a trial of the {@link
    * QuorumSelector}, during which all acceptors are asked to accept.
    */
   void askAll(long now, Outbox out) {
     List<ReplicaId> others = selector.others(out.self(), now);
     selector.selectAll(out.self(), now);
-    for (Window.Open open : window.open()) {
-      out.sendAll(others, accept(open));
+    for (ReplicaId other : others) {
+      if (window.openSlots() > 0 && followers.of(other).takesAccepts()) {
+        followers.of(other).requestVotes(out);
+      }
     }
   }
 
-  /** Repeats accepts that may be lost. */
-  void sendAgain(long now, Outbox out) {
+  /**
+   * Asks for the votes again if a slot has been open for long, since a message may be lost. A
+   * replica that lags is asked only if the leader has made no progress since {@code lastProgress}
+   * for as long.
+   */
+  void askAgain(long lastProgress, long now, Outbox out) {
     long since = now - settings.timing().retransmitMs();
-    for (Window.Open open : window.open().toArray(Window.Open[]::new)) {
-      if (open.arrivesAt() <= since) {
-        window.sentAgain(open, now);
-        out.emit(new Event.Retransmitted(ballot, open.slot()));
-        send(open, now, out);
+    if (window.open().stream().noneMatch(open -> open.sentAt() <= since)) {
+      return;
+    }
+    window.askedAgain(now);
+    for (ReplicaId voter : settings.replicas()) {
+      if (followers.of(voter).takesAccepts() || lastProgress <= since) {
+        followers.of(voter).requestVotes(out);
       }
     }
+    out.sendAll(settings.group().nonVoters(), new Message.Confirm(ballot, KEEP_ALIVE));
+  }
+
+  void sendMissing(ReplicaId acceptor, Message.Missing missing, Outbox out) {
+    followers.of(acceptor).sendMissing(missing, out);
+  }
+
+  // ---------------------------------------------------------------- slow links and disks
+
+  /** Sends keep-alives to the replicas that get no accepts, or get them slowly. */
+  void keepAlive(long now, Outbox out) {
+    if (now - lastKeepAlive >= settings.timing().keepAliveMs()) {
+      lastKeepAlive = now;
+      for (ReplicaId member : settings.everybody()) {
+        if (followers.of(member).needsKeepAlive()) {
+          out.send(member, new Message.Confirm(ballot, KEEP_ALIVE));
+        }
+      }
+    }
+  }
+
+  /** Records that an acceptor has answered. That is progress if accepts are moving towards it. */
+  void answered(ReplicaId acceptor, long now) {
+    if (tracker.links().isSending(acceptor)) {
+      works(acceptor, now);
+    }
+  }
+
+  void works(ReplicaId acceptor, long now) {
+    followers.of(acceptor).works(now);
+  }
+
+  /**
+   * Returns when the oldest open slot has last been on its way to a quorum, in ms: the leader's own
+   * acceptor had accepted it, and enough others had accepted it or were working on it. So moving
+   * bytes excuse neither a hung disk here nor acceptors that do not answer.
+   *
+   * @return {@link Long#MIN_VALUE} if that has never been so
+   */
+  long lastMoved() {
+    long slot = window.chosen() + 1;
+    if (window.openSlots() == 0 || !tracker.of(ballot.replica()).hasAccepted(slot)) {
+      return Long.MIN_VALUE;
+    }
+    long[] times =
+        settings.replicas().stream()
+            .mapToLong(id -> followers.of(id).workedOn(slot))
+            .sorted()
+            .toArray();
+    long ofQuorum = times[times.length - settings.quorums().phase2()];
+    return ofQuorum == Long.MAX_VALUE ? Long.MIN_VALUE : ofQuorum;
   }
 
   // ---------------------------------------------------------------- the chosen prefix

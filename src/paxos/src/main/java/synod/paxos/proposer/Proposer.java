@@ -15,6 +15,8 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.time.LogClock;
 
 /**
@@ -49,10 +51,14 @@ public final class Proposer implements Role<Message.ToProposer> {
     LEADING
   }
 
+  /** A slot that no log reaches. */
+  private static final long NO_SLOT = Long.MAX_VALUE;
+
   private final JournalView journal;
   private final ProposerSettings settings;
   private final IntSupplier epochOfLog;
   private final BusyReplicas busy;
+  private final LinkView links;
   private final Leader leader;
   private final RejectedBallot rejections;
   private State state = State.IDLE;
@@ -65,29 +71,36 @@ public final class Proposer implements Role<Message.ToProposer> {
   private long lastSent;
   private long excusedAt = Long.MIN_VALUE;
 
-  /** Creates a proposer with fixed members, no leases and no busy replicas. */
-  public Proposer(JournalView journal, ProposerSettings settings, LogClock clock) {
-    this(journal, settings, clock, settings.group()::epoch, Lease.Holder.NONE, BusyReplicas.NONE);
-  }
-
   /**
-   * Creates an idle proposer from the ballots in the journal.
+   * The parts of its replica that a proposer consults.
    *
    * @param epochOfLog the number of the {@link Epoch} that the applied log has reached
    * @param busy the proposer's leader timeout does not run while a replica is busy
    */
-  public Proposer(
-      JournalView journal,
-      ProposerSettings settings,
-      LogClock clock,
-      IntSupplier epochOfLog,
-      Lease.Holder lease,
-      BusyReplicas busy) {
-    this.busy = busy;
-    this.epochOfLog = epochOfLog;
+  public record Host(
+      IntSupplier epochOfLog, Lease.Holder lease, BusyReplicas busy, ProgressTracker tracker) {}
+
+  /** Creates a proposer with fixed members, unlimited links, no leases and no busy replicas. */
+  public Proposer(JournalView journal, ProposerSettings settings, LogClock clock) {
+    this(
+        journal,
+        settings,
+        clock,
+        new Host(
+            settings.group()::epoch,
+            Lease.Holder.NONE,
+            BusyReplicas.NONE,
+            new ProgressTracker(LinkView.UNLIMITED)));
+  }
+
+  /** Creates an idle proposer from the ballots in the journal. */
+  public Proposer(JournalView journal, ProposerSettings settings, LogClock clock, Host host) {
+    this.busy = host.busy();
+    this.epochOfLog = host.epochOfLog();
+    this.links = host.tracker().links();
     this.journal = journal;
     this.settings = settings;
-    this.leader = new Leader(settings, clock, lease);
+    this.leader = new Leader(settings, clock, host.lease(), host.tracker());
     this.rejections = new RejectedBallot(settings.replicas().size(), settings.quorums());
     this.ballot = journal.ownBallot();
     this.highestSeen = journal.promised();
@@ -118,6 +131,12 @@ public final class Proposer implements Role<Message.ToProposer> {
       promised(from, promise, out);
     } else if (message instanceof Message.Rejected rejected) {
       rejected(from, rejected, out);
+    } else if (message instanceof Message.Missing missing && leadsAt(missing.ballot())) {
+      leader.missing(from, missing, out);
+    } else if (message instanceof Message.Writing writing && writing.ballot().equals(ballot)) {
+      writing(from);
+    } else if (message instanceof Message.AskReceipt ask) {
+      answer(from, ask, out);
     } else if (message instanceof Message.Lead lead) {
       lead(lead, out);
     } else if (message instanceof Message.HandOver handOver) {
@@ -136,8 +155,7 @@ public final class Proposer implements Role<Message.ToProposer> {
       return;
     }
     excusedAt = busy.isAnyInGracePeriod() ? now : excusedAt;
-    long since = Math.max(excusedAt, state == State.LEADING ? leader.lastProgress() : lastProgress);
-    if (now - since >= settings.timing().leaderTimeoutMs()) {
+    if (now - lastProgress() >= settings.timing().leaderTimeoutMs()) {
       giveUp(out);
     } else if (state == State.WAITING) {
       wanted.ifPresent(lead -> lead(lead, out));
@@ -148,6 +166,19 @@ public final class Proposer implements Role<Message.ToProposer> {
     }
     if (rejections.isOpen()) {
       decide(out);
+    }
+  }
+
+  private long lastProgress() {
+    return Math.max(excusedAt, state == State.LEADING ? leader.lastProgress() : lastProgress);
+  }
+
+  /** Handles the notice of an acceptor whose disk is in a long write. */
+  private void writing(ReplicaId acceptor) {
+    if (state == State.LEADING) {
+      leader.writing(acceptor);
+    } else if (state == State.PREPARING && phase1.missingPage(acceptor).isPresent()) {
+      phase1Moves();
     }
   }
 
@@ -210,10 +241,32 @@ public final class Proposer implements Role<Message.ToProposer> {
     }
   }
 
+  /**
+   * Repeats the prepares. While a large page is arriving, the acceptors that owe no answer get a
+   * prepare for no slot. Otherwise they would suspect this candidate.
+   */
   private void prepareAgain(Outbox out) {
-    if (now - lastSent >= settings.timing().retransmitMs()) {
-      prepare(out);
+    if (now - lastSent < settings.timing().retransmitMs()) {
+      return;
     }
+    if (settings.replicas().stream().noneMatch(this::isSendingAPage)) {
+      prepare(out);
+      return;
+    }
+    phase1Moves();
+    lastSent = now;
+    for (ReplicaId acceptor : settings.replicas()) {
+      long page = isSendingAPage(acceptor) ? NO_SLOT : phase1.missingPage(acceptor).orElse(NO_SLOT);
+      out.send(acceptor, new Message.Prepare(ballot, page));
+    }
+  }
+
+  private boolean isSendingAPage(ReplicaId acceptor) {
+    return phase1.missingPage(acceptor).isPresent() && links.isReceiving(acceptor);
+  }
+
+  private void phase1Moves() {
+    lastProgress = phase1.isRepeated() ? lastProgress : now;
   }
 
   private void promised(ReplicaId acceptor, Message.Promise promise, Outbox out) {
@@ -224,7 +277,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     if (phase1.complete()) {
       recover(out);
     } else {
-      lastProgress = phase1.isRepeated() ? lastProgress : now;
+      phase1Moves();
       requestPage(acceptor, out);
     }
   }
@@ -263,6 +316,17 @@ public final class Proposer implements Role<Message.ToProposer> {
     } else if (state == State.LEADING) {
       leader.submitted(from, submit.commands(), out);
     }
+  }
+
+  private void answer(ReplicaId gateway, Message.AskReceipt ask, Outbox out) {
+    if (state == State.IDLE) {
+      out.send(gateway, new Message.NotLeading(highestSeen));
+      return;
+    }
+    long slot = leader.slotFor(gateway, ask.question(), state == State.LEADING);
+    boolean isMoving = now - lastProgress() <= 2 * settings.timing().retransmitMs();
+    out.send(
+        gateway, new Message.Receipt(ask.question(), slot, isMoving && !leader.isChosen(slot)));
   }
 
   private void read(ReplicaId from, Message.Read read, Outbox out) {

@@ -127,14 +127,19 @@ public record ProposerSettings(
    * The size limits of a proposer.
    *
    * @param window slots that may be open at once
-   * @param batchBytes commands are gathered into batches of at most this size; a single submit that
-   *     is larger makes a batch of its own
+   * @param batchBytes with a near quorum, commands are gathered into batches of at most this size;
+   *     a single submit that is larger makes a batch of its own
    * @param waitingBytes commands that may wait for a slot; beyond that, gateways are told {@code
    *     Busy}
    */
   public record Sizes(int window, int batchBytes, int waitingBytes) {
     public Sizes {
       Invariant.check(window >= 1 && window <= MAX_OPEN, "a window of %s slots", window);
+    }
+
+    /** The size of a full batch with a distant quorum: 1 MiB with the default settings. */
+    int distantBatchBytes() {
+      return Math.max(batchBytes, (int) Math.min(16L * batchBytes, Window.MAX_BYTES / window));
     }
   }
 }

@@ -3,6 +3,7 @@ package synod.paxos.proposer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import synod.paxos.Batch;
 
 /**
@@ -16,6 +17,9 @@ import synod.paxos.Batch;
  * </ol>
  */
 final class Window {
+  /** No further slot is opened beyond this many open bytes: half of an acceptor's mailbox. */
+  static final int MAX_BYTES = 8 << 20;
+
   /** The open slots in ascending order, which is usually the order in which they are chosen. */
   private final List<Open> open = new ArrayList<>();
 
@@ -31,17 +35,12 @@ final class Window {
 
   /**
    * A slot that is proposed and not known to be chosen. {@code sentAt} is the time at which its
-   * accept was last sent, in ms.
+   * votes were last requested, in ms.
    */
-  record Open(long slot, Batch batch, long sentAt) {
-    /** The time from which an answer can be expected. */
-    long arrivesAt() {
-      return sentAt + Batch.transferMs(batch.commands().size());
-    }
-  }
+  record Open(long slot, Batch batch, long sentAt) {}
 
   boolean hasCapacity() {
-    return next <= chosen + size;
+    return next <= chosen + size && openBytes() < MAX_BYTES;
   }
 
   /** The slot of the next proposal. */
@@ -115,10 +114,12 @@ final class Window {
     return open;
   }
 
-  void sentAgain(Open slot, long now) {
-    int index = indexOf(slot.slot);
-    if (index >= 0) {
-      open.set(index, new Open(slot.slot, slot.batch, now));
-    }
+  Optional<Open> find(long slot) {
+    return open.stream().filter(one -> one.slot == slot).findFirst();
+  }
+
+  /** Records that the votes for all open slots were requested again. */
+  void askedAgain(long now) {
+    open.replaceAll(slot -> new Open(slot.slot, slot.batch, now));
   }
 }

@@ -5,6 +5,7 @@ import java.util.function.LongPredicate;
 import synod.diagnostics.Subscription;
 import synod.gateway.Confirmation;
 import synod.gateway.PiggybackedReads;
+import synod.gateway.WriteBudget;
 import synod.heap.Accounts;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
@@ -83,6 +84,9 @@ public interface ReplicatedStore {
 
   /** The greatest size of this replica's heap, in bytes. */
   long heap();
+
+  /** The flow control that a connection asks before it starts a write of some size. */
+  WriteBudget writeBudget();
 
   /** The memory that the clients of this replica hold. */
   Accounts accounts();

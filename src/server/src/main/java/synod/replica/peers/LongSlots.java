@@ -36,7 +36,7 @@ public final class LongSlots implements BusyReplicas {
   private final LongSupplier clock;
   private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
   private volatile boolean hasBegun;
-  private volatile long transfersUntil = Long.MIN_VALUE;
+  private volatile long excusedUntil = Long.MIN_VALUE;
   private long recoveryLeftMs;
   private long askedAt;
 
@@ -54,13 +54,11 @@ public final class LongSlots implements BusyReplicas {
   }
 
   /**
-   * Starts a grace period for a large message in flight. No other slot is chosen meanwhile, so
-   * silence is expected.
+   * Starts a grace period for all replicas. The local acceptor hears none of them during a long
+   * write, and a large message blocks the link of an old peer.
    */
-  public void transfers(long timeoutMs) {
-    if (timeoutMs > 0) {
-      transfersUntil = Math.max(transfersUntil, clock.getAsLong() + timeoutMs);
-    }
+  public void excuse(long ms) {
+    excusedUntil = Math.max(excusedUntil, clock.getAsLong() + ms);
   }
 
   /**
@@ -69,9 +67,6 @@ public final class LongSlots implements BusyReplicas {
    * role.
    */
   public boolean heard(ReplicaId peer, Message message) {
-    if (message instanceof Message.Accept || message instanceof Message.Promise) {
-      transfers(LargeMessages.timeoutMs(message));
-    }
     boolean isNotice = message instanceof Message.Ping ping && ping.at() == NOTICE.at();
     if (isNotice) {
       busyUntil.put(peer, clock.getAsLong() + TIMEOUT_MS);
@@ -105,7 +100,7 @@ public final class LongSlots implements BusyReplicas {
   }
 
   private boolean recovers() {
-    return hasJustBeenBusy() || clock.getAsLong() < transfersUntil;
+    return hasJustBeenBusy() || clock.getAsLong() < excusedUntil;
   }
 
   private synchronized boolean hasJustBeenBusy() {

@@ -9,6 +9,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.Link;
 
 /**
  * Carries the messages of a replica to its peers, and may lose any of them. What arrives goes to
@@ -41,6 +42,14 @@ public interface Links {
    * free.
    */
   default void flush(List<ReplicaId> replicas) {}
+
+  /** Returns the link to a peer, while there is a connection. Only the event loop may call it. */
+  default Optional<Link> linkTo(ReplicaId peer) {
+    return Optional.empty();
+  }
+
+  /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
+  default void mark() {}
 
   /** Sets the replicas to which links are maintained. */
   default void setMembers(List<Settings.Member> members) {}

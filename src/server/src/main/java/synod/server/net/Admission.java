@@ -3,6 +3,7 @@ package synod.server.net;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import synod.gateway.Pipeline;
+import synod.gateway.WriteBudget;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
@@ -42,7 +43,10 @@ final class Admission {
   /** Limits the arguments in flight, since each may name a key with a value of the maximum size. */
   private static final int MAX_ARGUMENTS = 1024;
 
-  /** A request up to this size skips {@link Gate#COMMAND_MEMORY} if no other is in flight. */
+  /**
+   * A request up to this size skips {@link Gate#COMMAND_MEMORY} and {@link Gate#THROUGHPUT} if no
+   * other is in flight.
+   */
   private static final int SMALL_REQUEST = 2048;
 
   /**
@@ -70,6 +74,7 @@ final class Admission {
   /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
   private @Nullable Long queuedSince;
 
+  private WriteBudget.@Nullable Share share;
   private @Nullable Gate closed;
 
   /** What a request can wait for. Each is a row of the manual's page on flow control. */
@@ -79,7 +84,8 @@ final class Admission {
     LONG_COMMANDS,
     ORDER,
     HOLD,
-    ANSWER_MEMORY;
+    ANSWER_MEMORY,
+    THROUGHPUT;
 
     String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -113,6 +119,8 @@ final class Admission {
     } else if (closed == null && answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
       closed = Gate.ANSWER_MEMORY;
       queuedSince = queuedSince == null ? call.connection().loop().now() : queuedSince;
+    } else if (closed == null && !fitsTheLog(call, demand)) {
+      closed = Gate.THROUGHPUT;
     }
     if (closed != null) {
       return null;
@@ -142,6 +150,17 @@ final class Admission {
   private boolean isOverdue(Call call) {
     return call.answered()
         || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
+  }
+
+  /** A connection with few bytes in flight does not ask: its write delays no other for long. */
+  private boolean fitsTheLog(Call call, Demand demand) {
+    if (demand.order() != Order.WRITE
+        || bytes + demand.bytes() <= SMALL_REQUEST
+        || call.answered()) {
+      return true;
+    }
+    share = share == null ? shared.writeBudget().newShare(call.connection()::wake) : share;
+    return share.admits(demand.bytes());
   }
 
   private @Nullable Gate gateOfFirst(Demand demand) {

@@ -3,6 +3,7 @@ package synod.server.net;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import synod.base.Rules;
+import synod.gateway.WriteBudget;
 import synod.replica.api.ReplicatedStore;
 import synod.store.StoreReader;
 
@@ -28,6 +29,10 @@ public final class PipelineLimits {
   /** The bytes that one connection may have in flight. */
   long maxBytes() {
     return maxBytes;
+  }
+
+  WriteBudget writeBudget() {
+    return replica.writeBudget();
   }
 
   StoreReader state() {

@@ -38,7 +38,7 @@ import synod.storage.log.RecordGroup.BatchLocation;
  */
 public final class Log implements Journal, AutoCloseable {
   /** Unsynced bytes beyond which the log {@link #isFull}. */
-  private static final int MAX_UNSYNCED = 32 << 20;
+  public static final int MAX_UNSYNCED = 32 << 20;
 
   /** Unsynced bytes beyond which learned batches do not wait for the next sync of the acceptor. */
   private static final int BACKGROUND_SYNC = 256 << 10;
@@ -52,6 +52,7 @@ public final class Log implements Journal, AutoCloseable {
   private final Context context;
   private final Segments segments;
   private final BackgroundSync background;
+  private final SyncParts parts = new SyncParts(System::nanoTime);
   private final Object disk = new Object();
   private final SlotIndex accepted;
   private final SlotIndex learned;
@@ -255,7 +256,9 @@ public final class Log implements Journal, AutoCloseable {
       now = state;
     }
     context.bounds().reserve(LogState.higher(now.promised(), now.own()), now.highest());
-    int bytes = segments.append(group, groups + 1, now);
+    int bytes =
+        segments.append(
+            group, groups + 1, now, context.sync() ? Optional.of(parts) : Optional.empty());
     if (context.sync()) {
       segments.sync();
     }
@@ -362,6 +365,11 @@ public final class Log implements Journal, AutoCloseable {
   @Override
   public synchronized boolean isFull() {
     return unsynced.size() > MAX_UNSYNCED;
+  }
+
+  @Override
+  public long partialSyncs() {
+    return parts.slowParts();
   }
 
   @Override

@@ -41,8 +41,11 @@ public final class Segments implements AutoCloseable {
     this.watch = new SegmentWatch(directory, System::nanoTime);
   }
 
-  /** Writes the group and returns its size. It is durable after the next {@link #sync}. */
-  int append(RecordGroup group, long number, LogState state) {
+  /**
+   * Writes the group and returns its size. It is durable after the next {@link #sync}. With {@code
+   * parts}, most of a large group is synced here.
+   */
+  int append(RecordGroup group, long number, LogState state, Optional<SyncParts> parts) {
     int size = group.finish(state);
     Segment last = inUse.getLast();
     watch.requireInPlace(last.name);
@@ -52,7 +55,7 @@ public final class Segments implements AutoCloseable {
       inUse.add(last);
     }
     long tag = RecordGroup.tag(secret, last.number(), number);
-    group.written(last, last.append(group.encode(tag), group.highest(), segmentBytes));
+    group.written(last, last.append(group.encode(tag), group.highest(), segmentBytes, parts));
     return size;
   }
 
@@ -214,7 +217,7 @@ public final class Segments implements AutoCloseable {
     }
 
     /** Writes the group, and returns its offset. */
-    private long append(ByteBuffer group, long slot, int segmentBytes) {
+    private long append(ByteBuffer group, long slot, int segmentBytes, Optional<SyncParts> parts) {
       long offset = end;
       int size = group.remaining();
       usualGroup = usualGroup == 0 ? size : usualGroup + (size - usualGroup) / RECENT_GROUPS;
@@ -223,7 +226,13 @@ public final class Segments implements AutoCloseable {
         if (isReopened) {
           cutTail();
         }
-        extend(write(group, offset), slot);
+        int begin = group.position();
+        if (parts.isPresent()) {
+          parts
+              .get()
+              .syncAllButTheLast(group, part -> syncPart(part, offset + group.position() - begin));
+        }
+        extend(write(group, offset + group.position() - begin), slot);
         if (end > length) {
           long zeros = isSmall ? Math.min(ZEROS, segmentBytes - end) : 0;
           length = zeros > 0 ? write(ByteBuffer.allocate((int) zeros), end) : end;
@@ -232,6 +241,12 @@ public final class Segments implements AutoCloseable {
       } catch (IOException e) {
         throw DurableFiles.failure("write to", path, e);
       }
+    }
+
+    /** A crash after a part leaves a torn group, as a crash during any write may. */
+    private void syncPart(ByteBuffer part, long offset) throws IOException {
+      write(part, offset);
+      sync();
     }
 
     /** Reading the log at the start has cached its tail in large pieces too. */

@@ -30,6 +30,8 @@ import synod.tools.sim.clients.SlotOrderCheck;
 import synod.tools.sim.clients.Workers;
 import synod.tools.sim.habits.Habits;
 import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.saturation.Situation;
+import synod.tools.sim.saturation.Testbed;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.script.WorldSettings;
@@ -148,7 +150,12 @@ public final class Simulation {
     Optional<Failure> failure = Optional.empty();
     boolean excused = false;
     try (Applications applications = new Applications(network)) {
-      run(applications, clients, random, invariants);
+      if (settings.is(Knob.SATURATION)) {
+        Testbed bed = Situation.run(world);
+        world.log(() -> "-- ratios to the limits: " + bed.figures());
+      } else {
+        run(applications, clients, random, invariants);
+      }
     } catch (VoterCheck.Excused e) {
       world.log(() -> "-- the run ends: " + e.getMessage());
       excused = true;

@@ -14,11 +14,13 @@ import synod.paxos.learner.StateMachine;
 /**
  * Decides how much of the log stays: enough for peers that were away for a while, and no more.
  *
- * <p>While a snapshot is made for a peer, the log stays as it is. While the peer receives the
- * snapshot, the log after it stays until the peer has that too. Otherwise each snapshot would be
- * too old on arrival, as long as clients write. In each of the two phases the log grows by the size
- * of the snapshot at most, or by {@code retain.bytes()} if that is more. Then it is truncated all
- * the same, since disk space is limited, and another snapshot is cheaper to send.
+ * <p>While a snapshot is made for a peer, the log stays as it is. After that, the log stays from
+ * the snapshot on, and then from the peer's last fetch on. Otherwise each snapshot would be too old
+ * on arrival, as long as clients write.
+ *
+ * <p>A peer may fall further behind by {@code retain.bytes()}, and by the size of its snapshot.
+ * That suffices for a link that is faster than the writes. Beyond it the log is truncated all the
+ * same, since disk space is limited.
  *
  * <p>Slots that the backup directory lacks stay, too, while the log grows by a few times {@code
  * retain.bytes()}. The backup writer runs only once a second, and another replica needs some
@@ -83,16 +85,25 @@ final class LogRetention {
         .filter(hold -> hold.slot() == slot)
         .mapToLong(Hold::end)
         .findFirst()
-        .orElse(bytes + Math.max(size, retain.bytes()));
+        .orElse(bytes + size + retain.bytes());
   }
 
   /**
-   * Advances the peer's hold, because it has all slots before {@code from}. Does nothing without a
-   * hold.
+   * Retains the log from this slot on for a peer that has all earlier ones.
+   *
+   * @param acknowledged the bytes that the peer has applied since its last fetch. The log may grow
+   *     by as many, since that leaves the lag as it was
    */
-  void fetches(ReplicaId peer, long from, long until) {
-    holds.computeIfPresent(
-        peer, (id, hold) -> new Hold(Math.max(from - 1, hold.slot()), hold.end(), until));
+  void fetches(ReplicaId peer, long from, long acknowledged, long until) {
+    long allowed = bytes + retain.bytes();
+    Hold hold = holds.get(peer);
+    long end = hold == null ? allowed : hold.end() + acknowledged;
+    holds.put(peer, new Hold(Math.max(from - 1, hold == null ? 0 : hold.slot()), end, until));
+  }
+
+  /** Ends the hold of a peer that has caught up. */
+  void releases(ReplicaId peer) {
+    holds.remove(peer);
   }
 
   void applied(long slot, Batch batch) {

@@ -1,37 +1,35 @@
 package synod.paxos.learner.catchup;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.paxos.Event;
-import synod.paxos.JournalView;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.Snapshot;
+import synod.paxos.flow.Budget;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.Progress;
 import synod.paxos.learner.Learner;
 import synod.paxos.learner.Snapshots;
 import synod.paxos.learner.StateMachine;
-import synod.paxos.learner.catchup.CatchUpLearner.PeerRotation;
+import synod.paxos.time.LogClock;
 
 /**
- * Transfers a snapshot from a replica whose log is truncated to one that was away for longer than
- * the log reaches back. This class implements both the sender and the receiver.
+ * Receives a snapshot, at a replica that was away for longer than the log of its peers reaches
+ * back.
  *
- * <p>The receiver pulls the pieces. It asks ahead for as many as have arrived in a tenth of {@code
- * fetchMs}, so a fast link stays busy, and heartbeats do not wait on a slow one. The snapshot at
- * the sender and the received pieces survive a restart. When a sender is silent, the other replicas
- * are asked for the same snapshot in turn. In the end any other snapshot will do.
+ * <p>The receiver pulls the pieces. It asks ahead as far as its {@link Budget} admits, and a piece
+ * counts as delivered when the disk has taken it. The snapshot at the sender and the received
+ * pieces survive a restart. When a sender is silent, the other replicas are asked for the same
+ * snapshot in turn. In the end any other snapshot will do.
  */
 final class SnapshotTransfer {
-  /** Bytes in a piece. */
-  static final int PIECE_BYTES = 128 * 1024;
-
-  /** The most pieces that are in flight at once. */
-  static final int MAX_AHEAD = 16;
-
-  private static final int PERIODS_PER_FETCH = 10;
+  private static final int PIECE_BYTES = SnapshotSender.PIECE_BYTES;
 
   /**
    * After this many unanswered requests per replica, the transfer is abandoned for another
@@ -39,19 +37,23 @@ final class SnapshotTransfer {
    */
   private static final int MAX_UNANSWERED = 3;
 
-  /**
-   * If no snapshot comes of a request to make one, it is repeated after this many times {@code
-   * fetchMs}. The disk may have had no space for it.
-   */
-  private static final int PAUSE = 20;
-
-  private final JournalView journal;
   private final StateMachine machine;
   private final Learner.Settings settings;
   private final PeerRotation peers;
+  private final LinkView links;
+  private final LogClock.Source clock;
+
+  /** The pieces that were asked for. A position is the offset of a piece. */
+  private final Budget budget = new Budget(2 * PIECE_BYTES, Progress.MAX_BUDGET);
+
+  /** The pieces that have arrived, and wait until the disk takes them. */
+  private final Deque<Bytes> unwritten = new ArrayDeque<>();
 
   /** The replica that has sent the last piece. */
   private Optional<ReplicaId> source = Optional.empty();
+
+  /** The replica that was last asked to begin or to resume. */
+  private Optional<ReplicaId> asked = Optional.empty();
 
   /** The replicas that do not have the snapshot. */
   private final Set<ReplicaId> lacking = new TreeSet<>();
@@ -63,19 +65,10 @@ final class SnapshotTransfer {
   /** The end of the last piece that was asked for. */
   private long askedUpTo;
 
-  /** The pieces that have arrived since {@link #periodBegan}. */
-  private int piecesInPeriod;
-
-  private long periodBegan;
-
-  /** The newest snapshot at the last request to make one, and the time of that request. */
-  private Optional<Snapshot> outdated = Optional.empty();
-
-  private long demandedAt = Long.MIN_VALUE / 2;
-
-  SnapshotTransfer(JournalView journal, StateMachine machine, Learner.Settings settings) {
-    this.journal = journal;
-    this.machine = machine;
+  SnapshotTransfer(CatchUpLearner.Host host, Learner.Settings settings) {
+    this.machine = host.machine();
+    this.links = host.tracker().links();
+    this.clock = host.clock().source();
     this.settings = settings;
     this.peers = new PeerRotation(settings.replicas());
   }
@@ -88,48 +81,6 @@ final class SnapshotTransfer {
         .ifPresent(
             snapshot -> out.emit(new Event.SnapshotResumed(snapshot, snapshots().received())));
   }
-
-  // ---------------------------------------------------------------- the sender
-
-  /**
-   * Offers a snapshot to a replica that asked for slots that are truncated here. The snapshot must
-   * leave no gap before the log, which {@link LogRetention} keeps as it is until such a snapshot
-   * has been made.
-   *
-   * @return the snapshot that was offered; empty while it is being made
-   */
-  Optional<Snapshot> offer(ReplicaId to, Outbox out) {
-    Optional<Snapshot> newest = snapshots().newest();
-    Optional<Snapshot> offered = newest.filter(made -> made.slot() >= journal.truncated());
-    offered.ifPresentOrElse(
-        snapshot -> out.send(to, new Message.SnapshotOffer(snapshot)), () -> demand(newest));
-    return offered;
-  }
-
-  private void demand(Optional<Snapshot> newest) {
-    if (!newest.equals(outdated) || now - demandedAt >= PAUSE * settings.fetchMs()) {
-      outdated = newest;
-      demandedAt = now;
-      snapshots().make();
-    }
-  }
-
-  /**
-   * Sends the requested piece of a snapshot, or an empty piece if this replica does not have the
-   * snapshot. Returns whether it has the snapshot.
-   */
-  boolean serve(ReplicaId to, Message.FetchSnapshot fetch, Outbox out) {
-    Snapshots here = snapshots();
-    out.sendRead(to, () -> Optional.of(piece(here, fetch)));
-    return here.has(fetch.snapshot());
-  }
-
-  private static Message piece(Snapshots from, Message.FetchSnapshot fetch) {
-    Optional<Bytes> bytes = from.read(fetch.snapshot(), fetch.offset(), PIECE_BYTES);
-    return new Message.SnapshotPiece(fetch.snapshot(), fetch.offset(), bytes.orElse(Bytes.EMPTY));
-  }
-
-  // ---------------------------------------------------------------- the receiver
 
   /** The replica that has sent the last piece. */
   Optional<ReplicaId> source() {
@@ -153,7 +104,7 @@ final class SnapshotTransfer {
   }
 
   void piece(ReplicaId from, Message.SnapshotPiece piece, Outbox out) {
-    boolean expected = isIncoming(piece.snapshot()) && piece.offset() == snapshots().received();
+    boolean expected = isIncoming(piece.snapshot()) && piece.offset() == arrived();
     if (!expected || !isMissingPieces()) {
       return;
     }
@@ -161,30 +112,39 @@ final class SnapshotTransfer {
       lacks(from, out);
       return;
     }
-    long before = snapshots().received();
-    snapshots().append(piece.bytes());
+    unwritten.add(piece.bytes());
     source = Optional.of(from);
     lacking.clear();
     lastPiece = now;
     unanswered = 0;
-    if (snapshots().received() == before) {
-      // While the disk is busy a piece is dropped. The next tick asks for it again.
-      lastPiece = now - settings.fetchMs();
-    } else if (isMissingPieces()) {
-      askAhead(from, piece.snapshot(), out);
+    write();
+    askAhead(from, piece.snapshot(), out);
+  }
+
+  /** The offset of the next piece. */
+  private long arrived() {
+    return snapshots().received() + unwritten.stream().mapToLong(Bytes::size).sum();
+  }
+
+  /** Gives the disk the pieces that have arrived, until it is busy. */
+  private void write() {
+    while (!unwritten.isEmpty()) {
+      long offset = snapshots().received();
+      snapshots().append(unwritten.element());
+      if (snapshots().received() == offset) {
+        return;
+      }
+      unwritten.remove();
+      budget.delivered(offset, clock.elapsed());
     }
   }
 
   private void askAhead(ReplicaId from, Snapshot snapshot, Outbox out) {
-    if (now - periodBegan >= settings.fetchMs() / PERIODS_PER_FETCH) {
-      periodBegan = now;
-      piecesInPeriod = 0;
-    }
-    piecesInPeriod = Math.min(MAX_AHEAD, piecesInPeriod + 1);
-    long received = snapshots().received();
-    long end = Math.min(snapshot.bytes(), received + (long) piecesInPeriod * PIECE_BYTES);
-    for (askedUpTo = Math.max(askedUpTo, received); askedUpTo < end; askedUpTo += PIECE_BYTES) {
+    askedUpTo = Math.max(askedUpTo, arrived());
+    while (askedUpTo < snapshot.bytes() && budget.admits(clock.elapsed())) {
+      budget.sent(askedUpTo, PIECE_BYTES, clock.elapsed());
       out.send(from, new Message.FetchSnapshot(snapshot, askedUpTo));
+      askedUpTo += PIECE_BYTES;
     }
   }
 
@@ -210,6 +170,13 @@ final class SnapshotTransfer {
   }
 
   private boolean tick(Snapshot incoming, Outbox out) {
+    if (!unwritten.isEmpty()) {
+      lastPiece = now;
+      write();
+      source.ifPresent(sender -> askAhead(sender, incoming, out));
+    } else if (isMissingPieces() && asked.filter(links::isReceiving).isPresent()) {
+      lastPiece = now;
+    }
     Snapshots.Stage stage = snapshots().stage();
     if (incoming.slot() <= machine.applied()) {
       abandon(out);
@@ -256,17 +223,18 @@ final class SnapshotTransfer {
   }
 
   private void ask(ReplicaId from, Outbox out) {
+    asked = Optional.of(from);
     askedUpTo = 0;
+    budget.reset();
     snapshots()
         .incoming()
-        .ifPresent(
-            snapshot ->
-                out.send(from, new Message.FetchSnapshot(snapshot, snapshots().received())));
+        .ifPresent(snapshot -> out.send(from, new Message.FetchSnapshot(snapshot, arrived())));
   }
 
   private void abandon(Outbox out) {
     snapshots().incoming().ifPresent(gone -> out.emit(new Event.SnapshotAbandoned(gone)));
     snapshots().abandon();
+    unwritten.clear();
     lacking.clear();
     source = Optional.empty();
     unanswered = 0;

@@ -7,12 +7,15 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
- *   <li>A piece of the log for a peer ({@code LogPieces}). Bound: 128 KiB at first, then up to 4
- *       MiB; or one larger batch. At the bound: the rest follows in the next piece.
- *   <li>Slots that stay for a peer that needs a snapshot ({@code LogRetention}). Bound: the size of
- *       the snapshot while it is made, and as much while the peer takes it; until the peer is
- *       silent for 60 times {@code liveness.suspect} ({@code log.max-bytes} at least). At the
- *       bound: they are truncated, and the peer takes another snapshot.
+ *   <li>A page of the log for a peer ({@code LogSender}). Bound: 128 KiB, or one larger batch. At
+ *       the bound: the rest follows in the next page.
+ *   <li>Pieces of a snapshot that were asked for ({@code SnapshotTransfer}). Bound: what the link
+ *       and the disk take in 1.25 round trips and 75 ms; from 256 KiB to 8 MiB. At the bound: the
+ *       next request waits.
+ *   <li>Slots that stay for a peer that catches up ({@code LogRetention}). Bound: {@code
+ *       log.max-bytes} and the size of its snapshot, beyond the usual log; until the peer is silent
+ *       for 60 times {@code liveness.suspect}. At the bound: they are truncated, and the peer takes
+ *       another snapshot.
  * </ul>
  */
 @NullMarked

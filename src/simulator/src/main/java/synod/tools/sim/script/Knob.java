@@ -167,6 +167,21 @@ public enum Knob {
 
   /** The longest sync of a healthy disk, in microseconds. */
   SYNC(500),
+  /**
+   * The rate of each replica's line in each direction, in kB/s. Links are then TCP connections: a
+   * loss resets one, and nothing is doubled or reordered within it. 0: each message travels alone,
+   * and its size does not matter.
+   */
+  BANDWIDTH(0),
+  /** The rate at which each disk writes the log, in kB/s; 0: no limit. */
+  DISK_RATE(0),
+  /** 1: the replicas have the timeouts and sizes of {@code conf/synod.conf}, and no knob's. */
+  SHIPPED_SETTINGS(0),
+  /**
+   * Clients fill a link or a disk, in place of the actions of the script. The number is that of a
+   * {@code Situation}, from 1.
+   */
+  SATURATION(0),
   /** How much clocks may run too fast or too slowly, in a thousand. */
   SKEW(0),
   /** 1: a sole voter counts downtime by its wall clock too. */

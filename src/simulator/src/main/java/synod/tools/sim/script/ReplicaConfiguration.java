@@ -59,33 +59,46 @@ final class ReplicaConfiguration {
   Settings with(Members members) {
     Set<ReplicaId> ids = new TreeSet<>(members.replicas());
     boolean isNew = ids.add(self);
-    long batch = world.get(Knob.BATCH_BYTES);
-    long waiting = world.is(Knob.WAITING_BYTES) ? world.get(Knob.WAITING_BYTES) : 4 * batch;
+    boolean isShipped = world.is(Knob.SHIPPED_SETTINGS);
     return new Settings(
         DEFAULTS.cluster(),
         ids.stream().map(ReplicaConfiguration::member).toList(),
         isNew ? Quorums.majority(ids.size()) : members.quorums(),
-        liveness(),
-        new Settings.Ring(ms(100), ms(150), ms(500)),
+        isShipped ? DEFAULTS.liveness() : liveness(),
+        isShipped ? DEFAULTS.ring() : new Settings.Ring(ms(100), ms(150), ms(500)),
         world.is(Knob.SOLE_DOWNTIME) ? Downtime.ALWAYS : Downtime.AUTO,
-        new Settings.Proposing(
-            world.number(Knob.WINDOW), batch, waiting, ms(300), ms(world.get(Knob.PATIENCE))),
-        new Settings.Gateway(ms(500), ms(world.get(Knob.TIMEOUT)), world.get(Knob.PENDING_BYTES)),
+        isShipped ? DEFAULTS.proposing() : proposing(),
+        isShipped ? DEFAULTS.gateway() : gateway(),
         new Settings.Sessions(ms(world.get(Knob.SESSION_TIME)), world.number(Knob.SESSION_COUNT)),
         links(),
         server(),
         DEFAULTS.discovery(),
         DEFAULTS.commands(),
         DEFAULTS.supervision(),
-        new Settings.Log(
-            world.is(Knob.RETAIN) ? world.number(Knob.RETAIN) : Integer.MAX_VALUE,
-            Long.MAX_VALUE / 2),
+        isShipped ? DEFAULTS.log() : log(),
         DEFAULTS.store(),
         DEFAULTS.backup(),
         DEFAULTS.security(),
         live(),
         DEFAULTS.effective(),
         List.of());
+  }
+
+  private Settings.Proposing proposing() {
+    long batch = world.get(Knob.BATCH_BYTES);
+    long waiting = world.is(Knob.WAITING_BYTES) ? world.get(Knob.WAITING_BYTES) : 4 * batch;
+    return new Settings.Proposing(
+        world.number(Knob.WINDOW), batch, waiting, ms(300), ms(world.get(Knob.PATIENCE)));
+  }
+
+  private Settings.Gateway gateway() {
+    return new Settings.Gateway(
+        ms(500), ms(world.get(Knob.TIMEOUT)), world.get(Knob.PENDING_BYTES));
+  }
+
+  private Settings.Log log() {
+    return new Settings.Log(
+        world.is(Knob.RETAIN) ? world.number(Knob.RETAIN) : Integer.MAX_VALUE, Long.MAX_VALUE / 2);
   }
 
   private static Settings.Member member(ReplicaId id) {
@@ -108,6 +121,10 @@ final class ReplicaConfiguration {
         world.is(Knob.LEARNERS) ? RARE_HEARTBEAT : KEEP_ALIVE << (world.isOneInFour(0) ? 2 : 0);
     return new Settings.Liveness(
         ms(world.get(Knob.TICK)), ms(heartbeat), ms(KEEP_ALIVE), ms(500), ms(1_000));
+  }
+
+  static long maxLinkQueue() {
+    return DEFAULTS.links().maxQueue();
   }
 
   private Settings.Links links() {

@@ -166,6 +166,11 @@ public final class WorldSettings {
     return new ReplicaConfiguration(this, self).with(members);
   }
 
+  /** The bytes that may wait for one link. */
+  public long maxLinkQueue() {
+    return ReplicaConfiguration.maxLinkQueue();
+  }
+
   public SessionRequest.Limits sessions() {
     return new SessionRequest.Limits(get(Knob.SESSION_TIME), number(Knob.SESSION_COUNT));
   }

@@ -10,6 +10,7 @@ import static synod.tools.sim.habits.Habit.WRITES_AND_READS_IN_A_PIPELINE;
 
 import java.util.Locale;
 import java.util.function.LongFunction;
+import synod.tools.sim.saturation.Situation;
 import synod.tools.sim.script.Script;
 
 /**
@@ -126,6 +127,15 @@ public enum Scenario {
   /** A replica with subscribers and pipelines skips to a snapshot. */
   SKIPPED_SLOTS(SnapshotScenarios::skippedSlots),
 
+  /** Ordinary faults on TCP connections, whose lines and disks are slow. */
+  THIN_LINKS(Swarm::drawWithThinLinks),
+  // Clients fill a link or a disk: see Situation.
+  FULL_LINKS(Situation.FULL::draw),
+  SLOW_FOLLOWER(Situation.SLOW_FOLLOWER::draw),
+  CATCH_UP(Situation.RETURN::draw),
+  CATCH_UP_BY_SNAPSHOT(Situation.LOST_DISK::draw),
+  NEEDED_LAGGARD(Situation.NEEDED_LAGGARD::draw),
+  LARGE_OPEN_SLOTS(Situation.OPEN_SLOTS::draw),
   /** Spares join under other quorums, and then first members lose their votes. */
   GROWING_CLUSTER(MemberScenarios::growingCluster),
   /** An operator mistypes the address of a voter that the quorum needs. */

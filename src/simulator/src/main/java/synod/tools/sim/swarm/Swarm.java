@@ -136,6 +136,25 @@ public final class Swarm {
     return script.with(script.settings().with(Knob.DELAY, 2_000).with(Knob.THINK, 10));
   }
 
+  /**
+   * The faults of this seed on connections with flow control. The values are so large that they
+   * leave in pieces, and that links fill up. An ordeal would measure how long clients wait.
+   */
+  public static Script drawWithThinLinks(long seed) {
+    Script script = drawPlain(seed);
+    SplittableRandom own = new SplittableRandom(seed + 45).split();
+    return script.with(
+        script
+            .settings()
+            .with(Knob.BANDWIDTH, pick(own, 2_000, 20_000, 200_000))
+            .with(Knob.DISK_RATE, pick(own, 0, 5_000))
+            .with(Knob.LOSS, script.settings().get(Knob.LOSS) / 10)
+            .with(Knob.PADDING, pick(own, 0, 5_000, 20_000))
+            .with(Knob.PENDING_BYTES, 1 << 20)
+            .with(Knob.WAITING_BYTES, 1 << 20)
+            .with(Knob.ORDEAL, 0));
+  }
+
   /** The faults of this seed in a world whose log has databases from its first slot on. */
   public static Script drawWithDatabases(long seed) {
     Script script = drawPlain(seed);

@@ -26,7 +26,7 @@ final class SimulatedDisk implements Disk {
     this.replica = replica;
     this.world = replica.world();
     this.storage = storage;
-    this.thread = new SimulatedThread(scheduler, replica::diskHangs);
+    this.thread = new SimulatedThread(scheduler, replica::diskHangs, () -> 0);
     this.random = replica.newRandom();
   }
 

@@ -44,7 +44,8 @@ final class SimulatedHosts {
     this.world = replica.world();
     this.links = links;
     this.loop = loop;
-    this.acceptorThread = new SimulatedThread(scheduler, replica::diskHangs);
+    this.acceptorThread =
+        new SimulatedThread(scheduler, replica::diskHangs, replica.diskRate()::queuedMicros);
     this.random = replica.newRandom();
   }
 

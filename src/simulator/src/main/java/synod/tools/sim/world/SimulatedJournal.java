@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import synod.base.StoreException;
 import synod.memory.ForwardingJournal;
 import synod.memory.MemoryJournal;
@@ -17,6 +16,7 @@ import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.ReplicaId;
+import synod.storage.log.Log;
 
 /**
  * The journal of a replica on a disk that can fail. A power cut loses the last of the writes that
@@ -50,29 +50,40 @@ public final class SimulatedJournal extends ForwardingJournal {
     }
   }
 
+  /** The disk on which the journal lies. */
+  interface Device {
+    /** A power cut can no longer undo this acceptance. */
+    void durable(Acceptance acceptance);
+
+    Bottleneck diskRate();
+
+    boolean diskHangs();
+  }
+
   private final MemoryJournal journal;
   private final SplittableRandom random;
-  private final Consumer<Acceptance> durable;
+  private final Device device;
   private final List<Acceptance> unsynced = new ArrayList<>();
   private final TreeMap<Long, Ballot> synced = new TreeMap<>();
   private final TreeSet<Long> incarnations = new TreeSet<>();
   private Ballot syncedPromise;
   private Ballot syncedBallot = Ballot.NONE;
+  private long partialSyncs;
+  private long lastParts;
   private Trouble trouble = Trouble.NONE;
 
-  /** {@code durable} is told each acceptance that a power cut can no longer undo. */
-  SimulatedJournal(MemoryJournal journal, SplittableRandom random, Consumer<Acceptance> durable) {
+  SimulatedJournal(MemoryJournal journal, SplittableRandom random, Device device) {
     super(journal);
     this.journal = journal;
     this.random = random;
-    this.durable = durable;
+    this.device = device;
     this.syncedPromise = journal.promised();
     incarnations.add(journal.incarnation().number());
   }
 
   /** A copy as of now, to be put back later. */
   SimulatedJournal copy() {
-    SimulatedJournal copy = new SimulatedJournal(journal.copy(), random, durable);
+    SimulatedJournal copy = new SimulatedJournal(journal.copy(), random, device);
     copy.synced.putAll(synced);
     copy.syncedBallot = syncedBallot;
     copy.incarnations.addAll(incarnations);
@@ -192,7 +203,7 @@ public final class SimulatedJournal extends ForwardingJournal {
     syncedBallot = journal.ownBallot();
     for (Acceptance acceptance : unsynced) {
       synced.put(acceptance.slot(), acceptance.ballot());
-      durable.accept(acceptance);
+      device.durable(acceptance);
     }
     unsynced.clear();
   }
@@ -207,6 +218,7 @@ public final class SimulatedJournal extends ForwardingJournal {
   public void accept(Acceptance acceptance) {
     beforeWrite();
     journal.accept(acceptance);
+    device.diskRate().add(acceptance.batch().size());
     unsynced.add(acceptance);
   }
 
@@ -220,6 +232,28 @@ public final class SimulatedJournal extends ForwardingJournal {
   public void learn(long slot, Batch batch) {
     beforeWrite();
     journal.learn(slot, batch);
+    device.diskRate().add(batch.size());
+  }
+
+  /**
+   * The log on a real disk reports a part after 1 MiB, and after a quarter of a second at least.
+   */
+  @Override
+  public long partialSyncs() {
+    Bottleneck disk = device.diskRate();
+    long part =
+        disk.rate() == 0 ? Long.MAX_VALUE : Math.max(250_000, (1L << 20) * 1_000_000 / disk.rate());
+    long parts = disk.busyMicros() / part;
+    if (parts > 0 && parts != lastParts && !device.diskHangs()) {
+      partialSyncs++;
+    }
+    lastParts = parts;
+    return partialSyncs;
+  }
+
+  @Override
+  public boolean isFull() {
+    return device.diskRate().queuedBytes() > Log.MAX_UNSYNCED;
   }
 
   @Override

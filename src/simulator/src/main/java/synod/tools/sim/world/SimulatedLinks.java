@@ -2,20 +2,25 @@ package synod.tools.sim.world;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
+import synod.paxos.flow.Link;
 import synod.replica.platform.Links;
+import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 
 /** The ends of one process in the {@link SimulatedNetwork}. */
 final class SimulatedLinks implements Links {
   private final SimulatedReplica replica;
   private final World world;
+  private final Map<ReplicaId, SimulatedConnection> connections = new TreeMap<>();
   private final Set<ReplicaId> ended = new TreeSet<>();
 
   /** The number of the message that is on its way to a mailbox; 0 if none is. */
@@ -28,7 +33,45 @@ final class SimulatedLinks implements Links {
 
   @Override
   public void send(Envelope<?> envelope) {
-    world.network().send(envelope, SimulatedNetwork.Path.LINK);
+    if (world.settings().is(Knob.BANDWIDTH)) {
+      world.network().send(envelope, connectionTo(envelope.to()));
+    } else {
+      world.network().send(envelope, SimulatedNetwork.Path.LINK);
+    }
+  }
+
+  /** Connects if necessary. Returns empty if the peer is dead or cut off. */
+  private Optional<SimulatedConnection> connectionTo(ReplicaId peer) {
+    SimulatedConnection known = connections.get(peer);
+    if (known != null && known.check()) {
+      return Optional.of(known);
+    }
+    connections.remove(peer);
+    if (!world.has(peer) || world.network().isCut(replica.self(), peer)) {
+      return Optional.empty();
+    }
+    Optional<SimulatedConnection> opened =
+        replica
+            .process()
+            .flatMap(
+                own ->
+                    world
+                        .replica(peer)
+                        .process()
+                        .map(other -> new SimulatedConnection(own, other)));
+    opened.ifPresent(connection -> connections.put(peer, connection));
+    return opened;
+  }
+
+  @Override
+  public Optional<Link> linkTo(ReplicaId peer) {
+    return Optional.ofNullable(connections.get(peer)).map(SimulatedConnection::link);
+  }
+
+  @Override
+  public void mark() {
+    connections.values().removeIf(connection -> !connection.check());
+    connections.values().forEach(connection -> connection.link().mark());
   }
 
   @Override

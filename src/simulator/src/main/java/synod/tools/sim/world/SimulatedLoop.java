@@ -176,7 +176,8 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public Worker worker(String name) {
-    SimulatedThread thread = new SimulatedThread(scheduler, () -> hungWorkers.contains(name));
+    SimulatedThread thread =
+        new SimulatedThread(scheduler, () -> hungWorkers.contains(name), () -> 0);
     return new Worker() {
       private boolean isClosed;
 

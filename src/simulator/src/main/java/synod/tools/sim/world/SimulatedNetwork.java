@@ -24,7 +24,8 @@ import synod.tools.sim.script.WorldSettings;
 
 /**
  * The network between the replicas. It loses, doubles, delays and reorders messages as the {@link
- * WorldSettings} say, and its links can be cut in each direction.
+ * WorldSettings} say, and its links can be cut in each direction. With {@link Knob#BANDWIDTH}, all
+ * messages but those of the ring travel on {@link SimulatedConnection}s.
  */
 public final class SimulatedNetwork {
   /** In microseconds: long enough for another leader, another process or another disk. */
@@ -68,6 +69,10 @@ public final class SimulatedNetwork {
     if (!from.equals(to)) {
       cuts.add(new Link(from, to));
     }
+  }
+
+  boolean isCut(ReplicaId from, ReplicaId to) {
+    return cuts.contains(new Link(from, to));
   }
 
   /** Cuts all links of this replica. */
@@ -123,26 +128,49 @@ public final class SimulatedNetwork {
     }
   }
 
+  /** Sends a message on its connection, if there is one. A loss resets the connection. */
+  void send(Envelope<?> envelope, Optional<SimulatedConnection> connection) {
+    long number = announce(envelope);
+    if (connection.isEmpty()
+        || !world.addresses().leadToReceiver(envelope, Path.LINK)
+        || !WorldLimits.carries(settings, envelope)) {
+      lose(envelope, number);
+    } else if (chance(Knob.LOSS)) {
+      world.log(() -> "reset: " + CommandArguments.withRoute(envelope));
+      connection.get().close();
+      lose(envelope, number);
+    } else {
+      byte[] frame = CODEC.encode(envelope.message());
+      Runnable arrival = arrival(envelope, frame, Path.LINK, number);
+      connection
+          .get()
+          .send(
+              new SimulatedConnection.Transit(
+                  envelope.message(), frame.length, arrival, () -> lose(envelope, number)));
+    }
+  }
+
   private void lose(Envelope<?> envelope, long number) {
     world.publish(observer -> observer.lost(envelope, number));
   }
 
-  private void carry(Envelope<?> sent, Path path, long number) {
-    byte[] frame = CODEC.encode(sent.message());
+  private Runnable arrival(Envelope<?> sent, byte[] frame, Path path, long number) {
     SimulatedReplica sender = world.replica(sent.from());
     int erasures = sender.erasures();
-    Runnable arrival =
-        () -> {
-          Optional<SimulatedProcess> receiver = world.replica(sent.to()).process();
-          if (sender.erasures() > erasures || receiver.isEmpty()) {
-            lose(sent, number);
-          } else {
-            Message message = CODEC.decode(frame);
-            var read =
-                new Envelope<>(sent.from(), sent.to(), sent.cluster(), sent.members(), message);
-            receiver.get().receive(read, path, number);
-          }
-        };
+    return () -> {
+      Optional<SimulatedProcess> receiver = world.replica(sent.to()).process();
+      if (sender.erasures() > erasures || receiver.isEmpty()) {
+        lose(sent, number);
+      } else {
+        Message message = CODEC.decode(frame);
+        var read = new Envelope<>(sent.from(), sent.to(), sent.cluster(), sent.members(), message);
+        receiver.get().receive(read, path, number);
+      }
+    };
+  }
+
+  private void carry(Envelope<?> sent, Path path, long number) {
+    Runnable arrival = arrival(sent, CODEC.encode(sent.message()), path, number);
     long queued = sent.message() instanceof Message.Ping ? pingDelay : 0;
     world
         .timeline()

@@ -168,6 +168,10 @@ public final class SimulatedProcess {
     loop.inNextPass(() -> links.arrive(envelope, number, delivery));
   }
 
+  void receivePiece(ReplicaId peer, boolean isLast) {
+    loop.inNextPass(() -> assembly.listener().receivedPiece(peer, isLast));
+  }
+
   /** The machine of the peer refuses connections. */
   void refusedBy(ReplicaId peer) {
     loop.inNextPass(

@@ -34,6 +34,8 @@ public final class SimulatedReplica implements Storage.Listener {
   private final SplittableRandom random;
   private final SkewedClock clock;
   private final Storage storage;
+  private final NetworkLine line;
+  private final Bottleneck diskRate;
 
   /** The process that runs, or else the one that has run last. */
   private Optional<SimulatedProcess> last = Optional.empty();
@@ -59,6 +61,10 @@ public final class SimulatedReplica implements Storage.Listener {
     this.random = random;
     this.members = settings.members();
     this.clock = new SkewedClock(world.timeline(), settings, random);
+    this.line =
+        new NetworkLine(
+            world.timeline(), 1_000 * settings.get(Knob.BANDWIDTH), settings.get(Knob.DELAY) / 2);
+    this.diskRate = new Bottleneck(world.timeline(), 1_000 * settings.get(Knob.DISK_RATE));
     this.storage = new Storage(self, settings, random, this);
   }
 
@@ -82,6 +88,16 @@ public final class SimulatedReplica implements Storage.Listener {
 
   public SimulatedJournal disk() {
     return storage.disk();
+  }
+
+  public NetworkLine line() {
+    return line;
+  }
+
+  /** The disk as the bottleneck of the log's writes. */
+  @Override
+  public Bottleneck diskRate() {
+    return diskRate;
   }
 
   /** Whether it has met an incarnation that never wrote to the disk of {@code other}. */
@@ -328,7 +344,8 @@ public final class SimulatedReplica implements Storage.Listener {
     process().ifPresent(SimulatedProcess::calm);
   }
 
-  boolean diskHangs() {
+  @Override
+  public boolean diskHangs() {
     return diskHangs;
   }
 

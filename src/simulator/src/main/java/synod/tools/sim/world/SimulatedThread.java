@@ -3,6 +3,7 @@ package synod.tools.sim.world;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** A thread beside the event loop. It runs its tasks in their order, each after a delay. */
 final class SimulatedThread {
@@ -11,11 +12,14 @@ final class SimulatedThread {
 
   private final Scheduler scheduler;
   private final BooleanSupplier diskHangs;
+  private final LongSupplier diskQueue;
   private final Deque<Task> tasks = new ArrayDeque<>();
 
   private record Task(long due, boolean needsDisk, Runnable step) {}
 
-  SimulatedThread(Scheduler scheduler, BooleanSupplier diskHangs) {
+  /** {@code diskQueue} tells how long the disk needs for the writes so far, in microseconds. */
+  SimulatedThread(Scheduler scheduler, BooleanSupplier diskHangs, LongSupplier diskQueue) {
+    this.diskQueue = diskQueue;
     this.scheduler = scheduler;
     this.diskHangs = diskHangs;
   }
@@ -37,7 +41,9 @@ final class SimulatedThread {
   }
 
   private void planNext() {
-    scheduler.in(Math.max(1, tasks.element().due() - scheduler.now()), this::runNext);
+    Task next = tasks.element();
+    long queue = next.needsDisk() ? diskQueue.getAsLong() : 0;
+    scheduler.in(Math.max(1, next.due() - scheduler.now()) + queue, this::runNext);
   }
 
   private void runNext() {

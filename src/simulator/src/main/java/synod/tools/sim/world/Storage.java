@@ -3,7 +3,6 @@ package synod.tools.sim.world;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import synod.memory.MemoryJournal;
-import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
@@ -42,10 +41,7 @@ final class Storage {
     static final Identity OLD = new Identity(1, false, Optional.empty());
   }
 
-  interface Listener extends State.Listener {
-    /** The disk holds the acceptance, also after a power cut. */
-    void durable(Acceptance acceptance);
-  }
+  interface Listener extends State.Listener, SimulatedJournal.Device {}
 
   Storage(ReplicaId self, WorldSettings settings, SplittableRandom random, Listener listener) {
     this.self = self;
@@ -71,7 +67,7 @@ final class Storage {
       journal.makeBallot(new Ballot(round, self));
       journal.sync();
     }
-    return new SimulatedJournal(journal, random.split(), listener::durable);
+    return new SimulatedJournal(journal, random.split(), listener);
   }
 
   /**

@@ -1,0 +1,143 @@
+package synod.replica;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import synod.base.Rules;
+import synod.paxos.Ballot;
+import synod.paxos.Batch;
+import synod.paxos.Envelope;
+import synod.paxos.JournalView;
+import synod.paxos.Message;
+import synod.paxos.Network;
+import synod.paxos.ReplicaId;
+import synod.paxos.flow.Link;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.OldPeer;
+import synod.replica.hosting.Payload;
+import synod.replica.peers.LongSlots;
+import synod.replica.platform.Links;
+import synod.transport.Clock;
+import synod.transport.TcpNetwork;
+
+/**
+ * Connects the flow control of the roles to the links and the disk of a replica. It runs on the
+ * event loop.
+ */
+final class PeerFlow implements LinkView {
+  /** A large message or a long write counts as moving for this long after its last part. */
+  private static final long MOVING_MS = 1_000;
+
+  private final ReplicaId self;
+  private final Clock clock;
+  private final JournalView journal;
+  private final LongSlots busy;
+  private final Network peers;
+  private final Network roles;
+  private final Map<ReplicaId, Long> lastPiece = new TreeMap<>();
+  private final Map<ReplicaId, OldPeer> oldPeers = new TreeMap<>();
+  private Links links = Links.NONE;
+  private long partialSyncs;
+
+  /** {@code peers} sends a message to a peer, and {@code roles} gives one to a local role. */
+  PeerFlow(ReplicaParts parts, LongSlots busy, Network peers, Network roles) {
+    this.self = parts.self();
+    this.clock = parts.loop();
+    this.journal = parts.storage().journal();
+    this.busy = busy;
+    this.peers = peers;
+    this.roles = roles;
+  }
+
+  void connect(Links connected) {
+    links = connected;
+  }
+
+  @Override
+  public boolean isFull(ReplicaId peer, long allowance) {
+    Link link = links.linkTo(peer).orElse(null);
+    return link != null && link.isFull(allowance);
+  }
+
+  @Override
+  public boolean isSending(ReplicaId peer) {
+    Link link = links.linkTo(peer).orElse(null);
+    return link != null && link.isSending(clock.nowMs());
+  }
+
+  @Override
+  public boolean isReceiving(ReplicaId peer) {
+    Long at = lastPiece.get(peer);
+    return at != null && clock.nowMs() - at < MOVING_MS;
+  }
+
+  /** See {@link TcpNetwork.Listener#receivedPiece}. */
+  void receivedPiece(ReplicaId peer, boolean isLast) {
+    if (isLast) {
+      lastPiece.remove(peer);
+    } else {
+      lastPiece.put(peer, clock.nowMs());
+    }
+  }
+
+  /**
+   * Marks the links, and reports a long write that has moved on. The acceptor cannot do that: it
+   * waits for the disk, and hears no leader meanwhile.
+   */
+  void tick() {
+    links.mark();
+    long before = partialSyncs;
+    partialSyncs = journal.partialSyncs();
+    if (partialSyncs != before) {
+      busy.excuse(MOVING_MS);
+      Ballot promised = journal.promised();
+      if (!promised.equals(Ballot.NONE) && !promised.replica().equals(self)) {
+        peers.send(new Envelope<>(self, promised.replica(), new Message.Writing(promised)));
+      }
+    }
+  }
+
+  // ---------------------------------------------------------------- old peers
+
+  /**
+   * Returns whether a message to a peer has to go through {@link #send}. Any thread may call it.
+   */
+  static boolean concerns(Message message) {
+    return message instanceof Message.Question || Batch.isLarge(Payload.of(message));
+  }
+
+  /** Sends a message, unless an {@link OldPeer} answers it or drops it. */
+  void send(Envelope<?> envelope) {
+    OldPeer old = oldPeer(envelope.to()).orElse(null);
+    Message message = envelope.message();
+    long now = clock.nowMs();
+    if (old == null) {
+      peers.send(envelope);
+    } else if (message instanceof Message.Question question) {
+      old.answer(question, now)
+          .ifPresent(answer -> roles.send(new Envelope<>(envelope.to(), self, answer)));
+    } else if (!old.isEarlyCopy(message, now)) {
+      busy.excuse(old.carries(message, Payload.of(message), now));
+      if (message instanceof Message.Accept accept
+          && Rules.of(accept.batch().level()).takesLargeCommands()) {
+        peers.send(envelope.with(LongSlots.NOTICE));
+      }
+      peers.send(envelope);
+    }
+  }
+
+  void received(Envelope<?> envelope) {
+    Message message = envelope.message();
+    if (message instanceof Message.Fetch || concerns(message)) {
+      oldPeer(envelope.from())
+          .ifPresent(old -> busy.excuse(old.carries(message, Payload.of(message), clock.nowMs())));
+    }
+  }
+
+  private Optional<OldPeer> oldPeer(ReplicaId peer) {
+    return links
+        .linkTo(peer)
+        .filter(Link::isToOldPeer)
+        .map(link -> oldPeers.computeIfAbsent(peer, id -> new OldPeer()));
+  }
+}
