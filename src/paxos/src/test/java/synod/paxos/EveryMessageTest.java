@@ -64,7 +64,7 @@ class EveryMessageTest {
             new Message.Release(BALLOT)),
         new Story(
             List.of(new Message.Chosen(BALLOT, 1)),
-            new Message.Recalled(new Acceptance(1, BALLOT, batch("a")))),
+            new Message.Recalled(1, List.of(new Acceptance(1, BALLOT, batch("a"))))),
         new Story(List.of(), new Message.Hello(history, DiskStatus.Kind.RETURNING)),
         new Story(List.of(), new Message.AskDisk(7)),
         new Story(List.of(lead), promise()),

@@ -76,7 +76,7 @@ public final class Probe {
     if (message instanceof Message.Journaled on && on.slot() > journal.truncated()) {
       journal.accept(new Acceptance(on.slot(), on.ballot(), on.batch()));
     } else if (message instanceof Message.Recalled recalled) {
-      journal.accept(recalled.accepted());
+      recalled.accepted().forEach(journal::accept);
     }
     role.receive(new Envelope<>(new ReplicaId(from), self, message), outbox);
   }

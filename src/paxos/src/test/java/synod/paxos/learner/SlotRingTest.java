@@ -22,13 +22,12 @@ class SlotRingTest {
   }
 
   @Test
-  void removesOnlyTheSlotsThatAreNamed() {
-    LongStream.range(14, 19).forEach(slot -> ring.put(slot, slot));
+  void forgetsASlotWhosePlaceALaterOneTakes() {
+    ring.put(3, 3L);
+    ring.put(4, 4L);
 
-    ring.remove(17);
-    ring.remove(10);
-    ring.removeUpTo(15);
+    ring.put(11, 11L);
 
-    assertEquals(List.of(16L, 18L), values());
+    assertEquals(List.of(4L, 11L), values());
   }
 }

@@ -22,6 +22,8 @@ import synod.paxos.Members;
 import synod.paxos.Message;
 import synod.paxos.Probe;
 import synod.paxos.Quorums;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.proposer.BusyReplicas;
 import synod.paxos.proposer.Proposer;
 import synod.paxos.proposer.ProposerSettings;
@@ -277,7 +279,12 @@ class LeaderLeaseTest {
 
   private Proposer newProposer() {
     var holder = new LeaderLease(lease, VOTERS);
-    return new Proposer(probe.journal(), SETTINGS, logClock, () -> 0, holder, BusyReplicas.NONE);
+    return new Proposer(
+        probe.journal(),
+        SETTINGS,
+        logClock,
+        new Proposer.Host(
+            () -> 0, holder, BusyReplicas.NONE, new ProgressTracker(LinkView.UNLIMITED)));
   }
 
   /** Completes phase 1. The own no-op is then proposed in slot 1. */

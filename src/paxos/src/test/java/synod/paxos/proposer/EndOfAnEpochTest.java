@@ -30,6 +30,8 @@ import synod.paxos.Quorums;
 import synod.paxos.RecordingMachine;
 import synod.paxos.ReplicaId;
 import synod.paxos.Role;
+import synod.paxos.flow.LinkView;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.learner.Learner;
 import synod.paxos.proposer.ProposerSettings.Sizes;
 import synod.paxos.proposer.ProposerSettings.Timing;
@@ -108,9 +110,11 @@ class EndOfAnEpochTest {
         probe.journal(),
         settings,
         Clocks.standing(),
-        epochOfLog::get,
-        Lease.Holder.NONE,
-        BusyReplicas.NONE);
+        new Proposer.Host(
+            epochOfLog::get,
+            Lease.Holder.NONE,
+            BusyReplicas.NONE,
+            new ProgressTracker(LinkView.UNLIMITED)));
   }
 
   /** A replaced disk does not know the ballots that its replica has made in the earlier epoch. */

@@ -64,14 +64,14 @@ class WindowTest {
   }
 
   @Test
-  void remembersWhenAnAcceptWasLastSent() {
-    Window.Open open = window.propose(batch("c"), 10);
+  void remembersWhenTheVotesWereLastRequested() {
+    window.propose(batch("c"), 10);
 
-    window.sentAgain(open, 30);
+    window.askedAgain(30);
     assertEquals(30, window.open().iterator().next().sentAt());
 
     window.choose(5);
-    window.sentAgain(open, 40);
+    window.askedAgain(40);
     assertEquals(0, window.openSlots());
   }
 }

@@ -142,7 +142,7 @@ class CatchUpLearnerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void aPieceAfterAPauseIsOnePageOrOneBatch(int pieces) {
-    String large = "x".repeat(LogPieces.PAGE_BYTES / pieces - batch("").size());
+    String large = "x".repeat(LogSender.PAGE_BYTES / pieces - batch("").size());
     given(large, large, large, large);
 
     List<Batch> served = new ArrayList<>();
@@ -218,7 +218,7 @@ class CatchUpLearnerTest {
 
   @Test
   void aPieceEndsWhereItsBytesReachTheBound() {
-    String exactly = "x".repeat(LogPieces.PAGE_BYTES - batch("").size());
+    String exactly = "x".repeat(LogSender.PAGE_BYTES - batch("").size());
     given(exactly, "a");
 
     probe.tell(learner, 3, new Message.Fetch(1));

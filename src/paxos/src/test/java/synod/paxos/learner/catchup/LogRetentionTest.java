@@ -113,7 +113,7 @@ class LogRetentionTest {
 
     retention.tick(0, probe.outbox());
     long taking = probe.journal().truncated();
-    retention.fetches(PEER, 81, 100);
+    retention.fetches(PEER, 81, 0, 100);
     retention.tick(0, probe.outbox());
     long fetching = probe.journal().truncated();
     retention.tick(100, probe.outbox());

@@ -125,7 +125,7 @@ class SnapshotTransferTest {
     give(40);
     fetch();
 
-    assertEquals(40 * 30_033 / SnapshotTransfer.PIECE_BYTES + 1, roundTrips(20));
+    assertEquals(40 * 30_033 / SnapshotSender.PIECE_BYTES + 1, roundTrips(20));
   }
 
   @Test
