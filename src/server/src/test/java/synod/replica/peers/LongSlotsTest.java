@@ -34,7 +34,7 @@ final class LongSlotsTest {
 
   @Test
   void slotsAreHeldUpByABusyPeerOrReplicaButNotByALargeMessage() {
-    slots.transfers(60_000);
+    slots.excuse(60_000);
     assertFalse(slots.holdUpSlots());
 
     slots.heard(PEER, LongSlots.NOTICE);
