@@ -121,6 +121,11 @@ public abstract class ForwardingJournal implements Journal {
   }
 
   @Override
+  public boolean isAccepted(long slot, Ballot ballot) {
+    return journal.isAccepted(slot, ballot);
+  }
+
+  @Override
   public boolean isFull() {
     return journal.isFull();
   }

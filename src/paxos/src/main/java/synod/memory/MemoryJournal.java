@@ -324,6 +324,11 @@ public final class MemoryJournal implements Journal {
   }
 
   @Override
+  public boolean isAccepted(long slot, Ballot ballot) {
+    return accepted(slot).filter(held -> held.ballot().equals(ballot)).isPresent();
+  }
+
+  @Override
   public boolean isFull() {
     return false;
   }

@@ -16,6 +16,9 @@ public interface JournalView {
 
   Optional<Acceptance> accepted(long slot);
 
+  /** Whether the slot holds an acceptance at this ballot. It never waits for the disk. */
+  boolean isAccepted(long slot, Ballot ballot);
+
   /**
    * The acceptances in slots {@code from} and above, in slot order: as many as fit in {@code
    * bytes}, but at least one if there is any.

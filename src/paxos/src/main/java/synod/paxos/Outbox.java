@@ -110,6 +110,11 @@ public final class Outbox {
     return journal.isFull();
   }
 
+  /** See {@link JournalView#isAccepted}. */
+  public boolean isAccepted(long slot, Ballot ballot) {
+    return journal.isAccepted(slot, ballot);
+  }
+
   /** See {@link Journal#apply}. */
   public void apply(long slot) {
     journal.apply(slot);

@@ -10,7 +10,7 @@
  *
  * <p>Each role has a sub-package. This package has what they share, and knows none of them. {@code
  * time} is the time of the log, by which keys expire. {@code lease} lets a leader serve reads
- * without a confirmation.
+ * without a confirmation. {@code flow} keeps the queues between replicas short.
  *
  * <ol>
  *   <li>A role writes only through its {@link synod.paxos.Outbox}, which syncs before it sends.
@@ -46,7 +46,7 @@
  *   <li>Rule 7. A window limits the open slots; batches grow while it is full, or while commands
  *       gather; all bounds are in bytes. Tests: {@code WindowTest}, {@code DistantQuorumTest},
  *       {@code CommandQueueTest}, {@code paxos/window.txt}.
- *   <li>Rule 8. A message without an answer is sent again; handlers are idempotent. Tests: {@code
+ *   <li>Rule 8. A message that is lost is sent again; handlers are idempotent. Tests: {@code
  *       EveryMessageTest}, {@code CrashAtEveryMessageTest}.
  *   <li>Rule 9. A slot is chosen by a set of acceptors at one ballot; the leader's learner counts
  *       them. Tests: {@code AcceptanceCountTest}, {@code LearnerTest}, {@code
@@ -147,6 +147,9 @@
  *   <li>Rule 44. Each difference between operating systems is handled in one place. The commands of
  *       the README must work on Linux, macOS and Windows. Production is Linux. Tests: {@code
  *       WindowsIT}, {@code WithoutLinuxToolsTest}.
+ *   <li>Rule 45. A full link or disk slows the cluster to its rate, and no further. No payload is
+ *       sent again while it is in flight. A follower catches up whenever its link is faster than
+ *       the writes. Tests: {@code SaturationTest}, {@code SeedsTest}.
  * </ul>
  *
  * <p><b>Bounded queues.</b>

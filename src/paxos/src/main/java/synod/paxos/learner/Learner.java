@@ -289,7 +289,16 @@ public final class Learner implements Role<Message.ToLearner> {
       return true;
     }
     Acceptance heard = proposed.get(slot);
-    return heard != null && isChosen(heard) && learnAndApply(slot, heard.batch(), out);
+    return heard != null && isChosen(heard) && applyProposed(heard, out);
+  }
+
+  /** The acceptor may have been asked for its vote meanwhile, and be writing the same batch. */
+  private boolean applyProposed(Acceptance heard, Outbox out) {
+    if (!out.isAccepted(heard.slot(), heard.ballot())) {
+      return learnAndApply(heard.slot(), heard.batch(), out);
+    }
+    apply(heard.slot(), heard.batch(), out);
+    return true;
   }
 
   /** Writes a chosen batch to the journal and applies it. Returns false if the journal is full. */

@@ -16,7 +16,8 @@ import synod.paxos.Outbox;
  *   <li>With a distant quorum the slots of the window are spread evenly over the round trip.
  *       Otherwise the first commands of a burst would take all of them, and the rest would wait for
  *       a whole round trip. An {@link Message.Alarm} ends the pause, since a tick is too late. A
- *       batch takes all that has gathered, so the window holds as many bytes as the path needs.
+ *       batch grows to an equal share of all open and waiting bytes, so the window holds as many as
+ *       the path needs.
  * </ul>
  */
 final class BatchingPolicy {
@@ -52,15 +53,16 @@ final class BatchingPolicy {
     if (Batch.isLarge(largest)) {
       return false;
     }
-    if (bytes >= maxBytes()) {
+    if (bytes >= maxBytes(bytes, window)) {
       return true;
     }
     return delay.isDistant() ? hasPaused(out) : bytes >= largest;
   }
 
-  /** The size of a full batch. */
-  int maxBytes() {
-    return delay.isDistant() ? sizes.distantBatchBytes() : sizes.batchBytes();
+  /** The size of a full batch, while so many bytes of commands wait. */
+  int maxBytes(int waiting, Window window) {
+    long share = delay.isDistant() ? (window.openBytes() + waiting) / sizes.window() : 0;
+    return (int) Math.max(sizes.batchBytes(), Math.min(share, sizes.distantBatchBytes()));
   }
 
   private boolean hasPaused(Outbox out) {

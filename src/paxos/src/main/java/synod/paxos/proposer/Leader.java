@@ -280,7 +280,7 @@ final class Leader {
     }
     return isHandingOver() || commands.isEmpty() || !phase2.isWorthASlot(commands.bytes(), out)
         ? Optional.empty()
-        : Optional.of(stamper.stamp(commands.take(phase2.maxBatchBytes())));
+        : Optional.of(stamper.stamp(commands.take(phase2.maxBatchBytes(commands.bytes()))));
   }
 
   private void propose(Batch batch, Outbox out) {

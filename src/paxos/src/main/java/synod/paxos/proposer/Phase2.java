@@ -118,8 +118,9 @@ final class Phase2 {
     return batching.isOver(bytes, window, out);
   }
 
-  int maxBatchBytes() {
-    return batching.maxBytes();
+  /** The size of a full batch, while so many bytes of commands wait. */
+  int maxBatchBytes(int waiting) {
+    return batching.maxBytes(waiting, window);
   }
 
   void alarmRang() {

@@ -137,7 +137,9 @@ public record ProposerSettings(
       Invariant.check(window >= 1 && window <= MAX_OPEN, "a window of %s slots", window);
     }
 
-    /** The size of a full batch with a distant quorum: 1 MiB with the default settings. */
+    /**
+     * The size to which a batch may grow with a distant quorum: 1 MiB with the default settings.
+     */
     int distantBatchBytes() {
       return Math.max(batchBytes, (int) Math.min(16L * batchBytes, Window.MAX_BYTES / window));
     }

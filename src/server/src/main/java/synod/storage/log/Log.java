@@ -373,6 +373,11 @@ public final class Log implements Journal, AutoCloseable {
   }
 
   @Override
+  public synchronized boolean isAccepted(long slot, Ballot ballot) {
+    return accepted.get(slot).filter(location -> location.ballot().equals(ballot)).isPresent();
+  }
+
+  @Override
   public Optional<Acceptance> accepted(long slot) {
     return accepted(slot, 0).stream().filter(found -> found.slot() == slot).findFirst();
   }
