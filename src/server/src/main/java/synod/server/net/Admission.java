@@ -152,11 +152,16 @@ final class Admission {
         || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
   }
 
-  /** A connection with few bytes in flight does not ask: its write delays no other for long. */
+  /**
+   * A connection with few bytes in flight does not ask: its write delays no other for long. Nor
+   * does a client that has left, or its write could land after a newer one from its next
+   * connection.
+   */
   private boolean fitsTheLog(Call call, Demand demand) {
     if (demand.order() != Order.WRITE
         || bytes + demand.bytes() <= SMALL_REQUEST
-        || call.answered()) {
+        || call.answered()
+        || call.connection().hasEnded()) {
       return true;
     }
     share = share == null ? shared.writeBudget().newShare(call.connection()::wake) : share;

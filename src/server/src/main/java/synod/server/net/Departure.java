@@ -53,7 +53,10 @@ final class Departure {
 
   /** Whether the connection must read on without parsing: the end follows all unread input. */
   boolean needsInput() {
-    return connection.client().isWaiting() || holds.needsInput() || blockingHold().isPresent();
+    return connection.client().isWaiting()
+        || holds.needsInput()
+        || requests.waitsForThroughput()
+        || blockingHold().isPresent();
   }
 
   private Optional<Guard> blockingHold() {

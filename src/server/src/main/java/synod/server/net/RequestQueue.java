@@ -84,6 +84,11 @@ final class RequestQueue {
     }
   }
 
+  /** Whether the next request waits until the log takes more bytes. */
+  boolean waitsForThroughput() {
+    return waiting != null && admission.closedGate() == Admission.Gate.THROUGHPUT;
+  }
+
   /** Whether a further request could be parsed. */
   boolean takesAnother() {
     return waiting == null;
