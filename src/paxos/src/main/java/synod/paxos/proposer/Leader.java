@@ -434,9 +434,12 @@ final class Leader {
     return successor.isPresent();
   }
 
-  /** Begins to hand over to a replica, unless another one is taking over already. */
+  /**
+   * Begins to hand over to a replica, unless another one is taking over already. A replica that
+   * lags has to ask again: it would get the log in phase 1, while no client is served.
+   */
   void handOver(ReplicaId to, Outbox out) {
-    if (!serving || ending) {
+    if (!serving || ending || phase2.lags(to)) {
       return;
     }
     if (!isHandingOver()) {

@@ -7,6 +7,7 @@ import synod.paxos.Event;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.Progress;
 import synod.paxos.flow.ProgressTracker;
 import synod.paxos.proposer.Followers.Follower;
 
@@ -217,6 +218,11 @@ final class Phase2 {
     if (tracker.links().isSending(acceptor)) {
       works(acceptor, now);
     }
+  }
+
+  boolean lags(ReplicaId replica) {
+    return tracker.of(replica).state() != Progress.State.REPLICATE
+        || tracker.links().isFull(replica, window.openBytes());
   }
 
   void works(ReplicaId acceptor, long now) {

@@ -115,6 +115,10 @@ public final class Testbed implements Observer {
     return writers.get(writers.size() - 1);
   }
 
+  public RedisConnection connect(int at) {
+    return clients.connect(replica(at), Line.FAST);
+  }
+
   /** Starts a client that writes ten small values a second. */
   public Writers probe(int at) {
     return write(at, Writers.Load.steady(1, 10, 100));
@@ -122,7 +126,7 @@ public final class Testbed implements Observer {
 
   /** Starts a client that reads ten times a second. An error is a disturbance. */
   public void read(int at) {
-    read(clients.connect(replica(at), Line.FAST));
+    read(connect(at));
   }
 
   private void read(RedisConnection connection) {

@@ -3,6 +3,7 @@ package synod.tools.sim.saturation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,11 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
+import synod.commands.Reply;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.tools.sim.checks.Invariants;
+import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
@@ -165,6 +168,43 @@ class SaturationTest {
     long limit = Testbed.timeOf(2 * missed.bytes(), 20 * MBIT);
     bed.await("a write is done", 2 * limit, first::haveEnded);
     assertEquals(List.of(), first.errors());
+  }
+
+  @Test
+  void theLeaderHandsOverOnlyWhenItsSuccessorHasCaughtUp() {
+    Testbed bed = withAFarReplica(3);
+    bed.start();
+    Writers missed = bed.write(1, Writers.Load.burst(4, MB, 8));
+    bed.await("the values are written", SECOND, missed::haveEnded);
+    Writers probe = bed.probe(1);
+
+    bed.lead(3);
+
+    bed.pass(SECOND);
+    assertTrue(probe.slowest() < SECOND, () -> probe.slowest() + " us");
+  }
+
+  @Test
+  void aWriteWhoseClientLeftAtTheGateDoesNotOverwriteANewerOne() {
+    Testbed bed = testbed(3, 20 * MBIT, 2 * MS);
+    bed.start();
+    Writers others = bed.write(1, Writers.Load.burst(4, MB, 4));
+    bed.pass(100 * MS);
+    RedisConnection impatient = bed.connect(1);
+    impatient.send("SET", "k", "old".repeat(KB * 400));
+    bed.pass(100 * MS);
+    impatient.close();
+    bed.pass(10 * MS);
+    RedisConnection next = bed.connect(1);
+
+    next.send("SET", "k", "new");
+
+    bed.await("the others are done", 10 * SECOND, others::haveEnded);
+    bed.pass(3 * SECOND);
+    List<Reply> replies = new ArrayList<>();
+    next.send(List.of("STRLEN", "k"), replies::add);
+    bed.pass(SECOND);
+    assertEquals(List.of(new Reply.Int(3)), replies);
   }
 
   @Test
