@@ -22,13 +22,18 @@ import synod.store.log.Outcome;
  * <p>Source: Golestani, A Self-Clocked Fair Queueing Scheme for Broadband Applications, 1994.
  */
 public final class WriteBudget {
-  private static final int MIN_BYTES = 128 << 10;
+  /** One batch, with the default settings. */
+  private static final int MIN_BYTES = 64 << 10;
+
   private static final int MAX_BYTES = 16 << 20;
 
   /** A grant covers at least this many bytes, so a pipeline goes on with several writes at once. */
   private static final int QUANTUM = 16 << 10;
 
-  private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES);
+  /** The shortest round trip is that of a small write. A larger one also waits at each stage. */
+  private static final long QUEUE_MS = 250;
+
+  private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS);
   private final PriorityQueue<Waiting> waiting =
       new PriorityQueue<>(
           Comparator.comparingLong(Waiting::finish).thenComparingLong(Waiting::number));

@@ -29,6 +29,7 @@ public final class Budget {
 
   private final long minBytes;
   private final long maxBytes;
+  private final long queueMs;
   private final Deque<Flight> flights = new ArrayDeque<>();
   private long inFlight;
   private long roundTripMs;
@@ -56,6 +57,12 @@ public final class Budget {
   private record Flight(long position, long bytes, long sentAt, boolean isAlone) {}
 
   public Budget(long minBytes, long maxBytes) {
+    this(minBytes, maxBytes, QUEUE_MS);
+  }
+
+  /** Creates a budget whose bytes may wait in queues for {@code queueMs}, in place of 75 ms. */
+  public Budget(long minBytes, long maxBytes, long queueMs) {
+    this.queueMs = queueMs;
     this.minBytes = minBytes;
     this.maxBytes = maxBytes;
   }
@@ -140,7 +147,7 @@ public final class Budget {
   }
 
   private long decayed(long bytes, long elapsedMs) {
-    long period = roundTripMs + roundTripMs / 4 + QUEUE_MS;
+    long period = roundTripMs + roundTripMs / 4 + queueMs;
     return bytes * (period - Math.max(0, Math.min(period, elapsedMs))) / period;
   }
 

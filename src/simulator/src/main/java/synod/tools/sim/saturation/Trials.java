@@ -1,6 +1,7 @@
 package synod.tools.sim.saturation;
 
 import synod.base.Invariant;
+import synod.paxos.Batch;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** What happens on a {@link Testbed} that has started, and what must hold there (I45). */
@@ -29,7 +30,8 @@ public final class Trials {
   public void burst(int at, int follower, Writers.Load load) {
     long rate = Math.min(bed.limit(), Math.min(Testbed.rateOf(bed.replica(at)), offered(load)));
     long ofValue = Testbed.timeOf(load.size(), rate);
-    long limit = ofValue * load.count();
+    long limit =
+        load.count() * (Batch.isLarge(load.size()) ? ofLargeValue(at, load.size()) : ofValue);
     Writers atLeader = bed.probe(1);
     Writers atFollower = bed.probe(follower);
     bed.read(1);
@@ -43,6 +45,14 @@ public final class Trials {
     long values = (STAGES + 1) * ofValue;
     bed.checkRatio("time of a small write", atLeader.slowest(), SECOND + values, 1, startUp());
     checkCopies();
+  }
+
+  /** To bound the memory, a gateway has one large value in flight. Its stages do not overlap. */
+  private long ofLargeValue(int at, int size) {
+    SimulatedReplica gateway = bed.replica(at);
+    long upload = gateway.leads() ? 0 : Testbed.timeOf(size, gateway.line().up().rate());
+    long write = Testbed.timeOf(size, gateway.diskRate().rate());
+    return upload + Testbed.timeOf(size, bed.limit()) + write + 2 * bed.roundTrip();
   }
 
   /** A client waits for its answer, which takes up to two round trips. */

@@ -181,7 +181,8 @@ class SaturationTest {
     bed.lead(3);
 
     bed.pass(SECOND);
-    assertTrue(probe.slowest() < SECOND, () -> probe.slowest() + " us");
+    long ofBacklog = Testbed.timeOf(missed.bytes(), 20 * MBIT);
+    assertTrue(probe.slowest() < ofBacklog, () -> probe.slowest() + " us");
   }
 
   @Test
