@@ -103,7 +103,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     if (signal.kind() == Signal.Kind.PIECE) {
       piece = signal;
     } else {
-      marked = signal.value();
+      marked = signal.valueAs(Signal.Kind.MARK);
       channel.writeAndFlush(echo());
     }
   }

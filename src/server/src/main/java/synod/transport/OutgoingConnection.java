@@ -306,8 +306,9 @@ final class OutgoingConnection {
       long now = Clock.MACHINE.nowMs();
       Optional<Signal> echo = Signal.in(frame);
       if (echo.isPresent()) {
+        long position = echo.get().valueAs(Signal.Kind.ECHO);
         accepted();
-        link().ifPresent(link -> link.echoed(echo.get().value(), now));
+        link().ifPresent(link -> link.echoed(position, now));
       } else if (!frame.isReadable()) {
         accepted();
         link().ifPresent(link -> link.answeredByOldPeer(now));

@@ -35,6 +35,14 @@ record Signal(Kind kind, long value) {
     return Optional.of(new Signal(Kind.values()[kind], frame.readLong()));
   }
 
+  /** Returns the value, and throws if the signal is of another kind. */
+  long valueAs(Kind expected) {
+    if (kind != expected) {
+      throw new IllegalArgumentException("a signal " + kind + " in the wrong direction");
+    }
+    return value;
+  }
+
   /** Returns the frame, in a buffer that has space for the length of a piece. */
   @SuppressWarnings("EnumOrdinal")
   ByteBuf encode(ByteBufAllocator buffers) {

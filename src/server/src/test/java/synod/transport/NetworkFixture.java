@@ -58,11 +58,19 @@ abstract class NetworkFixture {
     final BlockingQueue<String> sent = new LinkedBlockingQueue<>();
     final BlockingQueue<Envelope<?>> lost = new LinkedBlockingQueue<>();
 
+    /** For each piece, whether it was the last one. */
+    final BlockingQueue<Boolean> pieces = new LinkedBlockingQueue<>();
+
     @Override
     public void received(Envelope<?> envelope, long connection, long position) {
       // First, since a test that has received the message reads its position at once.
       positions.add(envelope.message() + " " + connection + "." + position);
       messages.add(envelope);
+    }
+
+    @Override
+    public void receivedPiece(ReplicaId peer, boolean isLast) {
+      pieces.add(isLast);
     }
 
     @Override
@@ -100,6 +108,10 @@ abstract class NetworkFixture {
     }
   }
 
+  TcpNetwork.MessageCodec codec() {
+    return new Plain();
+  }
+
   static Message learned(byte[] commands) {
     return new Message.Learned(1, List.of(new Batch(0, Bytes.of(commands))), 1);
   }
@@ -132,7 +144,7 @@ abstract class NetworkFixture {
             4 << 20,
             MAX_MESSAGE,
             tls);
-    TcpNetwork network = TcpNetwork.open(settings, new Plain(), loop, recorder);
+    TcpNetwork network = TcpNetwork.open(settings, codec(), loop, recorder);
     networks.add(network);
     network.connect();
     return network;
