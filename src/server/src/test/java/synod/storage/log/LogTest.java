@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -210,6 +211,49 @@ class LogTest extends JournalContractTest {
       byte[] zeros = Arrays.copyOf(torn, file.length);
       assertEquals(List.of(1L, 2L), slots(with("zeros" + cut, zeros)), cut + " bytes zero");
     }
+  }
+
+  @Test
+  void aGroupThatIsSyncedInPartsSurvivesACrash() {
+    Acceptance large = syncInParts();
+    log.accept(acceptance(3, B1, "after"));
+    log.sync();
+
+    Journal restarted = afterCrash();
+
+    assertEquals(Optional.of(large), log.accepted(2));
+    assertEquals(Optional.of(large), restarted.accepted(2));
+    assertEquals(Optional.of(acceptance(3, B1, "after")), restarted.accepted(3));
+  }
+
+  /** The acceptor has not answered for that group, since its last part was not synced. */
+  @Test
+  void ignoresAGroupThatIsCutBetweenTwoParts() throws IOException {
+    syncInParts();
+    for (int parts : List.of(1, 3)) {
+      String name = killed("cut" + parts);
+      Path last = Segment.path(temporary.resolve(name), 2);
+      Files.write(last, Arrays.copyOf(Files.readAllBytes(last), parts * SyncParts.MIN_BYTES));
+
+      Log restarted = open(name);
+      assertEquals(Optional.empty(), restarted.accepted(2));
+      restarted.accept(acceptance(3, B1, "after"));
+      restarted.close();
+
+      assertEquals(List.of(1L, 3L), slots(name));
+    }
+  }
+
+  /** Syncs slot 1, and then slot 2 in a group of several parts, which gets a segment of its own. */
+  private Acceptance syncInParts() {
+    log.accept(acceptance(1, B1, "before"));
+    log.sync();
+    byte[] commands = new byte[4 * SyncParts.MIN_BYTES];
+    new SplittableRandom(1).nextBytes(commands);
+    Acceptance large = new Acceptance(2, B1, new Batch(0, Bytes.of(commands)));
+    log.accept(large);
+    log.sync();
+    return large;
   }
 
   @Test
