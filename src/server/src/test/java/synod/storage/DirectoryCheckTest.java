@@ -27,6 +27,7 @@ import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.storage.log.BoundsRecord;
 import synod.storage.log.LogBounds;
+import synod.system.PrivateFiles;
 
 /** Which directories open, with which status, and which are refused with which message. */
 class DirectoryCheckTest {
@@ -102,7 +103,7 @@ class DirectoryCheckTest {
 
     for (int step = 0; step < steps.size(); step++) {
       for (boolean whole : new boolean[] {false, true}) {
-        Files.createDirectories(half.resolve("log"));
+        PrivateFiles.createDirectories(half.resolve("log"));
         if (step < 5) {
           Files.delete(half.resolve("log"));
         }
