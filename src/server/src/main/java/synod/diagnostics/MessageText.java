@@ -117,7 +117,8 @@ public final class MessageText {
       return route.says(m.ballot(), "no higher ballot here, number " + m.number());
     }
     if (message instanceof Message.Missing m) {
-      return route.says(m.ballot(), "has no batch for the slots " + m.slots());
+      String slots = m.slots().stream().map(String::valueOf).collect(Collectors.joining(" "));
+      return route.says(m.ballot(), "has no batch for the slots " + slots);
     }
     if (message instanceof Message.Writing m) {
       return route.says(m.ballot(), "the disk is in a long write");

@@ -154,6 +154,7 @@ class RoleActorTest extends RoleActorFixture {
   @Test
   void theLearnerContinuesAtItsAppliedSlot() {
     ActorRef<RoleInput<Message.ToLearner>> learner = learner();
+    assertEquals(0, next(Message.Applied.class).slot());
     journal.accept(new Acceptance(1, B5, Batch.noOp(1)));
     journal.accept(new Acceptance(2, B5, Batch.noOp(2)));
     learner.tell(fromTwo(new Message.Journaled(B5, 1, Batch.noOp(1), 0)));
@@ -162,6 +163,7 @@ class RoleActorTest extends RoleActorFixture {
 
     learner.tell(new ControlMessage.Crash<>("test"));
     awaitRestart();
+    assertEquals(1, next(Message.Applied.class).slot(), "the gateway may have missed it");
     learner.tell(fromTwo(new Message.Journaled(B5, 2, Batch.noOp(2), 2)));
 
     assertEquals(2, next(Message.Applied.class).slot());

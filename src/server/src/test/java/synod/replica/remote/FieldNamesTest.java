@@ -20,13 +20,17 @@ import synod.paxos.Message;
 /**
  * The names of fields in messages that are sent as CBOR. A replica refuses a message with other
  * names. After a change here, increase the version in {@code transport.Greeting}, so that replicas
- * with other names refuse each other at once.
+ * with other names refuse each other at once. A new message needs a new level instead, and must not
+ * be sent to a replica without it.
  */
 class FieldNamesTest {
   private static final String NAMES =
       """
       AskDisk question
+      AskGap next question
+      AskReceipt question
       AskSuspicion round
+      AskVotes ballot first last question
       Busy ballot
       Change epoch
       Coordinator initiator path path.chosen path.eligible path.promised path.reach \
@@ -34,18 +38,21 @@ class FieldNamesTest {
       DiskIs applied incarnation incarnation.directory incarnation.number level question
       Fetch from
       FetchSnapshot offset snapshot snapshot.bytes snapshot.id snapshot.slot
+      Gap from question
       HandOver ballot
       Hello as history history.earlier history.latest history.latest.directory \
       history.latest.number
       Learned batches batches.commands batches.level batches.run batches.run.opens \
       batches.run.stamper batches.time batches.timeOfDay chosen from
       Met as incarnation incarnation.directory incarnation.number opinion
+      Missing ballot question slots
       NotLeading promised
       Prepare ballot from
       Promise accepted accepted.ballot accepted.batch accepted.batch.commands \
       accepted.batch.level accepted.batch.run accepted.batch.run.opens \
       accepted.batch.run.stamper accepted.batch.time accepted.batch.timeOfDay accepted.slot ballot \
       chosen from next truncated
+      Receipt isMoving question slot
       Rejected ballot promised
       Release ballot
       SnapshotOffer snapshot snapshot.bytes snapshot.id snapshot.slot
@@ -56,6 +63,7 @@ class FieldNamesTest {
       Token forced initiator path path.chosen path.eligible path.promised path.reach \
       path.replica path.suspects round
       TokenAck initiator pathLength round
+      Writing ballot
       """;
 
   private final ObjectMapper cbor = new CBORMapper();
