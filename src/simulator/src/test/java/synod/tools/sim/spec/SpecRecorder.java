@@ -54,7 +54,7 @@ public final class SpecRecorder implements RoleWatcher {
   private boolean over;
 
   /** A write of an acceptor in the present step. */
-  private record Write(boolean accept, Ballot ballot) {}
+  private record Write(Ballot ballot, Optional<Acceptance> acceptance) {}
 
   /** The promises that a proposer has received whole. {@code Phase1} does not show them. */
   private record Pages(
@@ -161,13 +161,13 @@ public final class SpecRecorder implements RoleWatcher {
     @Override
     public void promise(Ballot ballot) {
       super.promise(ballot);
-      written(self).add(new Write(false, ballot));
+      written(self).add(new Write(ballot, Optional.empty()));
     }
 
     @Override
     public void accept(Acceptance acceptance) {
       super.accept(acceptance);
-      written(self).add(new Write(true, acceptance.ballot()));
+      written(self).add(new Write(acceptance.ballot(), Optional.of(acceptance)));
     }
 
     @Override
@@ -207,6 +207,9 @@ public final class SpecRecorder implements RoleWatcher {
     private final Journal journal;
     private final Role<M> role;
 
+    /** The accepts without a request for a vote that this role has received. */
+    private final List<Acceptance> passedOn = new ArrayList<>();
+
     WatchedRole(ReplicaId self, Journal journal, Role<M> role) {
       this.self = self;
       this.journal = journal;
@@ -224,6 +227,9 @@ public final class SpecRecorder implements RoleWatcher {
       if (message instanceof Message.Promise promise) {
         Optional.ofNullable(pages.get(self)).ifPresent(p -> p.take(envelope.from(), promise));
       }
+      if (message instanceof Message.Accept accept && !accept.requestsVote()) {
+        passedOn.add(new Acceptance(accept.slot(), accept.ballot(), accept.batch()));
+      }
       boolean voting = journal.diskStatus().is(DiskStatus.Kind.VOTING);
       Ballot promised = journal.promised();
       written(self).clear();
@@ -235,8 +241,29 @@ public final class SpecRecorder implements RoleWatcher {
         returns = true;
         throw crash;
       } finally {
-        handled(self, message, voting && returns, promised);
+        if (message instanceof Message.AskVotes ask) {
+          asked(ask, voting && returns, promised);
+        } else {
+          handled(self, message, voting && returns, promised);
+        }
       }
+    }
+
+    /**
+     * Each new vote is a step that handles the earlier accept. The acceptor writes it, unless its
+     * slot is truncated. A repeated vote needs no step.
+     */
+    private void asked(Message.AskVotes ask, boolean answers, Ballot promised) {
+      if (answers && ask.ballot().isBelow(promised)) {
+        refuses(self, ask.ballot());
+      } else if (answers) {
+        passedOn.stream()
+            .filter(held -> held.ballot().equals(ask.ballot()) && held.slot() >= ask.first())
+            .filter(held -> held.slot() <= Math.min(ask.last(), journal.truncated()))
+            .filter(held -> journal.promised().equals(ask.ballot()))
+            .forEach(held -> accepts(self, held));
+      }
+      written(self).forEach(write -> write.acceptance().ifPresent(vote -> accepts(self, vote)));
     }
 
     @Override
@@ -263,11 +290,7 @@ public final class SpecRecorder implements RoleWatcher {
       }
     } else if (message instanceof Message.Accept accept) {
       if (wrote || (answers && !accept.ballot().isBelow(promised))) {
-        add(
-            Step.of("onAccept", self.number())
-                .with("b", values.ballot(accept.ballot()))
-                .with("s", values.slot(accept.slot()))
-                .with("v", values.value(accept.batch())));
+        accepts(self, new Acceptance(accept.slot(), accept.ballot(), accept.batch()));
       } else if (answers) {
         refuses(self, accept.ballot());
       }
@@ -289,10 +312,18 @@ public final class SpecRecorder implements RoleWatcher {
   /** The acceptor may promise late, if it had to wait until its disk was a voter's. */
   private void promised(ReplicaId self) {
     for (Write write : written(self)) {
-      if (!write.accept()) {
+      if (write.acceptance().isEmpty()) {
         add(Step.of("onPrepare", self.number()).with("b", values.ballot(write.ballot())));
       }
     }
+  }
+
+  private void accepts(ReplicaId self, Acceptance vote) {
+    add(
+        Step.of("onAccept", self.number())
+            .with("b", values.ballot(vote.ballot()))
+            .with("s", values.slot(vote.slot()))
+            .with("v", values.value(vote.batch())));
   }
 
   private void refuses(ReplicaId self, Ballot ballot) {
