@@ -142,6 +142,48 @@ public final class GatesTest extends SimulatedFixture {
     assertTrue(logged.getAsLong() < 12 * MIB, logged.getAsLong() + " bytes");
   }
 
+  /** The disk needs four seconds for all large writes, and a tenth of a second for one. */
+  @Test
+  public void aSmallWriteDoesNotWaitBehindTheBacklogOfASlowDisk() {
+    List<TestClient> writers = fillASlowDisk();
+    LongSupplier logged = watchTheLog();
+
+    assertEquals("+OK", connect().ask("SET k small"));
+
+    assertTrue(logged.getAsLong() < 500_000, logged.getAsLong() + " bytes");
+    writers.forEach(writer -> assertEquals("+OK", writer.reply()));
+  }
+
+  @Test
+  void theListOfClientsNamesTheWritersThatWaitForASlowDisk() {
+    List<TestClient> writers = fillASlowDisk();
+
+    long waiting =
+        ask("CLIENT", "LIST").lines().filter(line -> line.endsWith("waits-for=throughput")).count();
+
+    assertTrue(waiting > writers.size() / 2, waiting + " clients");
+  }
+
+  /** No timeout runs while a write waits at its connection. */
+  @Test
+  void aBacklogThatTakesLongerThanTheTimeoutIsWritten() {
+    startAnew(worldSettings().with(Knob.DISK_RATE, 1_000).with(Knob.TIMEOUT, 1_000));
+
+    writeLargeValues().forEach(writer -> assertEquals("+OK", writer.reply()));
+  }
+
+  private List<TestClient> fillASlowDisk() {
+    startAnew(worldSettings().with(Knob.DISK_RATE, 1_000));
+    return writeLargeValues();
+  }
+
+  private List<TestClient> writeLargeValues() {
+    List<TestClient> writers = connect(40);
+    atOnce(() -> writers.forEach(writer -> writer.call("SET", "large", "x".repeat(100_000))));
+    pass(50);
+    return writers;
+  }
+
   // ---------------------------------------------------------------- at the gateway
 
   /** No account counts the command of a client that has gone. */
@@ -149,7 +191,9 @@ public final class GatesTest extends SimulatedFixture {
   public void theWritesOfClientsThatLeaveDoNotPileUp() {
     startAnew(worldSettings().with(Knob.PENDING_BYTES, 4 * MIB));
 
-    assertTrue(bytesKeptOf(12, MEGABYTE, TestClient::reset) < 6 * MIB);
+    long kept = bytesKeptOf(12, MEGABYTE, TestClient::reset);
+
+    assertTrue(kept < 6 * MIB, kept + " bytes");
   }
 
   @Test
@@ -173,10 +217,16 @@ public final class GatesTest extends SimulatedFixture {
     assertTrue(bytesKeptOf(8, MEGABYTE.repeat(3), kill) < 10 * MIB);
   }
 
-  /** So many clients write and leave while the disk hangs. Returns what the log gets afterwards. */
+  /**
+   * So many clients write and leave while the disk hangs. Returns what the log gets afterwards. A
+   * write times out first, since until then the others would wait at their connections.
+   */
   private long bytesKeptOf(int clients, String value, Consumer<TestClient> leave) {
     LongSupplier logged = watchTheLog();
     machine.hang();
+    TestClient first = connect();
+    assertTrue(first.ask("SET k first").startsWith("-"));
+    first.reset();
     for (int i = 0; i < clients; i++) {
       leave.accept(connect().call("SET", "k", value));
     }
