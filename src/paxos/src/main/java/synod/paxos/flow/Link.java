@@ -102,7 +102,7 @@ public final class Link {
     Message message = frame.message();
     if (state == State.OLD && !OldPeer.knows(message)) {
       frame.drop();
-    } else if (state == State.OLD || !keepsOrder(message)) {
+    } else if (state == State.OLD || mayOvertake(message)) {
       frame.write(0, frame.size());
     } else if (queued - written >= maxQueue || !isFirstCopy(message, queued + frame.size())) {
       frame.drop();
@@ -111,6 +111,11 @@ public final class Link {
       queued += frame.size();
       writeQueued(now);
     }
+  }
+
+  /** Until the greeting is answered, the receiver may be an {@link OldPeer}. */
+  private boolean mayOvertake(Message message) {
+    return !keepsOrder(message) && (state == State.OPEN || OldPeer.knows(message));
   }
 
   /** A follower would take a {@code Chosen} that has overtaken its batch for the sign of a gap. */
