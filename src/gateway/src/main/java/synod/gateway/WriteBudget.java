@@ -2,6 +2,7 @@ package synod.gateway;
 
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import synod.paxos.flow.Budget;
 import synod.store.log.Outcome;
@@ -63,20 +64,27 @@ public final class WriteBudget {
     this.clock = clock;
   }
 
-  /** Returns the share of a new connection. {@code wake} runs when its write may start. */
-  public Share newShare(Runnable wake) {
-    return new Share(wake);
+  /**
+   * Returns the share of a new connection.
+   *
+   * @param wake runs when its write may start
+   * @param hasLeft tells whether the connection has ended, so that it waits no longer
+   */
+  public Share newShare(Runnable wake, BooleanSupplier hasLeft) {
+    return new Share(wake, hasLeft);
   }
 
   /** The access of one connection to the budget. */
   public final class Share {
     private final Runnable wake;
+    private final BooleanSupplier hasLeft;
     private boolean isWaiting;
     private long credit;
     private long reserved;
 
-    private Share(Runnable wake) {
+    private Share(Runnable wake, BooleanSupplier hasLeft) {
       this.wake = wake;
+      this.hasLeft = hasLeft;
     }
 
     /**
@@ -136,6 +144,7 @@ public final class WriteBudget {
   public void tick(boolean hasNoQuorum) {
     lacksQuorum = hasNoQuorum;
     granted = 0;
+    waiting.removeIf(next -> next.share().hasLeft.getAsBoolean());
     grant();
   }
 

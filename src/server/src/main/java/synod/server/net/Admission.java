@@ -164,7 +164,9 @@ final class Admission {
         || call.connection().hasEnded()) {
       return true;
     }
-    share = share == null ? shared.writeBudget().newShare(call.connection()::wake) : share;
+    if (share == null) {
+      share = shared.writeBudget().newShare(call.connection()::wake, call.connection()::hasEnded);
+    }
     return share.admits(demand.bytes());
   }
 
