@@ -484,7 +484,12 @@ public final class Gateway implements Role<Message.ToGateway> {
         reads.stopAsking();
       }
       retries = Math.min(retries + 1, MAX_DOUBLINGS);
-      askAgain(out);
+      if (isMember(out)) {
+        askAgain(out);
+      } else {
+        // A former member would not hear of the slot of a receipt before its short timeout.
+        sendAgain(out);
+      }
     } else if (wasHeld && !commands.isHeld()) {
       flush(out);
     }
@@ -561,10 +566,10 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void askAgain(Outbox out) {
     restartTimers(now);
     reads.askAllAgain();
-    flush(out);
     if (commands.hasSent() && !leader.equals(Ballot.NONE)) {
       out.send(leader.replica(), inquiry.ask(commands.lastSent()));
     }
+    flush(out);
   }
 
   private void sendAgain(Outbox out) {

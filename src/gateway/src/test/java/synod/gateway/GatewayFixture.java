@@ -145,6 +145,24 @@ abstract class GatewayFixture {
     receive(new Message.Applied(slot, results));
   }
 
+  /** The number of the last question for a receipt among the messages. */
+  long question() {
+    return sent.stream()
+        .map(Envelope::message)
+        .filter(Message.AskReceipt.class::isInstance)
+        .map(Message.AskReceipt.class::cast)
+        .reduce((earlier, later) -> later)
+        .orElseThrow()
+        .question();
+  }
+
+  /** Answers the last question as a leader that has none of the commands. Clears the messages. */
+  void commandsAreLost() {
+    long question = question();
+    sent.clear();
+    receive(new Message.Receipt(question, 0, false));
+  }
+
   /** Returns the messages since the last call. Commands appear as their numbers. */
   List<String> sent() {
     List<String> arguments = new ArrayList<>();
@@ -159,6 +177,9 @@ abstract class GatewayFixture {
     if (message instanceof Message.Submit submit) {
       return "submit "
           + CommandCodec.decode(submit.commands()).stream().map(c -> c.id().number() - 1).toList();
+    }
+    if (message instanceof Message.AskReceipt) {
+      return "ask";
     }
     return message instanceof Message.Read read
         ? "read " + (read.id() - FIRST_READ)

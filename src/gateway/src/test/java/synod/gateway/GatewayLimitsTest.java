@@ -13,7 +13,6 @@ import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.paxos.proposer.BusyReplicas;
 import synod.store.KvStateMachine;
 import synod.store.StateMachineFixture;
 import synod.store.log.Answer;
@@ -151,41 +150,29 @@ class GatewayLimitsTest extends GatewayFixture {
       applyOldestSubmit(roomy);
     }
 
-    assertEquals(3, maxInFlight);
+    assertEquals(5, maxInFlight);
     assertEquals(20, outcomes.stream().filter(Outcome.Done.class::isInstance).count());
   }
 
   @Test
   void aCommandThatWasHeldGoesWhenThoseBeforeItAreGivenUp() {
     Gateway roomy = withPendingBytes(32 << 20);
-    roomy.write(command("x".repeat(1_500_000)), outcomes::add);
-    roomy.write(command("x".repeat(1_500_000)), outcomes::add);
+    for (int i = 0; i < 3; i++) {
+      roomy.write(command("x".repeat(1_500_000)), outcomes::add);
+    }
     roomy.flush(out);
     out.release();
     applyOldestSubmit(roomy);
-    // While the leader applies a long slot, the gateway does not send everything again.
-    host.busy =
-        new BusyReplicas() {
-          @Override
-          public boolean isInGracePeriod(ReplicaId peer) {
-            return true;
-          }
-
-          @Override
-          public boolean isAnyInGracePeriod() {
-            return true;
-          }
-        };
     roomy.tick(GIVE_UP - 1, out);
     roomy.write(command("held"), outcomes::add);
     roomy.flush(out);
     out.release();
-    assertEquals(List.of("1 submit [1]", "1 submit [2]"), sent());
+    assertEquals(List.of("1 submit [1]", "1 submit [2]", "1 submit [3]", "1 ask"), sent());
 
     roomy.tick(GIVE_UP, out);
     out.release();
 
-    assertEquals(List.of("1 submit [3]"), sent());
+    assertEquals(List.of("1 submit [4]"), sent());
   }
 
   @Test

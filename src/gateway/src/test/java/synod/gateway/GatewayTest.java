@@ -155,6 +155,7 @@ class GatewayTest extends GatewayFixture {
 
     receive(new Message.NotLeading(LEADER));
     tick(25);
+    commandsAreLost();
 
     assertEquals(List.of("1 submit [1]"), sent());
   }
@@ -257,6 +258,7 @@ class GatewayTest extends GatewayFixture {
     sent();
 
     tick(GIVE_UP);
+    commandsAreLost();
     Command.Numbered resent =
         CommandCodec.decode(((Message.Submit) sent.get(0).message()).commands()).get(0);
     assertEquals(2, resent.id().number());
@@ -264,6 +266,7 @@ class GatewayTest extends GatewayFixture {
     applied(1, 1);
     sent();
     tick(2 * GIVE_UP);
+    commandsAreLost();
     assertEquals(List.of("1 submit [1]"), sent());
 
     receive(new Message.Applied(2, List.of(result(1, new SessionAnswer.OutcomeSaved()))));

@@ -51,7 +51,9 @@ class GatewayWaitsTest extends GatewayFixture {
       receive(index(i, 0));
     }
 
-    assertEquals(2, sent().stream().filter(arguments -> arguments.equals("1 submit [1]")).count());
+    commandsAreLost();
+
+    assertEquals(List.of("1 submit [1]"), sent());
   }
 
   @Test
@@ -293,7 +295,7 @@ class GatewayWaitsTest extends GatewayFixture {
 
     tick(8_000 + RETRY);
 
-    assertEquals(List.of("1 submit [1]"), sent());
+    assertEquals(List.of("1 ask"), sent());
   }
 
   /** The first command takes 76 bytes, which leaves 124 for the next one. */
