@@ -81,6 +81,16 @@ public final class Probe {
     role.receive(new Envelope<>(new ReplicaId(from), self, message), outbox);
   }
 
+  /** Gives the learner the pages that it has read from the disk, until it reads no further one. */
+  public void finishReads(Role<Message.ToLearner> learner) {
+    for (int i = 0; i < said.size(); i++) {
+      if (said.get(i).message() instanceof Message.PageRead page) {
+        said.remove(i--);
+        tell(learner, self.number(), page);
+      }
+    }
+  }
+
   /** Replicas 1, 2 and 3 have accepted the slot. */
   public static Message.SlotChosen slotChosen(Ballot ballot, long slot) {
     return new Message.SlotChosen(ballot, slot, replicas(3));

@@ -1,5 +1,8 @@
 package synod.paxos.flow;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import synod.paxos.Batch;
 
 /**
@@ -29,6 +32,8 @@ public final class Progress {
   /** The pages that the follower has not applied. A position is the last slot of a page. */
   private final Budget budget = new Budget(MIN_BUDGET, MAX_BUDGET);
 
+  private final Deque<Page> pages = new ArrayDeque<>();
+
   private State state = State.REPLICATE;
   private long first;
   private long next;
@@ -43,6 +48,9 @@ public final class Progress {
 
   /** Changes whenever slots are sent again, so that answers to earlier questions are ignored. */
   private long question;
+
+  /** A page of the budget, with its last slot and its size in the log. */
+  private record Page(long last, long bytes) {}
 
   /** What the follower gets. */
   public enum State {
@@ -115,17 +123,23 @@ public final class Progress {
   }
 
   /**
-   * Handles a fetch: the follower has applied all slots before {@code from}.
+   * Handles a fetch: the follower has applied all slots before {@code from}. If that acknowledges
+   * no page, the follower waits for slots. Perhaps no accepts follow, as from a replica that does
+   * not lead.
    *
-   * @return the bytes of the pages that this acknowledges
+   * @return the bytes that the acknowledged pages take in the log
    */
   public long fetched(long from, long now) {
-    long bytes = budget.delivered(from - 1, now);
+    budget.delivered(from - 1, now);
+    long bytes = 0;
+    while (!pages.isEmpty() && pages.element().last() < from) {
+      bytes += pages.remove().bytes();
+    }
     if (from < first) {
       resumeBeforeFirst(from);
     } else if (from >= next) {
       first = from;
-      state = state == State.SNAPSHOT || from > next ? State.CATCH_UP : state;
+      state = from > next || bytes == 0 ? State.CATCH_UP : state;
       advance(from);
     } else if (state == State.SNAPSHOT) {
       state = State.CATCH_UP;
@@ -165,7 +179,7 @@ public final class Progress {
   public void takesSnapshot() {
     if (state != State.SNAPSHOT) {
       state = State.SNAPSHOT;
-      budget.reset();
+      forgetPages();
       first = next;
     }
   }
@@ -183,9 +197,21 @@ public final class Progress {
     return lags && next < end && budget.admits(now) ? end - next : 0;
   }
 
-  public void sentPage(int slots, long bytes, long now) {
-    budget.sent(next + slots - 1, bytes, now);
-    advance(next + slots);
+  public void sentPage(List<Batch> page, long now) {
+    long last = next + page.size() - 1;
+    budget.sent(last, page.stream().mapToLong(Progress::memoryOf).sum(), now);
+    pages.add(new Page(last, page.stream().mapToLong(Batch::size).sum()));
+    advance(last + 1);
+  }
+
+  /** Returns whether the follower has applied all pages, and is owed no further one. */
+  public boolean hasCaughtUp() {
+    return state == State.REPLICATE && !hasRun() && pages.isEmpty();
+  }
+
+  private void forgetPages() {
+    budget.reset();
+    pages.clear();
   }
 
   /** Moves the cursor forward, and over the run if it reaches that. */
@@ -209,6 +235,6 @@ public final class Progress {
     runFirst = 0;
     runEnd = 0;
     question++;
-    budget.reset();
+    forgetPages();
   }
 }

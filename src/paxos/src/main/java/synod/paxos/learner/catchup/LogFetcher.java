@@ -95,7 +95,11 @@ final class LogFetcher {
       lastSign = now;
       lastFetch = now;
       // The leader must hear of a gap before it has sent all that follows.
-      source(out).filter(any -> isStuck).ifPresent(peer -> fetchWhenStuck(peer, out));
+      if (isStuck) {
+        forgetASilentHelper();
+        recall(out);
+        source(out).ifPresent(peer -> fetch(peer, out));
+      }
     } else if (isStuck) {
       recall(out);
       giveUpOnASilentLeader(out);
@@ -108,9 +112,13 @@ final class LogFetcher {
     }
   }
 
-  private void fetchWhenStuck(ReplicaId peer, Outbox out) {
-    recall(out);
-    fetch(peer, out);
+  private void forgetASilentHelper() {
+    if (helper.filter(links::isReceiving).isPresent()) {
+      lastHelp = now;
+    } else if (now - lastHelp >= settings.fetchMs()) {
+      helper = Optional.empty();
+      keeper = Optional.empty();
+    }
   }
 
   /** Returns whether a large message is arriving, or is being written to the disk. */
@@ -181,6 +189,10 @@ final class LogFetcher {
   /** Continues after the learner has handled a page. */
   void learned(ReplicaId from, Message.Learned page, Outbox out) {
     long end = page.from() + page.batches().size() - 1;
+    if (page.chosen() - end <= settings.window()) {
+      // The leader has the rest, and withholds its accepts until it gets a fetch.
+      keeper = keeper.filter(peer -> !peer.equals(from));
+    }
     if (!page.batches().isEmpty() && end > acknowledged) {
       helped(from);
       pagesEnd = end;
@@ -219,7 +231,9 @@ final class LogFetcher {
   void answer(Message.GapAsked asked, Outbox out) {
     long next = machine.applied() + 1;
     lastSign = now;
-    if (next < asked.next() && learner.lacksNext()) {
+    // Without a leader, only the lost page would have told that its slots are chosen.
+    boolean isUnannounced = next > learner.known() && leader(out).isEmpty();
+    if (next < asked.next() && (learner.lacksNext() || isUnannounced)) {
       recall(out);
       if (!isRecalling) {
         out.send(asked.peer(), new Message.Gap(asked.question(), next));
@@ -243,10 +257,7 @@ final class LogFetcher {
   }
 
   private void fetchFromNext(Outbox out) {
-    if (now - lastHelp >= settings.fetchMs()) {
-      helper = Optional.empty();
-      keeper = Optional.empty();
-    }
+    forgetASilentHelper();
     fetch(source(out).orElseGet(() -> peers.next(out.self())), out);
     if (helper.isEmpty() && now - learner.announcedAt() >= settings.fetchMs()) {
       contacts.ifPresent(others -> fetch(others.next(out.self()), out));

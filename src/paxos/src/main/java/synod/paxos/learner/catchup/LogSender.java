@@ -79,6 +79,8 @@ final class LogSender {
     if (from > machine.applied()) {
       retention.releases(peer);
       out.send(peer, new Message.Learned(from, List.of(), machine.applied()));
+    } else if (acknowledged > 0 && progress.hasCaughtUp()) {
+      retention.releases(peer);
     } else {
       retention.fetches(peer, from, acknowledged, now + retentionMs);
       if (acknowledged == 0 && from < progress.next()) {
@@ -123,8 +125,7 @@ final class LogSender {
         read.from() == progress.next() ? progress.owed(machine.applied(), clock.elapsed()) : 0;
     if (owed > 0) {
       List<Batch> page = read.batches().stream().limit(owed).toList();
-      progress.sentPage(
-          page.size(), page.stream().mapToLong(Progress::memoryOf).sum(), clock.elapsed());
+      progress.sentPage(page, clock.elapsed());
       out.send(peer, new Message.Learned(read.from(), page, machine.applied()));
     }
     readNextPage(peer, out);

@@ -1,6 +1,7 @@
 package synod.paxos.learner.catchup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.paxos.Probe.ballot;
 import static synod.paxos.Probe.batch;
@@ -46,6 +47,13 @@ class CatchUpLearnerTest {
     probe.all();
   }
 
+  /** Returns the answers to a fetch of replica 3. */
+  private List<Message> fetch(long from) {
+    probe.tell(learner, 3, new Message.Fetch(from));
+    probe.finishReads(learner);
+    return probe.said(3);
+  }
+
   private void hold(long slot, Ballot ballot, String commands) {
     probe.journal().accept(new Acceptance(slot, ballot, batch(commands)));
     probe.tell(learner, 1, new Message.Journaled(ballot, slot, batch(commands), 0));
@@ -76,9 +84,9 @@ class CatchUpLearnerTest {
     assertEquals(batches("a", "b"), probe.journal().applied(1, 1_000));
   }
 
-  /** After each piece it asks the same peer for the next, until nothing is missing. */
+  /** The acknowledgement makes the same peer send further pages. */
   @Test
-  void fetchesPieceByPiece() {
+  void acknowledgesEachPageOnce() {
     probe.tell(learner, 3, new Message.Learned(1, batches("a", "b"), 5));
     assertEquals(List.of(new Message.Fetch(3)), probe.said(3));
     probe.tell(learner, 3, new Message.Learned(1, batches("a", "b"), 5));
@@ -87,7 +95,7 @@ class CatchUpLearnerTest {
     probe.tell(learner, 3, new Message.Learned(3, batches("c", "d"), 5));
     assertEquals(List.of(new Message.Fetch(5)), probe.said(3));
     probe.tell(learner, 3, new Message.Learned(5, batches("e"), 5));
-    assertEquals(List.of(), probe.said(3));
+    assertEquals(List.of(new Message.Fetch(6)), probe.said(3));
     assertEquals(5, machine.applied());
   }
 
@@ -141,17 +149,19 @@ class CatchUpLearnerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void aPieceAfterAPauseIsOnePageOrOneBatch(int pieces) {
-    String large = "x".repeat(LogSender.PAGE_BYTES / pieces - batch("").size());
+  void aPageHasAsManyBatchesAsFitOrOne(int perPage) {
+    String large = "x".repeat(LogSender.PAGE_BYTES / perPage - batch("").size());
     given(large, large, large, large);
 
     List<Batch> served = new ArrayList<>();
     while (served.size() < 4) {
-      learner.tick(served.size() * SETTINGS.fetchMs(), probe.outbox());
-      probe.tell(learner, 3, new Message.Fetch(served.size() + 1L));
-      Message.Learned piece = probe.last(Message.Learned.class).orElseThrow();
-      assertEquals(Math.min(pieces, 4 - served.size()), piece.batches().size());
-      served.addAll(piece.batches());
+      List<Message> pages = fetch(served.size() + 1L);
+      assertFalse(pages.isEmpty());
+      for (Message page : pages) {
+        List<Batch> batches = ((Message.Learned) page).batches();
+        assertEquals(Math.min(perPage, 4 - served.size()), batches.size());
+        served.addAll(batches);
+      }
     }
 
     assertEquals(batches(large, large, large, large), served);
@@ -163,16 +173,17 @@ class CatchUpLearnerTest {
     hold(1, ballot(1, 1), "stale");
     given("chosen");
 
-    probe.tell(learner, 3, new Message.Fetch(1));
-
-    assertEquals(List.of(new Message.Learned(1, batches("chosen"), 1)), probe.said(3));
+    assertEquals(List.of(new Message.Learned(1, batches("chosen"), 1)), fetch(1));
   }
 
   @Test
   void tellsItsElectorAndItsAcceptorHowFarItHasGot() {
     learner.start(0, probe.outbox());
     assertEquals(
-        List.of(new Message.Progress(0, false), new Message.Known(0)),
+        List.of(
+            new Message.Applied(0, List.of()),
+            new Message.Progress(0, false),
+            new Message.Known(0)),
         probe.all().stream().map(Envelope::message).toList());
 
     given("a");
@@ -221,9 +232,10 @@ class CatchUpLearnerTest {
     String exactly = "x".repeat(LogSender.PAGE_BYTES - batch("").size());
     given(exactly, "a");
 
-    probe.tell(learner, 3, new Message.Fetch(1));
-
-    assertEquals(1, probe.last(Message.Learned.class).orElseThrow().batches().size());
+    assertEquals(
+        List.of(
+            new Message.Learned(1, batches(exactly), 2), new Message.Learned(2, batches("a"), 2)),
+        fetch(1));
   }
 
   @Test
@@ -281,18 +293,16 @@ class CatchUpLearnerTest {
   }
 
   /** From below, at, and beyond the applied slot. */
-  @Test
-  void servesAppliedSlots() {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void servesAppliedSlots(long from) {
     probe.journal().accept(new Acceptance(1, ballot(1, 1), batch("x")));
     probe.tell(learner, 2, new Message.Learned(1, List.of(batch("a"), batch("b")), 2));
     probe.all();
 
-    for (long from = 1; from <= 4; from++) {
-      probe.tell(learner, 3, new Message.Fetch(from));
-      List<Batch> expected =
-          LongStream.rangeClosed(from, 2).mapToObj(s -> batch(s == 1 ? "a" : "b")).toList();
-      assertEquals(List.of(new Message.Learned(from, expected, 2)), probe.said(3));
-    }
+    List<Batch> expected =
+        LongStream.rangeClosed(from, 2).mapToObj(s -> batch(s == 1 ? "a" : "b")).toList();
+    assertEquals(List.of(new Message.Learned(from, expected, 2)), fetch(from));
   }
 
   @Test

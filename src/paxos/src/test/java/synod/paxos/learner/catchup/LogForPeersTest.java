@@ -95,12 +95,22 @@ class LogForPeersTest {
   }
 
   @Test
-  void nothingStaysForOneThatPullsAStateThatIsGone() {
+  void nothingStaysForOneThatPullsAStateBeforeTheLog() {
     apply(40);
+    probe.journal().truncate(6);
 
     probe.tell(learner, 3, new Message.FetchSnapshot(new Snapshot(5, 9, 100), 0));
 
     assertEquals(30, truncatedAt(1_010));
+  }
+
+  @Test
+  void theLogStaysForOneThatPullsAStateFromAnotherReplica() {
+    apply(40);
+
+    probe.tell(learner, 3, new Message.FetchSnapshot(new Snapshot(5, 9, 100), 100));
+
+    assertEquals(5, truncatedAt(1_010));
   }
 
   @Test

@@ -124,7 +124,7 @@ class LogRetentionTest {
   }
 
   @Test
-  void aLogLongerThanTheStateDoesNotStayForAPeer() {
+  void repeatedRequestsDoNotEnlargeTheLogThatStaysForAPeer() {
     LogRetention retention = retain(10, 1_000);
     apply(retention, 50, 1);
     Snapshot state = new Snapshot(50, 7, 2_000);
@@ -134,12 +134,12 @@ class LogRetentionTest {
     retention.tick(0, probe.outbox());
     long shorter = probe.journal().truncated();
 
-    apply(retention, 100, 1);
+    apply(retention, 130, 1);
     retention.takes(PEER, state, 100);
     retention.tick(0, probe.outbox());
 
     assertEquals(50, shorter);
-    assertEquals(190, probe.journal().truncated());
+    assertEquals(220, probe.journal().truncated());
   }
 
   /** Up to where it has truncated after a tick. */
@@ -175,18 +175,18 @@ class LogRetentionTest {
     assertEquals(52, truncated(retention));
   }
 
-  /** Batches of 20 bytes: a state of 2,000 is worth as long a log and no longer. */
+  /** Batches of 20 bytes: the log may grow by a state of 2,000 and by the usual 1,000. */
   @Test
-  void aLogAsLongAsTheStateStaysForAPeerAndNoLongerOne() {
+  void theLogGrowsForAPeerByTheStateAndTheUsualBytes() {
     LogRetention retention = retain(10, 1_000);
     apply(retention, 50, 4);
     retention.takes(PEER, new Snapshot(50, 7, 2_000), 100);
-    apply(retention, 100, 4);
+    apply(retention, 150, 4);
     assertEquals(50, truncated(retention));
 
     apply(retention, 1, 4);
 
-    assertEquals(141, truncated(retention));
+    assertEquals(191, truncated(retention));
   }
 
   @Test

@@ -90,8 +90,8 @@ class SlowSnapshotsTest {
 
   private void exchange(TestLearner peer) {
     peer.pass(STEP_MS);
-    peer.probe.said(1).forEach(said -> sender.hear(peer, (Message.ToLearner) said));
-    sender.probe.said(peer.id).forEach(said -> peer.hear(sender, (Message.ToLearner) said));
+    peer.probe.said(1).forEach(said -> sender.hear(peer, said));
+    sender.probe.said(peer.id).forEach(said -> peer.hear(sender, said));
   }
 
   private boolean isBack(TestLearner peer) {
@@ -116,7 +116,7 @@ class SlowSnapshotsTest {
     assertEquals(1, away.machine.snapshots().installed(), "one snapshot is enough");
   }
 
-  /** One message in three steps gets through. */
+  /** One answer in three steps gets through. */
   @Test
   void howeverLongItIsOnItsWay() {
     stepsToMake = 25;
@@ -124,10 +124,11 @@ class SlowSnapshotsTest {
     for (int i = 0; i < MANY && !isBack(away); i++) {
       step();
       away.pass(STEP_MS);
-      away.probe.said(1).forEach(said -> sender.hear(away, (Message.ToLearner) said));
+      away.probe.said(1).forEach(said -> sender.hear(away, said));
       toAway.addAll(sender.probe.said(away.id));
+      toAway.removeIf(Message.Fetch.class::isInstance);
       if (i % 3 == 0 && !toAway.isEmpty()) {
-        away.hear(sender, (Message.ToLearner) toAway.remove());
+        away.hear(sender, toAway.remove());
         toAway.clear();
       }
     }

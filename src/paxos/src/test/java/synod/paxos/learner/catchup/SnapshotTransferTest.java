@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.paxos.Probe.ballot;
 import static synod.paxos.Probe.batch;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
@@ -37,7 +39,7 @@ class SnapshotTransferTest {
         TestLearner to = from == late ? old : late;
         for (Message message : from.probe.said(to.id)) {
           if (handed < most) {
-            to.hear(from, (Message.ToLearner) message);
+            to.hear(from, message);
             handed++;
             any = true;
           }
@@ -105,27 +107,36 @@ class SnapshotTransferTest {
   private int roundTrips(long msEach) {
     int trips = 0;
     for (; late.machine.applied() == 0; trips++) {
-      late.probe.said(old.id).forEach(asked -> old.hear(late, (Message.ToLearner) asked));
-      old.probe.said(late.id).forEach(piece -> late.hear(old, (Message.ToLearner) piece));
+      late.probe.said(old.id).forEach(asked -> old.hear(late, asked));
+      old.probe.said(late.id).forEach(piece -> late.hear(old, piece));
       late.pass(msEach);
     }
     return trips;
   }
 
   @Test
-  void asksForManyPiecesAtOnceOnAFastLink() {
+  void doublesItsRequestsInEachRoundTripWhileTheyAreAnswered() {
     give(400);
     fetch();
 
-    assertEquals(10, roundTrips(0));
+    assertEquals(7, roundTrips(0));
   }
 
   @Test
-  void asksForOnePieceAtATimeOnASlowLink() {
-    give(40);
+  void asksForFewPiecesAtATimeOnASlowLink() {
+    give(400);
     fetch();
+    Deque<Message> queue = new ArrayDeque<>();
 
-    assertEquals(40 * 30_033 / SnapshotSender.PIECE_BYTES + 1, roundTrips(20));
+    for (int i = 0; i < 50; i++) {
+      queue.addAll(asked(old.id));
+      assertTrue(queue.size() <= 5, "pieces in flight: " + queue.size());
+      late.pass(90);
+      old.hear(late, queue.remove());
+      old.probe.said(late.id).forEach(piece -> late.hear(old, piece));
+    }
+
+    assertEquals(50L * SnapshotSender.PIECE_BYTES, late.machine.snapshots().received());
   }
 
   @Test
@@ -198,6 +209,49 @@ class SnapshotTransferTest {
     exchange(Integer.MAX_VALUE);
     late.pass(10);
     assertEquals(40, late.machine.applied());
+  }
+
+  @Test
+  void piecesWaitForABusyDiskAndNoneIsSentTwice() {
+    give(40);
+    fetch();
+    late.machine.snapshots().takePieces(false);
+    List<Message> requests = new ArrayList<>();
+
+    for (int tick = 0; tick < 100 && late.machine.applied() == 0; tick++) {
+      late.machine.snapshots().takePieces(tick >= 50);
+      List<Message> asked = asked(old.id);
+      requests.addAll(asked);
+      assertTrue(tick >= 50 || requests.size() <= 3, "the pieces in memory are bounded");
+      asked.forEach(request -> old.hear(late, request));
+      old.probe.said(late.id).forEach(piece -> late.hear(old, piece));
+      late.pass(10);
+    }
+
+    assertEquals(40, late.machine.applied());
+    assertEquals(requests.stream().distinct().toList(), requests);
+  }
+
+  @Test
+  void aSlowPieceIsNotAskedForAgain() {
+    givenTheFirstHalf();
+    late.links.receiving.add(1);
+
+    assertEquals(List.of(), askedInTicks(20));
+    assertTrue(late.machine.snapshots().incoming().isPresent());
+  }
+
+  @Test
+  void tellsTheLeaderOfASnapshotThatAnotherReplicaSends() {
+    givenTheFirstHalf();
+    late.links.receiving.add(1);
+
+    for (int i = 0; i < 2; i++) {
+      hear(3, new Message.Chosen(ballot(1, 3), 20));
+      late.pass(50);
+    }
+
+    assertEquals(List.of(new Message.FetchSnapshot(EIGHT, EIGHT.bytes())), asked(3));
   }
 
   @Test

@@ -3,10 +3,13 @@ package synod.paxos.learner.catchup;
 import static synod.paxos.Probe.batch;
 
 import synod.fixtures.Clocks;
+import synod.fixtures.TestLinks;
 import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.paxos.Probe;
 import synod.paxos.RecordingMachine;
+import synod.paxos.ReplicaId;
+import synod.paxos.flow.ProgressTracker;
 import synod.paxos.learner.Learner;
 
 /** A learner, its journal and its state machine. */
@@ -14,6 +17,8 @@ final class TestLearner {
   final int id;
   final Probe probe;
   final RecordingMachine machine = new RecordingMachine((slot, batch) -> {});
+  final TestLinks links = new TestLinks();
+  final ProgressTracker tracker = new ProgressTracker(links);
   private final Learner.Settings settings;
   private CatchUpLearner learner;
   private long now;
@@ -26,7 +31,8 @@ final class TestLearner {
   }
 
   private CatchUpLearner newIncarnation() {
-    var incarnation = new CatchUpLearner(probe.journal(), machine, Clocks.standing(), settings);
+    var host = new CatchUpLearner.Host(machine, Clocks.by(() -> now), tracker);
+    var incarnation = new CatchUpLearner(probe.journal(), host, settings);
     incarnation.start(now, probe.outbox());
     return incarnation;
   }
@@ -55,14 +61,21 @@ final class TestLearner {
 
   void hear(int from, Message.ToLearner message) {
     probe.tell(learner, from, message);
+    probe.finishReads(learner);
   }
 
-  void hear(TestLearner from, Message.ToLearner message) {
-    hear(from.id, message);
+  /** Passes a question on, as the acceptor does. */
+  void hear(TestLearner from, Message message) {
+    if (message instanceof Message.AskGap ask) {
+      hear(id, new Message.GapAsked(new ReplicaId(from.id), ask.next(), ask.question()));
+    } else {
+      hear(from.id, (Message.ToLearner) message);
+    }
   }
 
   void pass(long ms) {
     now += ms;
     learner.tick(now, probe.outbox());
+    probe.finishReads(learner);
   }
 }
