@@ -61,6 +61,7 @@ class EventsTest {
       probe.tell(proposer, acceptor, new Message.Promise(OURS, 7, List.of(), 0, 6, 0));
     }
     proposer.tick(50, probe.outbox());
+    probe.tell(proposer, 2, new Message.Missing(OURS, 0, List.of(7L)));
     probe.tell(proposer, 1, Probe.slotChosen(OURS, 7));
     probe.tell(proposer, 3, new Message.Read(1));
     probe.tell(proposer, 3, new Message.Read(2));

@@ -54,11 +54,25 @@ class EveryMessageTest {
     Snapshot snapshot = new Snapshot(5, 1, 10);
     IncarnationHistory history = IncarnationHistory.of(new Incarnation(7, 1));
     List<Message> leading = List.of(lead, promise(), Probe.slotChosen(BALLOT, 1));
+    List<Message> fetching =
+        List.of(new Message.Learned(1, List.of(batch("a")), 1), new Message.Fetch(1));
+    Message page = new Message.PageRead(new ReplicaId(1), 1, List.of(batch("a")));
     return List.of(
         new Story(List.of(), new Message.Prepare(BALLOT, 1)),
         new Story(List.of(), new Message.Accept(BALLOT, 1, batch("a"), 0)),
         new Story(List.of(), new Message.Known(1), List.of(new Message.Prepare(BALLOT, 1))),
         new Story(List.of(), new Message.Confirm(BALLOT, 1)),
+        new Story(
+            List.of(new Message.Accept(BALLOT, 1, batch("a"), 0, false)),
+            new Message.AskVotes(BALLOT, 1, 1, 0)),
+        new Story(List.of(), new Message.AskGap(2, 0)),
+        new Story(List.of(lead, promise()), new Message.Missing(BALLOT, 0, List.of(1L))),
+        new Story(leading, new Message.AskReceipt(1)),
+        new Story(fetching, page),
+        new Story(
+            Stream.concat(fetching.stream(), Stream.of(page)).toList(), new Message.Gap(0, 1)),
+        new Story(
+            List.of(new Message.Chosen(BALLOT, 1)), new Message.GapAsked(new ReplicaId(2), 2, 0)),
         new Story(
             List.of(new Message.Confirm(BALLOT, 1), new Message.Prepare(ballot(2, 2), 1)),
             new Message.Release(BALLOT)),
@@ -158,10 +172,11 @@ class EveryMessageTest {
   /**
    * Mean something only to an acceptor that may not answer yet ({@code AcceptorAdmissionTest}), to
    * a leader with a distant quorum ({@code DistantQuorumTest}), or once time has passed ({@code
-   * LeaseGrantsTest}).
+   * LeaseGrantsTest}, {@code SlowPathsTest}).
    */
   private static final List<Class<?>> ELSEWHERE =
-      List.of(Message.Met.class, Message.Alarm.class, Message.GrantEnded.class);
+      List.of(
+          Message.Met.class, Message.Alarm.class, Message.GrantEnded.class, Message.Writing.class);
 
   @ParameterizedTest
   @MethodSource("groups")

@@ -177,13 +177,14 @@ class OutboxTest {
     for (int i = 0; i < 1_000; i++) {
       outbox.sendRead(owner.self(), () -> Optional.of(WORD));
     }
-    assertEquals(64, waiting.size());
+    assertEquals(256, waiting.size());
+    assertFalse(outbox.sendRead(owner.self(), () -> Optional.of(WORD)));
 
     List.copyOf(waiting).forEach(Runnable::run);
     outbox.sendRead(owner.self(), () -> Optional.of(WORD));
 
-    assertEquals(64, left.size());
-    assertEquals(65, waiting.size());
+    assertEquals(256, left.size());
+    assertEquals(257, waiting.size());
   }
 
   @Test

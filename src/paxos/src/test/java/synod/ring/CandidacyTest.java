@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
+import synod.paxos.time.TimeOfDay;
 
 /** A replica was announced as the winner, and its proposer was asked to lead: until when? */
 class CandidacyTest extends ElectorFixture {
@@ -24,6 +27,25 @@ class CandidacyTest extends ElectorFixture {
     said.clear();
     receive(new Message.ProposerStarted());
     return !said(Message.Lead.class).isEmpty();
+  }
+
+  /** It hears its own prepares, so its timer suspects no leader. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void inALongPhase1TheOldLeaderStaysKnownOnlyWhileItAnswers(boolean answers) {
+    pong(0);
+    hear(new Ballot(3, ONE));
+    receive(ONE, coordinator(4, SELF));
+    said.clear();
+
+    while (now < 2 * ElectorSettings.DEFAULTS.detection().suspectMs()) {
+      hear(new Ballot(5, SELF));
+      receive(answers ? ONE : THREE, new Message.Pong(now, TimeOfDay.UNKNOWN));
+      run(now + 10, now + 10);
+    }
+
+    assertEquals(!answers, said.contains(new Message.Leader(Ballot.NONE)));
+    assertTrue(stands());
   }
 
   @Test

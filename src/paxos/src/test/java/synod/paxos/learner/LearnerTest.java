@@ -12,11 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.fixtures.Clocks;
 import synod.paxos.Ballot;
+import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.paxos.Probe;
 import synod.paxos.Quorums;
 import synod.paxos.RecordingMachine;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.Progress;
 
 class LearnerTest {
   private static final Ballot NONE = Ballot.NONE;
@@ -132,12 +134,12 @@ class LearnerTest {
   void slotsFarAheadAreNotHeldInMemory() {
     Learner learner = learner();
     Ballot ballot = BALLOTS.get(0);
-    long far = 4L * SETTINGS.window() + 1;
-    for (long slot = far; slot >= 1; slot--) {
-      probe.tell(learner, 1, new Message.Journaled(ballot, slot, batch("c"), far));
+    Batch quarter = batch("c".repeat(Progress.MAX_BUDGET / 4));
+    for (long slot = 10; slot >= 1; slot--) {
+      probe.tell(learner, 1, new Message.Journaled(ballot, slot, quarter, 10));
     }
 
-    assertEquals(far - 1, machine.applied());
+    assertEquals(4, machine.applied());
   }
 
   @Test

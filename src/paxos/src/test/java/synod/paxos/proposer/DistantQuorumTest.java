@@ -110,6 +110,15 @@ class DistantQuorumTest {
   }
 
   @Test
+  void aBatchGrowsToItsShareOfTheBytesInFlight() {
+    lead(40);
+    submit("a".repeat(700));
+
+    assertEquals(List.of("alarm 5"), submit("b".repeat(50)));
+    assertEquals(List.of("accept 100"), submit("c".repeat(50)));
+  }
+
+  @Test
   void aFormerLeaderIgnoresItsAlarm() {
     lead(40);
     submit("a");
@@ -144,12 +153,13 @@ class DistantQuorumTest {
   }
 
   @Test
-  void withANearQuorumNoSlotFollowsThoseThatAreLargeTogether() {
+  void noSlotFollowsThoseThatFillTheWindowWithBytes() {
     String command = "x".repeat(1_500_000);
     lead(1);
 
-    assertEquals(List.of("accept 1500000"), submit(command));
-    assertEquals(List.of("accept 1500000"), submit(command));
+    for (int open = 0; open < Window.MAX_BYTES; open += command.length()) {
+      assertEquals(List.of("accept 1500000"), submit(command));
+    }
     assertEquals(List.of(), submit(command));
     assertEquals(List.of("accept 1500000"), tell(Probe.slotChosen(OURS, slot)));
   }

@@ -271,7 +271,11 @@ class ProposerTest {
     assertEquals(List.of(), probe.all());
     proposer.tick(50, probe.outbox());
 
-    assertEquals(List.of(first, first, first), probe.only(Message.Accept.class));
+    Message.AskVotes ask = probe.last(Message.AskVotes.class).orElseThrow();
+    probe.tell(
+        proposer, 2, new Message.Missing(ask.ballot(), ask.question(), List.of(first.slot())));
+
+    assertEquals(List.of(first), probe.only(Message.Accept.class));
   }
 
   @Test

@@ -58,6 +58,8 @@ class QuorumSelectorTest {
         words.add(
             (accept.requestsVote() ? "accept " : "pass on ")
                 + (accept.slot() + " behind " + accept.chosen()));
+      } else if (message instanceof Message.AskVotes ask) {
+        words.add("votes " + ask.first() + " to " + ask.last());
       } else if (message instanceof Message.Chosen chosen) {
         words.add("chosen " + chosen.chosen());
       }
@@ -147,7 +149,7 @@ class QuorumSelectorTest {
     proposer.tick(TIMEOUT - 1, probe.outbox());
     assertEquals(List.of("pass on 2 behind 1"), words(4));
     proposer.tick(TIMEOUT, probe.outbox());
-    assertEquals(List.of("accept 2 behind 1"), words(4));
+    assertEquals(List.of("votes 2 to 2"), words(4));
 
     choose();
     put(2, "b");
