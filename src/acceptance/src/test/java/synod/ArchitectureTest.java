@@ -350,6 +350,7 @@ class ArchitectureTest {
         "proposer",
         "acceptor",
         "learner",
+        "flow",
         "time",
         ITSELF);
   }

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import synod.fixtures.TestLinks;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.flow.LinkView;
 import synod.store.log.Outcome;
 
 /** A command has no answer, and the gateway has asked the leader where it is. */
@@ -126,9 +126,13 @@ class InquiryTest extends GatewayFixture {
 
   @Test
   void theTimeoutIsTenTimesAsLongWhileBytesMoveToTheLeader() {
-    TestLinks links = new TestLinks();
-    links.sending.add(1);
-    host.links = links;
+    host.links =
+        new LinkView() {
+          @Override
+          public boolean isSending(ReplicaId peer) {
+            return peer.equals(LEADER.replica());
+          }
+        };
 
     assertEquals(RETRY + 10 * (GIVE_UP - RETRY), timesOutAt(() -> {}));
   }

@@ -66,7 +66,7 @@ public final class Progress {
 
   /** The memory that a follower needs to hold a batch. Pages are counted by it. */
   public static long memoryOf(Batch batch) {
-    return batch.size() + HELD_OVERHEAD;
+    return (long) batch.size() + HELD_OVERHEAD;
   }
 
   public State state() {
