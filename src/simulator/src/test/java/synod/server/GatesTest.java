@@ -274,16 +274,16 @@ public final class GatesTest extends SimulatedFixture {
 
   // ---------------------------------------------------------------- at the leader
 
-  /** While no slot is chosen, each gateway sends what it has, and repeats it. */
+  /** While no slot is chosen, each gateway sends all small writes that it has. */
   @Test
   public void aLeaderKeepsOnlySoManyCommandsForLaterSlots() {
-    startAnew(threeReplicas().with(Knob.WAITING_BYTES, 200_000).with(Knob.WINDOW, 1));
-    List<TestClient> writers = connect(20);
+    startAnew(threeReplicas().with(Knob.WAITING_BYTES, 20_000).with(Knob.WINDOW, 1));
+    List<TestClient> writers = connect(60);
     TestClient atLeader = connect(machine(1), Line.FAST);
     LongSupplier logged = watchTheLog();
     machine(1).hang();
     machine(3).hang();
-    writers.forEach(writer -> writer.call("SET", "k", "x".repeat(50_000)));
+    writers.forEach(writer -> writer.call("SET", "k", "x".repeat(1_500)));
 
     machine.kill("it must not repeat its commands");
     machine = machine(1);
@@ -291,7 +291,6 @@ public final class GatesTest extends SimulatedFixture {
     atLeader.ask("SET k small");
 
     assertTrue(
-        logged.getAsLong() > 100_000 && logged.getAsLong() < 400_000,
-        logged.getAsLong() + " bytes");
+        logged.getAsLong() > 10_000 && logged.getAsLong() < 40_000, logged.getAsLong() + " bytes");
   }
 }
