@@ -52,10 +52,15 @@ final class PaxosCluster implements Comparison.Store, Observer {
     return log.entries();
   }
 
-  /** Whether the leader had proposed a slot at that moment, and did not know it to be chosen. */
+  /**
+   * Whether the leader had proposed a slot at that moment, and did not know it to be chosen. The
+   * slot must not overlap an earlier one, so that the next leader's phase 1 begins with it.
+   */
   boolean wasInMidWrite(long moment) {
-    return chosenAt.entrySet().stream()
-        .anyMatch(write -> write.getKey() < moment && moment < write.getValue());
+    Map.Entry<Long, Long> last = chosenAt.lowerEntry(moment);
+    return last != null
+        && moment < last.getValue()
+        && chosenAt.headMap(last.getKey()).values().stream().allMatch(end -> end < last.getKey());
   }
 
   @Override
