@@ -61,7 +61,21 @@ final class Words {
     } else if (message instanceof Message.Confirmed m) {
       return Optional.of("confirmed " + m.ballot() + ", number " + m.number());
     }
-    return rarer(message);
+    return question(message).or(() -> rarer(message));
+  }
+
+  private static Optional<String> question(Message message) {
+    if (message instanceof Message.AskVotes m) {
+      return Optional.of("ask votes " + m.ballot() + ": " + m.first() + " to " + m.last());
+    } else if (message instanceof Message.Missing m) {
+      List<String> slots = m.slots().stream().map(String::valueOf).toList();
+      return Optional.of("missing " + m.ballot() + ": " + listed(slots));
+    } else if (message instanceof Message.AskGap m) {
+      return Optional.of("ask for a gap before " + m.next());
+    } else if (message instanceof Message.Gap m) {
+      return Optional.of("gap at " + m.from());
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> rarer(Message message) {
