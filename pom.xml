@@ -614,6 +614,7 @@
       <id>full</id>
       <modules>
         <module>src/compatibility</module>
+        <module>src/links</module>
       </modules>
       <properties>
         <groups>slow | full | model | fresh</groups>
@@ -724,6 +725,7 @@
       <!-- src/benchmarks/run.sh builds with it: docs/reference/performance.md. -->
       <id>benchmarks</id>
       <modules>
+        <module>src/links</module>
         <module>src/benchmarks</module>
       </modules>
     </profile>

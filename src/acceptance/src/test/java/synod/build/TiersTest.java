@@ -137,6 +137,17 @@ class TiersTest {
             .toList());
   }
 
+  /** These take minutes, and compare times with the limit of a link. */
+  @Test
+  void theTestsOnSlowLinksRunOnlyInTheirArea() throws Exception {
+    List<TestMethod> onLinks =
+        tests.stream().filter(test -> test.module().equals("links")).toList();
+
+    assertFalse(onLinks.isEmpty());
+    assertEquals(onLinks, onLinks.stream().filter(selectedBy("links")).toList());
+    assertEquals(List.of(), onLinks.stream().filter(inEachRun).toList());
+  }
+
   /** A mistyped tag would leave its test in another tier. */
   @Test
   void theManualExplainsEachTagAndArea() throws Exception {

@@ -17,7 +17,7 @@ import synod.fixtures.Tools;
  * Builds a release from its commit, with its own poms and so with its own libraries. The build
  * stays below {@code target/releases} until {@code mvn clean}, because a commit never changes.
  */
-final class ReleaseBuild {
+public final class ReleaseBuild {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final Path BUILDS = HOME.resolve("target/releases");
   private static final long TIMEOUT_MINUTES = 15;
@@ -36,7 +36,7 @@ final class ReleaseBuild {
   }
 
   /** Returns the built checkout. Skips the test if this copy of Synod lacks the commit. */
-  static Path of(Release release) throws IOException, InterruptedException {
+  public static Path of(Release release) throws IOException, InterruptedException {
     ReleaseBuild build = new ReleaseBuild(release);
     Files.createDirectories(BUILDS);
     try (FileChannel file = FileChannel.open(BUILDS.resolve("lock"), CREATE, WRITE);
