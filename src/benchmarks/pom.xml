@@ -22,6 +22,7 @@
     <module>etcd</module>
     <module>jraft</module>
     <module>ratis</module>
+    <module>links</module>
     <module>locks</module>
     <module>counts</module>
     <module>jmh</module>

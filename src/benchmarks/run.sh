@@ -16,7 +16,8 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   disk                 bytes written, and waits during snapshots; needs redis-cli
   scale [PART...]      millions of keys; needs valkey-server and valkey-benchmark
   shapes [young|warm]  typical pipelines beside five Valkeys; needs valkey-server
-  zones                the same with a delay between the servers; also needs root and ip
+  zones                the same with a delay between the servers; also needs root, gcc and ip
+  links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
@@ -43,6 +44,8 @@ Options of all benchmarks but counts, hits, jmh and scripts:
   --against DIRECTORY
                 also measures another built checkout, such as that of the last release
                 (not for redis, waiters, endless, sizes and churn)
+
+Of these, links takes only --against, and --seconds for the rates on its long link (5).
 
 COUNTED=DIRECTORY makes counts measure another built checkout, of version 0.4.0 or later.
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.
@@ -85,7 +88,11 @@ case $benchmark in
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
   shapes | hits | sizes) need valkey-server ;;
-  zones) need valkey-server ip ;;
+  zones) need valkey-server gcc ip ;;
+  links)
+    need gcc ip
+    [[ " $* " = *' synod '* ]] || need etcd
+    ;;
   queues) need redis-server npm sidekiq ;;
   locks) need redis-server ;;
   counts) [ "${*:2}" = java ] || need perf ;;
@@ -100,6 +107,10 @@ case $benchmark in
   redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
+    ;;
+  links)
+    build links
+    launch links "${client[@]}" synod.benchmarks.links.LinksBenchmark "${@:2}"
     ;;
   locks)
     build locks

@@ -119,7 +119,8 @@ final class BesideValkey {
   }
 
   static void inZones(Workspace workspace, Options options) throws Exception {
-    new BesideValkey(workspace, options, new Zones(options.roundTrip())).printRoundTrips();
+    new BesideValkey(workspace, options, new Zones(workspace, options.roundTrip()))
+        .printRoundTrips();
   }
 
   private static void printYoungRates(Workspace workspace, Options options) throws Exception {
