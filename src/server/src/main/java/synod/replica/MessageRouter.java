@@ -65,7 +65,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     this.machine = parts.storage().machine();
     this.trace = trace;
     this.longSlots = new LongSlots(loop::nowMs);
-    this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliver);
+    this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliverAsPeer);
   }
 
   /**
@@ -256,6 +256,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   /** Gives a message to a role of this replica, without the checks of {@link #send}. */
   void deliver(Envelope<?> envelope) {
     roles.deliver(envelope.message(), trace.sentLocally(envelope));
+  }
+
+  /** A role {@link #ignores} a message in a peer's name that lacks the cluster and the epoch. */
+  private void deliverAsPeer(Envelope<?> envelope) {
+    deliver(envelope.of(checks.clusterId(), gate.mark()));
   }
 
   @Override

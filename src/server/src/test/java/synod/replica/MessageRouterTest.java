@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
 import synod.memory.state.MemoryState;
+import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -23,6 +25,7 @@ import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
+import synod.paxos.flow.Link;
 import synod.replica.hosting.Roles;
 import synod.replica.hosting.TraceRecorder;
 import synod.replica.platform.Hooks;
@@ -96,6 +99,41 @@ class MessageRouterTest {
 
     awaitUntil("both have arrived", () -> delivered.size() == 2);
     assertEquals(List.of(elect, alarm), delivered);
+  }
+
+  /** Otherwise nothing is ever sent again to a replica of 0.6.0, and it is never asked to vote. */
+  @Test
+  void theRolesAdmitTheAnswerThatStandsInForAnOldPeer() {
+    List<RoleInput<?>> delivered = new CopyOnWriteArrayList<>();
+    router.connect(
+        linksToOldPeers(),
+        new Roles(delivered::add, delivered::add, delivered::add, delivered::add, delivered::add),
+        () -> {});
+    Ballot ballot = new Ballot(1, ONE);
+
+    router.send(new Envelope<>(ONE, TWO, new Message.AskVotes(ballot, 5, 5, 0)));
+
+    awaitUntil("the answer has arrived", () -> !delivered.isEmpty());
+    Envelope<?> answer = (Envelope<?>) delivered.get(0);
+    assertEquals(new Message.Missing(ballot, 0, List.of(5L)), answer.message());
+    assertFalse(router.ignores(answer));
+  }
+
+  private static Links linksToOldPeers() {
+    Link link = new Link(position -> {}, 1 << 20);
+    link.answeredByOldPeer(0);
+    return new Links() {
+      @Override
+      public void send(Envelope<?> envelope) {}
+
+      @Override
+      public void sendToElector(Envelope<Message.ToElector> envelope) {}
+
+      @Override
+      public Optional<Link> linkTo(ReplicaId peer) {
+        return Optional.of(link);
+      }
+    };
   }
 
   @Test
