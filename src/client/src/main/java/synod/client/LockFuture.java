@@ -25,8 +25,8 @@ import synod.client.host.ClientFuture;
  * A lock on its way to the application, which may give up at the moment when the lock arrives.
  *
  * <p>{@link CompletableFuture#anyOf} reads the result of a future without calling any of its
- * methods. So a lock that has once been the result is never taken back (rule 48). Instead, it
- * becomes the result only when a thread or another future asks for it.
+ * methods. So a lock that has once been the result is never taken back. Instead, it becomes the
+ * result only when a thread or another future asks for it.
  *
  * <pre>
  *   WAITING --> GRANTED --> RECEIVED
