@@ -81,6 +81,8 @@ class CrashAtEveryMessageTest {
     LONG_ABSENCE,
     /** A delayed message of an old election. */
     OLD_QUESTION,
+    /** Delayed questions about payloads that have arrived, and outdated answers. */
+    LATE_INQUIRY,
     /** A delayed prepare with a higher ballot reaches one acceptor. */
     OLD_CANDIDATE,
     /** An operator asks for another leader. */
@@ -113,6 +115,14 @@ class CrashAtEveryMessageTest {
           Map.entry(Message.Rejected.class, Provocation.ELECTION),
           Map.entry(Message.Fetch.class, Provocation.SHORT_ABSENCE),
           Map.entry(Message.Learned.class, Provocation.SHORT_ABSENCE),
+          Map.entry(Message.PageRead.class, Provocation.SHORT_ABSENCE),
+          Map.entry(Message.AskVotes.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.Missing.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.Writing.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.AskReceipt.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.AskGap.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.GapAsked.class, Provocation.LATE_INQUIRY),
+          Map.entry(Message.Gap.class, Provocation.LATE_INQUIRY),
           Map.entry(Message.SnapshotOffer.class, Provocation.LONG_ABSENCE),
           Map.entry(Message.FetchSnapshot.class, Provocation.LONG_ABSENCE),
           Map.entry(Message.SnapshotPiece.class, Provocation.LONG_ABSENCE),
@@ -249,6 +259,7 @@ class CrashAtEveryMessageTest {
           cutOff(other, 2 * KEPT_SLOTS);
         }
         case OLD_QUESTION -> cluster.send(other, other % 5 + 1, new Message.AskSuspicion(1));
+        case LATE_INQUIRY -> inquireLate(cluster.awaitLeader(), other);
         case OLD_CANDIDATE -> {
           long round = cluster.replica(other).status().ballot().round() + 1;
           Ballot ballot = new Ballot(round, new ReplicaId(other));
@@ -269,6 +280,17 @@ class CrashAtEveryMessageTest {
           cluster.turnLeases(other, false);
         }
       }
+    }
+
+    /** The acceptor no longer holds the accept of slot 1, so it answers that this is missing. */
+    private void inquireLate(int leader, int follower) {
+      Ballot ballot = cluster.replica(leader).status().ballot();
+      long outdated = -1;
+      cluster.send(leader, follower, new Message.AskVotes(ballot, 1, 1, outdated));
+      cluster.send(leader, follower, new Message.AskGap(1, outdated));
+      cluster.send(follower, leader, new Message.Gap(outdated, 1));
+      cluster.send(follower, leader, new Message.AskReceipt(outdated));
+      cluster.send(follower, leader, new Message.Writing(ballot));
     }
 
     private void crashAndAwaitRestart(int id, RoleName role) {
