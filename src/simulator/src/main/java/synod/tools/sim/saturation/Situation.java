@@ -39,6 +39,7 @@ public enum Situation {
   /** More than the log keeps by default. */
   private static final long STATE_BYTES = 88 << 20;
 
+  @SuppressWarnings("EnumOrdinal") // a knob is a number
   public Script draw(long seed) {
     int voters = this == LOST_DISK || seed % 2 == 1 ? 3 : 5;
     WorldSettings settings = Testbed.settings(seed, voters).with(Knob.SATURATION, ordinal() + 1);
