@@ -26,6 +26,7 @@ import synod.paxos.ReplicaId;
 import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.StateSummary;
+import synod.system.PrivateFiles;
 import synod.tools.offline.directories.BackupRestore;
 import synod.tools.offline.directories.Recovery;
 
@@ -52,7 +53,7 @@ class FirstReleaseTest {
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path to = home.resolve(entry.getName());
-        Files.createDirectories(to.resolveSibling(".").normalize());
+        PrivateFiles.createDirectories(to.resolveSibling(".").normalize());
         Files.copy(zip, to);
       }
     }

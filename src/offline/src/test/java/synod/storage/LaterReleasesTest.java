@@ -29,6 +29,7 @@ import synod.paxos.ReplicaId;
 import synod.store.StoreReader;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.StateSummary;
+import synod.system.PrivateFiles;
 import synod.tools.offline.directories.BackupRestore;
 import synod.tools.offline.directories.Recovery;
 
@@ -64,7 +65,7 @@ class LaterReleasesTest {
     try (ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path to = home.resolve(entry.getName());
-        Files.createDirectories(to.resolveSibling(".").normalize());
+        PrivateFiles.createDirectories(to.resolveSibling(".").normalize());
         Files.copy(zip, to);
       }
     }

@@ -27,6 +27,7 @@ import synod.store.Transfers;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
+import synod.system.PrivateFiles;
 import synod.tools.offline.directories.BackupRestore;
 
 /**
@@ -141,7 +142,7 @@ class ReleasedDataTest {
         ZipInputStream zip = new ZipInputStream(file)) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path to = path(home, entry.getName());
-        Files.createDirectories(to.resolveSibling(".").normalize());
+        PrivateFiles.createDirectories(to.resolveSibling(".").normalize());
         Files.copy(zip, to);
       }
     }
