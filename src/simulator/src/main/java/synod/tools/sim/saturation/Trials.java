@@ -128,7 +128,7 @@ public final class Trials {
     long ofValue = Testbed.timeOf(load.size(), rate - load.bytesPerSecond());
     long slack = STAGES * ofValue + 2 * startUp() + 2 * SECOND;
     bed.checkRatio("time to catch up", took, limit, MAX_TIME, slack);
-    bed.checkReceived(follower, backlog + writers.bytes() - before + STAGES * load.size());
+    bed.checkReceived(follower, backlog + writers.bytes() - before + (long) STAGES * load.size());
     Invariant.check(writers.errors().isEmpty(), "I45: %s", writers.errors());
     bed.checkCalm(0);
   }
