@@ -36,14 +36,15 @@ public enum Situation {
 
   private static final int MAX_WRITES = 1_500;
 
-  /** More than the log keeps by default. */
-  private static final long STATE_BYTES = 88 << 20;
+  /** The state for a snapshot. The log keeps a quarter of that in its world. */
+  private static final long STATE_BYTES = 16 << 20;
 
   @SuppressWarnings("EnumOrdinal") // a knob is a number
   public Script draw(long seed) {
     int voters = this == LOST_DISK || seed % 2 == 1 ? 3 : 5;
     WorldSettings settings = Testbed.settings(seed, voters).with(Knob.SATURATION, ordinal() + 1);
-    return new Script(settings, List.of(), 0);
+    return new Script(
+        settings.with(Knob.RETAIN_BYTES, this == LOST_DISK ? STATE_BYTES / 4 : 0), List.of(), 0);
   }
 
   /** Runs the situation that the world's settings name. */
@@ -76,7 +77,7 @@ public enum Situation {
 
   /** The last replica may differ from the others, except where it has to be a fast one. */
   private void drawMachines(Testbed bed, SplittableRandom random) {
-    long line = between(this == LOST_DISK ? 10 * MIN_LINE : MIN_LINE, 1_000 * MIN_LINE, random);
+    long line = between(MIN_LINE, 1_000 * MIN_LINE, random);
     long disk = between(MIN_DISK, 1_000 * MIN_DISK, random);
     long delay = between(50, 20_000, random);
     List<SimulatedReplica> all = bed.world().replicas();

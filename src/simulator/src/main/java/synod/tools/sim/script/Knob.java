@@ -33,6 +33,8 @@ public enum Knob {
   PASSWORD(0),
   /** Slots that the log keeps; 0: all. */
   RETAIN(0),
+  /** Bytes of the log that are kept with {@link #SHIPPED_SETTINGS}; 0: as shipped. */
+  RETAIN_BYTES(0),
   /** The time between two ticks of the roles. */
   TICK(20),
   /** 1: all disks have voted before; 0: all are new. */

@@ -75,7 +75,7 @@ final class ReplicaConfiguration {
         DEFAULTS.discovery(),
         DEFAULTS.commands(),
         DEFAULTS.supervision(),
-        isShipped ? DEFAULTS.log() : log(),
+        isShipped ? shippedLog() : log(),
         DEFAULTS.store(),
         DEFAULTS.backup(),
         DEFAULTS.security(),
@@ -94,6 +94,13 @@ final class ReplicaConfiguration {
   private Settings.Gateway gateway() {
     return new Settings.Gateway(
         ms(500), ms(world.get(Knob.TIMEOUT)), world.get(Knob.PENDING_BYTES));
+  }
+
+  private Settings.Log shippedLog() {
+    Settings.Log usual = DEFAULTS.log();
+    return world.is(Knob.RETAIN_BYTES)
+        ? new Settings.Log(usual.maxSlots(), world.get(Knob.RETAIN_BYTES))
+        : usual;
   }
 
   private Settings.Log log() {
