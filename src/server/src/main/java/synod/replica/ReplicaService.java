@@ -140,14 +140,17 @@ final class ReplicaService implements Replica, AutoCloseable {
         refusal.isEmpty()
             ? Optional.of(command)
             : SessionRequest.Refuse.inPlaceOf(command, refusal.get());
-    Consumer<Outcome> end = outcome -> then.accept(firstOutcome(command, outcome));
     if (admitted.isPresent()) {
       ticker.wake();
       long number = writes.begin(CommandCodec.size(admitted.get()));
-      Consumer<Outcome> counted = outcome -> writes.end(number, outcome);
-      requests.add(new ControlMessage.Write(admitted.get(), piggybacked, counted.andThen(end)));
+      Consumer<Outcome> end =
+          outcome -> {
+            writes.end(number, outcome);
+            then.accept(firstOutcome(command, outcome));
+          };
+      requests.add(new ControlMessage.Write(admitted.get(), piggybacked, end));
     } else {
-      end.accept(refusal.orElseThrow());
+      then.accept(firstOutcome(command, refusal.orElseThrow()));
     }
   }
 

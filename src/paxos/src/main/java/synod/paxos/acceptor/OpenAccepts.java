@@ -1,7 +1,9 @@
 package synod.paxos.acceptor;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import synod.paxos.Ballot;
 import synod.paxos.Message;
 
@@ -10,7 +12,9 @@ import synod.paxos.Message;
  * without a second copy of a batch, and writes no acceptance twice. They are not durable.
  */
 final class OpenAccepts {
-  private final TreeMap<Long, Held> bySlot = new TreeMap<>();
+  /** A list suffices: it is about as long as the leader's window. */
+  private final List<Held> open = new ArrayList<>();
+
   private Ballot ballot = Ballot.NONE;
 
   private record Held(Message.Accept accept, boolean isAccepted) {}
@@ -19,15 +23,16 @@ final class OpenAccepts {
   boolean hold(Message.Accept accept) {
     if (accept.ballot().isAbove(ballot)) {
       ballot = accept.ballot();
-      bySlot.clear();
+      open.clear();
     }
     if (!accept.ballot().equals(ballot)) {
       return true;
     }
-    Held before = bySlot.get(accept.slot());
+    Held before = find(accept.slot());
     boolean isNew = before == null || !before.isAccepted();
     if (isNew) {
-      bySlot.put(accept.slot(), new Held(accept, accept.requestsVote()));
+      open.remove(before);
+      open.add(new Held(accept, accept.requestsVote()));
     }
     forgetUpTo(accept.chosen());
     return isNew;
@@ -35,18 +40,29 @@ final class OpenAccepts {
 
   /** Returns the accept of this slot and ballot as a request for a vote, if it is held. */
   Optional<Message.Accept> request(Ballot of, long slot) {
-    return Optional.ofNullable(of.equals(ballot) ? bySlot.get(slot) : null)
+    return Optional.ofNullable(of.equals(ballot) ? find(slot) : null)
         .map(held -> new Message.Accept(of, slot, held.accept().batch(), held.accept().chosen()));
+  }
+
+  private @Nullable Held find(long slot) {
+    for (int i = 0; i < open.size(); i++) {
+      if (open.get(i).accept().slot() == slot) {
+        return open.get(i);
+      }
+    }
+    return null;
   }
 
   /** Drops the accepts of a chosen prefix. A leader has at most its window of slots beyond that. */
   void forgetUpTo(long chosen) {
-    while (!bySlot.isEmpty() && bySlot.firstKey() <= chosen) {
-      bySlot.pollFirstEntry();
+    for (int i = open.size() - 1; i >= 0; i--) {
+      if (open.get(i).accept().slot() <= chosen) {
+        open.remove(i);
+      }
     }
   }
 
   void clear() {
-    bySlot.clear();
+    open.clear();
   }
 }

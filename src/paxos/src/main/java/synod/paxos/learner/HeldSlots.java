@@ -28,12 +28,13 @@ final class HeldSlots {
    * bound.
    */
   void put(Acceptance held) {
-    bytes -= sizeOf(bySlot.remove(held.slot()));
+    Long slot = held.slot();
+    bytes -= sizeOf(bySlot.remove(slot));
     while (bytes > maxBytes && bySlot.lastKey() > held.slot()) {
       bytes -= sizeOf(bySlot.pollLastEntry().getValue());
     }
     if (bytes <= maxBytes) {
-      bySlot.put(held.slot(), held);
+      bySlot.put(slot, held);
       bytes += sizeOf(held);
     }
   }
@@ -41,7 +42,7 @@ final class HeldSlots {
   /** Removes this slot and all earlier ones. */
   void removeUpTo(long slot) {
     while (!bySlot.isEmpty() && bySlot.firstKey() <= slot) {
-      bytes -= sizeOf(bySlot.pollFirstEntry().getValue());
+      bytes -= sizeOf(bySlot.remove(bySlot.firstKey()));
     }
   }
 
