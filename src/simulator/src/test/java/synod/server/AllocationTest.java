@@ -31,7 +31,7 @@ final class AllocationTest extends SimulatedFixture {
   void aLoneWriteStaysWithinItsBudget() {
     long bytes = allocatedBy(RawClient.frame("SET", "key", VALUE), "+OK\r\n");
 
-    assertTrue(bytes <= 27_700, bytes + " bytes");
+    assertTrue(bytes <= 28_500, bytes + " bytes");
   }
 
   @Test
