@@ -324,7 +324,9 @@ public final class Proposer implements Role<Message.ToProposer> {
       return;
     }
     long slot = leader.slotFor(gateway, ask.question(), state == State.LEADING);
-    boolean isMoving = now - lastProgress() <= 2 * settings.timing().retransmitMs();
+    // A candidate without a quorum makes ballot after ballot. That must not stretch any timeout.
+    boolean isMoving =
+        state == State.LEADING && now - lastProgress() <= 2 * settings.timing().retransmitMs();
     out.send(
         gateway, new Message.Receipt(ask.question(), slot, isMoving && !leader.isChosen(slot)));
   }

@@ -309,6 +309,14 @@ class SlowPathsTest {
   }
 
   @Test
+  void aNewBallotDoesNotSayThatCommandsMove() {
+    prepare();
+    submit();
+
+    assertEquals(new Message.Receipt(7, Message.Receipt.QUEUED, false), receipt(7));
+  }
+
+  @Test
   void anIdleProposerRefusesTheQuestion() {
     tell(3, new Message.AskReceipt(7));
 
