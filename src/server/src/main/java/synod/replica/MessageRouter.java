@@ -131,7 +131,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
       wakeTicker.run();
       trace.sentByAkka(envelope);
       sendToElector(envelope);
-    } else if (PeerFlow.concerns(message)) {
+    } else if (flow.intercepts(envelope)) {
       loop.run(() -> flow.send(envelope));
     } else {
       sendToPeer(envelope);

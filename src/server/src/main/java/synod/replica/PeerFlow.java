@@ -3,6 +3,7 @@ package synod.replica;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import synod.base.Rules;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
@@ -35,7 +36,7 @@ final class PeerFlow implements LinkView {
   private final Network peers;
   private final Network roles;
   private final Map<ReplicaId, Long> lastPiece = new TreeMap<>();
-  private final Map<ReplicaId, OldPeer> oldPeers = new TreeMap<>();
+  private final Map<ReplicaId, OldPeer> oldPeers = new ConcurrentHashMap<>();
   private Links links = Links.NONE;
   private long partialSyncs;
 
@@ -100,9 +101,17 @@ final class PeerFlow implements LinkView {
   // ---------------------------------------------------------------- old peers
 
   /**
-   * Returns whether a message to a peer has to go through {@link #send}. Any thread may call it.
+   * Returns whether a message to a peer has to go through {@link #send}. Any thread may call it. A
+   * promise takes that detour only for an old peer, because later answers of the acceptor would
+   * overtake it.
    */
-  static boolean concerns(Message message) {
+  boolean intercepts(Envelope<?> envelope) {
+    Message message = envelope.message();
+    return concerns(message)
+        && (!(message instanceof Message.Promise) || oldPeers.containsKey(envelope.to()));
+  }
+
+  private static boolean concerns(Message message) {
     return message instanceof Message.Question || Batch.isLarge(Payload.of(message));
   }
 
@@ -128,7 +137,9 @@ final class PeerFlow implements LinkView {
 
   void received(Envelope<?> envelope) {
     Message message = envelope.message();
-    if (message instanceof Message.Fetch || concerns(message)) {
+    if (message instanceof Message.Fetch
+        || message instanceof Message.Prepare
+        || concerns(message)) {
       oldPeer(envelope.from())
           .ifPresent(old -> busy.excuse(old.carries(message, Payload.of(message), clock.nowMs())));
     }
