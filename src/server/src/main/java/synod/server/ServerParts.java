@@ -293,6 +293,7 @@ final class ServerParts implements AutoCloseable {
     stats.sampleRates(now);
     stats.peakMemory(state.footprint());
     audit.sweep(now);
+    logins.sweep();
     tracking.sweep(now);
     subscribers.sweep(now);
     blocked.sweep();

@@ -44,8 +44,9 @@
  *
  * <ul>
  *   <li>{@code short-scripts} and {@code long-scripts} run the trials of scripts.
- *   <li>{@code slow-reads} runs long reads on a frozen state, and {@code passwords} hashes
- *       passwords. Both return through {@code Call.compute}.
+ *   <li>{@code slow-reads} runs long reads on a frozen state, and returns through {@code
+ *       Call.compute}.
+ *   <li>{@code passwords} hashes passwords, and returns through {@code Logins}.
  *   <li>Java's common pool reads the log for {@code SYNOD LOG} and {@code SYNOD EXPLAIN}, and the
  *       keys of a cluster slot. It returns through {@code Call.answerAsync}.
  *   <li>{@code settings} reads the configuration file again, and returns through {@code

@@ -11,7 +11,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.transport.Clock;
 
-/** Counts the failed log-ins of each origin, and makes the next ones wait. */
+/** Counts the wrong guesses of each origin, and makes the next ones wait. */
 final class FailedLogins {
   private static final Logger LOG = LoggerFactory.getLogger(FailedLogins.class);
 
@@ -42,11 +42,16 @@ final class FailedLogins {
     long delayMs() {
       return Math.min(MAX_DELAY_MS, FIRST_DELAY_MS << Math.min(count - 1, MAX_DOUBLINGS));
     }
+
+    long waitMs(long now) {
+      long pauseBegins = Math.max(lastAt - now, nextAt - now);
+      return Math.max(0, TimeUnit.NANOSECONDS.toMillis(pauseBegins) + delayMs());
+    }
   }
 
   private final Map<Origin, Failures> failed = new LinkedHashMap<>();
 
-  /** How many log-ins of an origin are being checked. */
+  /** How many guesses of an origin are being checked. */
   private final Map<Origin, Integer> checked = new HashMap<>();
 
   private final Clock clock;
@@ -64,11 +69,15 @@ final class FailedLogins {
   }
 
   /**
-   * Gives a log-in of this origin its time, after those that wait already. The pause before it is
-   * twice as long after each failure.
-   *
-   * @return how many ms it has to wait
+   * How many ms a guess of this origin has to wait. A pause separates it from the last failure and
+   * from the guesses that wait already. The pause is twice as long after each failure.
    */
+  long waitMs(Origin origin) {
+    long now = clock.now();
+    return find(origin, now).map(failures -> failures.waitMs(now)).orElse(0L);
+  }
+
+  /** The same, and later guesses wait behind this one, unless it would wait too long. */
   long reserve(Origin origin) {
     long now = clock.now();
     Optional<Failures> found = find(origin, now);
@@ -76,8 +85,7 @@ final class FailedLogins {
       return 0;
     }
     Failures failures = found.get();
-    long busyMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(failures.nextAt() - now));
-    long waitMs = busyMs + failures.delayMs();
+    long waitMs = failures.waitMs(now);
     if (waitMs <= MAX_WAIT_MS) {
       long nextAt = now + TimeUnit.MILLISECONDS.toNanos(waitMs);
       failed.put(origin, new Failures(failures.count(), failures.lastAt(), nextAt));
@@ -114,10 +122,11 @@ final class FailedLogins {
     if (failed.size() > MAX_ORIGINS) {
       failed.remove(failed.keySet().iterator().next());
     }
-    log(origin, now);
   }
 
-  private void log(Origin origin, long now) {
+  /** A client has failed to log in, perhaps with a guess that has been counted before. */
+  void log(Origin origin) {
+    long now = clock.now();
     notLogged++;
     if (now - loggedAt >= LOG_NANOS) {
       LOG.warn(

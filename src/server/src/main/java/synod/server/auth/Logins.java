@@ -8,27 +8,50 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.CommandError;
+import synod.commands.Reply;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.FailedLogins.Origin;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
+import synod.server.call.Guards.Guard;
 import synod.server.call.StoreEvents;
 import synod.transport.EventLoop;
 
 /**
  * Checks the passwords of clients that log in.
  *
- * <p>Invariants: 1. the event loop computes no hash of a password; 2. no password leaves this class
- * and {@link Passwords}; 3. clients that wait with the same guess share one pause and one check, so
- * thousands may log in at once, and thousands with an old password hold up nobody.
+ * <pre>
+ *   guess --> pause of its origin --> LoginQueue --> known, or hashed by the worker --> answer
+ *     +-- a trusted origin, and a password that has matched before --------------------^
+ * </pre>
+ *
+ * <ol>
+ *   <li>The event loop computes no slow hash, and no password leaves this class and {@link
+ *       Passwords}.
+ *   <li>Clients that wait with the same guess share one pause and one check, so thousands may log
+ *       in at once.
+ *   <li>The repeat of a guess that is known to be wrong tells a stranger nothing new. So it delays
+ *       no other log-in, and clients with an old password hold up nobody.
+ *   <li>A repeat is not answered sooner than a new guess. Otherwise a stranger could find an old
+ *       password by the time of the answer.
+ * </ol>
  */
 public final class Logins implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+
   /** A request with a name and a password has at most this many bytes. */
   private static final int MAX_BYTES = 2048;
+
+  /** About the time of a hash. It also slows down clients that retry at once. */
+  private static final long REPEAT_MS = 100;
+
+  private static final String TOO_MANY = "BUSY too many clients log in at once: try again";
 
   private final ReplicatedStore replica;
   private final StoreEvents events;
@@ -37,14 +60,17 @@ public final class Logins implements AutoCloseable {
   private final Passwords passwords;
   private final Connections connections;
   private final FailedLogins failures;
+  private final WrongPasswords wrong = new WrongPasswords();
+  private final LoginQueue<Check> queue;
 
-  /** Passwords are checked one after the other. Each connection has one at most that waits. */
+  /** It has one check at most. The others wait in the queue, which decides their order. */
   private final EventLoop.Worker worker;
 
-  /** The attempts whose check has not ended. */
-  private final Map<Guess, List<Attempt>> waiting = new HashMap<>();
+  /** The checks that further clients can join. */
+  private final Map<Guess, Check> waiting = new HashMap<>();
 
   private int attempts;
+  private boolean isHashing;
 
   public Logins(
       ReplicatedStore replica,
@@ -56,6 +82,7 @@ public final class Logins implements AutoCloseable {
     this.replica = replica;
     this.events = events;
     this.failures = new FailedLogins(events.loop());
+    this.queue = new LoginQueue<>(events.loop());
     this.worker = events.loop().worker("passwords");
     this.access = access;
     this.users = access.users();
@@ -87,10 +114,37 @@ public final class Logins implements AutoCloseable {
   /** A client that tries to log in. */
   private record Attempt(Call call, Consumer<Boolean> then) {}
 
+  /** The check of one guess, and the clients that wait for it. */
+  private static final class Check implements LoginQueue.Entry {
+    final Guess guess;
+    final boolean isRepeat;
+    final List<Attempt> attempts = new ArrayList<>();
+
+    /** Whether this replica has caught up since the guess was first found wrong. */
+    boolean isFinal;
+
+    Check(Guess guess, boolean isRepeat) {
+      this.guess = guess;
+      this.isRepeat = isRepeat;
+    }
+
+    @Override
+    public String host() {
+      return guess.origin().host();
+    }
+
+    @Override
+    public boolean isAbandoned() {
+      return attempts.stream().allMatch(each -> each.call().connection().hasEnded());
+    }
+  }
+
+  // ---------------------------------------------------------------- arrival
+
   /**
    * Logs a client in.
    *
-   * @param then is called once, with whether the password is right
+   * @param then is called at most once, with whether the password is right
    */
   public void logIn(Call call, String user, Bytes password, Consumer<Boolean> then) {
     if (call.request().bytes() > MAX_BYTES) {
@@ -107,82 +161,179 @@ public final class Logins implements AutoCloseable {
     }
     // A connection has one attempt at most, so half of these are of clients that have left.
     if (attempts > 2L * connections.max()) {
-      throw new CommandError("BUSY too many clients log in at once: try again");
+      throw new CommandError(TOO_MANY);
     }
+    Check check = waiting.computeIfAbsent(guess, this::begin);
     attempts++;
-    failures.begin(guess.origin());
-    List<Attempt> same = waiting.computeIfAbsent(guess, first -> new ArrayList<>());
-    same.add(new Attempt(call, then));
-    if (same.size() == 1) {
-      verifyInTime(guess, same);
-    }
+    check.attempts.add(new Attempt(call, then));
+    queue.joined(check);
   }
 
   /** After failures, an origin may try one password after the other, with pauses. */
-  private void verifyInTime(Guess guess, List<Attempt> same) {
-    Call call = same.get(0).call();
-    long delay = failures.reserve(guess.origin());
-    if (delay > FailedLogins.MAX_WAIT_MS) {
-      waiting.remove(guess);
-      forget(guess, false);
+  private Check begin(Guess guess) {
+    Origin origin = guess.origin();
+    Check check = new Check(guess, !isKnown(guess) && wrong.recall(fingerprint(guess)));
+    long pause;
+    if (check.isRepeat) {
+      pause = Math.max(REPEAT_MS, failures.waitMs(origin));
+    } else {
+      failures.begin(origin);
+      pause = failures.reserve(origin);
+    }
+    if (pause > FailedLogins.MAX_WAIT_MS) {
+      count(check, false);
+      failures.log(origin);
       throw new CommandError("BUSY too many of your log-ins fail: try later");
     }
-    call.after(Duration.ofMillis(delay), () -> verify(guess, same, true));
+    events.loop().after(Duration.ofMillis(pause), () -> enqueue(check));
+    return check;
   }
 
-  /** The check is skipped if the newest client has left by then. It is repeated for the others. */
-  private void verify(Guess guess, List<Attempt> same, boolean isFirst) {
+  // ---------------------------------------------------------------- checks
+
+  private void enqueue(Check check) {
+    queue.add(check);
+    startChecks();
+  }
+
+  /** Known passwords wait in the queue too, or a stranger could compare thousands at once. */
+  private void startChecks() {
+    while (!isHashing) {
+      Optional<Check> next = queue.poll();
+      if (next.isEmpty()) {
+        return;
+      }
+      start(next.get());
+    }
+  }
+
+  private void start(Check check) {
     Map<String, User> known = users.all();
-    Optional<User> user = userOf(guess);
-    Call newest = same.get(same.size() - 1).call();
-    hash(
-        newest,
-        () ->
-            newest.connection().isOpen()
-                && (needsNoPassword(user)
-                    || passwords.find(hashesOf(user), guess.digest()).isPresent()),
-        isRight -> {
-          waiting.remove(guess, same);
-          boolean wasChecked = isRight || newest.connection().isOpen();
-          List<Attempt> rest = new ArrayList<>();
-          for (Attempt each : same) {
-            boolean entered = isRight && enter(each.call(), user);
-            if (entered || !each.call().connection().isOpen() || (wasChecked && !isFirst)) {
-              end(guess, each, entered);
-            } else {
-              rest.add(each);
+    Optional<User> user = userOf(check.guess);
+    Bytes fingerprint = fingerprint(check.guess);
+    if (check.attempts.stream().noneMatch(each -> each.call().connection().isOpen())) {
+      fail(check);
+    } else if (isKnown(check.guess)) {
+      decide(check, user, known);
+    } else if (wrong.recall(fingerprint)) {
+      decide(check, Optional.empty(), known);
+    } else {
+      compare(
+          check.guess.digest(),
+          hashesOf(user),
+          isRight -> {
+            if (!isRight) {
+              wrong.add(fingerprint);
             }
-          }
-          if (!rest.isEmpty() && wasChecked) {
-            replica.read(events.after(read -> tryAgain(guess, rest, known != users.all())));
-          } else if (!rest.isEmpty()) {
-            verify(guess, rest, isFirst);
-          }
+            decide(check, isRight ? user : Optional.empty(), known);
+          });
+    }
+  }
+
+  private void compare(String digest, List<String> hashes, Consumer<Boolean> then) {
+    isHashing = true;
+    EventLoop loop = events.loop();
+    worker.execute(
+        () -> {
+          boolean isRight = matches(digest, hashes);
+          loop.post(
+              () -> {
+                isHashing = false;
+                then.accept(isRight);
+                startChecks();
+              });
         });
   }
 
-  /** A user that seems to be wrong may be newer than the state of this replica. */
-  private void tryAgain(Guess guess, List<Attempt> same, boolean haveUsersChanged) {
-    if (haveUsersChanged) {
-      verify(guess, same, false);
-    } else {
-      same.forEach(attempt -> end(guess, attempt, false));
+  /** Runs on the worker. An exception there would stop the queue. */
+  private boolean matches(String digest, List<String> hashes) {
+    try {
+      return passwords.find(hashes, digest).isPresent();
+    } catch (RuntimeException fault) {
+      LOG.error("an internal error in the check of a password, please report it", fault);
+      return false;
     }
   }
 
-  private void end(Guess guess, Attempt attempt, boolean entered) {
+  /**
+   * A user that seems to be wrong may be newer than the state of this replica.
+   *
+   * @param matched the user, if the password is right
+   * @param known the users when the check started
+   */
+  private void decide(Check check, Optional<User> matched, Map<String, User> known) {
+    waiting.remove(check.guess, check);
+    boolean isRight = matched.isPresent() && matched.equals(userOf(check.guess));
+    if (isRight || check.isFinal) {
+      check.attempts.forEach(
+          attempt -> answer(check, attempt, isRight && enter(attempt.call(), matched)));
+      end(check, isRight);
+      return;
+    }
+    check.isFinal = true;
+    replica.read(events.after(read -> tryAgain(check, known != users.all())));
+  }
+
+  private void tryAgain(Check check, boolean haveUsersChanged) {
+    if (haveUsersChanged) {
+      enqueue(check);
+    } else {
+      fail(check);
+    }
+  }
+
+  /** Refuses the log-ins that have waited too long, and drops the requests behind them. */
+  public void sweep() {
+    for (Check check : queue.takeOverdue()) {
+      for (Attempt attempt : check.attempts) {
+        Connection connection = attempt.call().connection();
+        if (connection.isOpen()) {
+          connection.guarded(Guard.LOGIN);
+          attempt.call().afterAnswer(connection.endInput());
+          attempt.call().answer(new Reply.Failure(TOO_MANY));
+        }
+      }
+      end(check, false);
+    }
+  }
+
+  // ---------------------------------------------------------------- results
+
+  private void fail(Check check) {
+    check.attempts.forEach(attempt -> answer(check, attempt, false));
+    end(check, false);
+  }
+
+  private void answer(Check check, Attempt attempt, boolean entered) {
     Connection connection = attempt.call().connection();
+    Origin origin = check.guess.origin();
+    if (!entered) {
+      failures.log(origin);
+    }
     if (!entered && connection.isOpen()) {
-      var refusal = new AccessLog.Refusal("auth", "toplevel", "AUTH", guess.origin().user());
+      var refusal = new AccessLog.Refusal("auth", "toplevel", "AUTH", origin.user());
       access.log().add(refusal, connection.describe());
     }
-    forget(guess, entered);
     attempt.call().run(() -> attempt.then().accept(entered));
   }
 
-  private void forget(Guess guess, boolean entered) {
-    attempts--;
-    failures.end(guess.origin(), entered);
+  private void end(Check check, boolean isRight) {
+    waiting.remove(check.guess, check);
+    attempts -= check.attempts.size();
+    count(check, isRight);
+  }
+
+  /** A guess without a check counts as wrong: it may have been compared as a known password. */
+  private void count(Check check, boolean isRight) {
+    if (!check.isRepeat) {
+      failures.end(check.guess.origin(), isRight);
+    }
+  }
+
+  // ---------------------------------------------------------------- users
+
+  private Bytes fingerprint(Guess guess) {
+    return passwords.fingerprint(guess.origin().user(), hashesOf(userOf(guess)), guess.digest());
   }
 
   /** Whether the user needs no password, or this one has matched before. */

@@ -124,11 +124,16 @@ public final class Passwords {
                     "The password you are trying to remove from the user does not exist"));
   }
 
-  private Bytes cheapHash(String digest) {
+  /** A cheap keyed hash that identifies the check of a password against the hashes of a user. */
+  Bytes fingerprint(String user, List<String> hashes, String digest) {
+    return cheapHash(digest + hashes + user);
+  }
+
+  private Bytes cheapHash(String text) {
     try {
       Mac mac = Mac.getInstance(key.getAlgorithm());
       mac.init(key);
-      return Bytes.of(mac.doFinal(digest.getBytes(StandardCharsets.US_ASCII)));
+      return Bytes.of(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException missing) {
       throw new IllegalStateException(missing);
     }

@@ -6,13 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import synod.server.auth.FailedLogins.Origin;
-import synod.transport.Clock;
 
 /** The delays that slow down the guessing of passwords. */
 final class FailedLoginsTest {
+  private final ManualClock clock = new ManualClock();
+
+  @Test
+  void aPauseBeginsAtTheLastFailureAndIsNotSavedUp() {
+    FailedLogins failures = new FailedLogins(clock);
+    Origin bob = new Origin("a", "bob");
+    for (int i = 0; i < 20; i++) {
+      failures.end(bob, false);
+    }
+
+    clock.pass(4000);
+    assertEquals(1000, failures.waitMs(bob));
+    clock.pass(60_000);
+    assertEquals(0, failures.reserve(bob));
+    assertEquals(5000, failures.reserve(bob));
+  }
+
   @Test
   void eachFailureMakesTheNextLogInWaitLonger() {
-    FailedLogins failures = new FailedLogins(Clock.MACHINE);
+    FailedLogins failures = new FailedLogins(clock);
     Origin bob = new Origin("a", "bob");
     assertEquals(0, failures.reserve(bob));
     for (int i = 0; i < 20; i++) {
@@ -33,7 +49,7 @@ final class FailedLoginsTest {
   /** The time of an answer must not tell whether a guess is right. */
   @Test
   void onlyATrustedOriginIsLetInAtOnce() {
-    FailedLogins failures = new FailedLogins(Clock.MACHINE);
+    FailedLogins failures = new FailedLogins(clock);
     Origin bob = new Origin("a", "bob");
     assertTrue(failures.isTrusted(bob));
     failures.begin(bob);
