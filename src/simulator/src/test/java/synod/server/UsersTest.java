@@ -164,6 +164,7 @@ final class UsersTest extends SimulatedFixture {
 
     assertEquals("+OK", admin.ask("ACL SETUSER bob -get"));
     assertEquals("-NOPERM User bob has no permissions to run the 'get' command", bob.ask("GET a"));
+    assertEquals("+OK", admin.ask("ACL SETUSER bob resetchannels"));
     assertTrue(listener.isClosedByServer());
     assertEquals(":1", admin.ask("ACL DELUSER bob"));
     assertTrue(bob.isClosedByServer());

@@ -73,6 +73,19 @@ record CommandRules(boolean all, List<Rule> rules) {
     return allow(rule -> rule.matches(name, command.rights().categories()));
   }
 
+  /** True only if they allow each request for these commands that the other rules allow. */
+  boolean include(CommandRules other, List<Usage> commands) {
+    return equals(other)
+        || commands.stream().allMatch(command -> allow(command) || !other.mayAllow(command));
+  }
+
+  /** Whether they allow a command with some first argument. */
+  private boolean mayAllow(Usage command) {
+    String name = command.name().replace(' ', '|');
+    return allow(command)
+        || rules.stream().anyMatch(rule -> rule.allows() && isOrContains(name, rule.name()));
+  }
+
   private boolean allow(Predicate<Rule> decides) {
     for (int i = rules.size() - 1; i >= 0; i--) {
       if (decides.test(rules.get(i))) {

@@ -37,6 +37,10 @@ record DatabaseRule(boolean allowsAll, List<Long> numbers) {
     return allowsAll || numbers.contains(database);
   }
 
+  boolean includes(DatabaseRule other) {
+    return allowsAll || (!other.allowsAll && numbers.containsAll(other.numbers));
+  }
+
   Optional<Denied> check(User.Request request) {
     if (allowsAll) {
       return Optional.empty();

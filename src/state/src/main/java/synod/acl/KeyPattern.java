@@ -22,6 +22,23 @@ record KeyPattern(String glob, Set<KeyAccess> access) {
     return glob.equals(ANY) || new Glob(Bytes.utf8(glob)).matches(text);
   }
 
+  /** False only if it matches no key with this prefix. */
+  boolean mayMatchBelow(Bytes prefix) {
+    return start().startsWith(prefix) || prefix.startsWith(start());
+  }
+
+  /** True only if it matches each key with this prefix that the other pattern matches. */
+  boolean includes(KeyPattern other, Bytes prefix) {
+    Bytes start = start();
+    boolean isPrefix = glob.equals(start.utf8() + ANY);
+    return glob.equals(other.glob)
+        || (isPrefix && (other.start().startsWith(start) || prefix.startsWith(start)));
+  }
+
+  private Bytes start() {
+    return Glob.literalStart(Bytes.utf8(glob));
+  }
+
   @Override
   public String toString() {
     if (access.size() == 2) {

@@ -54,7 +54,7 @@ public record Rights(Selector main, List<Selector> others) {
         .anyMatch(selector -> writes.stream().anyMatch(selector.commands()::allow));
   }
 
-  private Stream<Selector> all() {
+  Stream<Selector> all() {
     return Stream.concat(Stream.of(main), others.stream());
   }
 
@@ -98,7 +98,7 @@ public record Rights(Selector main, List<Selector> others) {
   }
 
   /** A sole selector has allowed the command, or it would not run. */
-  private Stream<Selector> in(int database, Usage command) {
+  Stream<Selector> in(int database, Usage command) {
     return in(database).filter(each -> others.isEmpty() || each.commands().allow(command));
   }
 

@@ -51,6 +51,17 @@ public final class Glob {
     return database.dialect().glob(pattern, database);
   }
 
+  /**
+   * The bytes before the first special one. Each text that the pattern matches begins with them.
+   */
+  public static Bytes literalStart(Bytes pattern) {
+    int end = 0;
+    while (end < pattern.size() && "*?[\\".indexOf(pattern.array()[end]) < 0) {
+      end++;
+    }
+    return Bytes.of(Arrays.copyOf(pattern.array(), end));
+  }
+
   /** How many bytes all matches so far have compared. */
   public long compared() {
     return compared;

@@ -55,6 +55,9 @@ public final class AccessControl {
   private final AccessLog log;
   private final Clock clock;
 
+  /** Thousands of connections may have the same user. */
+  private Optional<UsedRights> lastChange = Optional.empty();
+
   /**
    * @param isProtected whether clients from other machines need a password
    */
@@ -249,9 +252,23 @@ public final class AccessControl {
       boolean isOutdated =
           !client.login().isConfirmed() && !now.map(User::login).equals(before.map(User::login));
       client.setUser(isOutdated ? Optional.empty() : now);
-      if (isOutdated || !now.map(User::rights).equals(before.map(User::rights))) {
-        connection.rightsChanged();
+      if (client.user().isEmpty()) {
+        connection.rightsChanged(true);
+      } else if (!now.orElseThrow().rights().equals(before.get().rights())) {
+        endLostRights(connection, before.get(), now.get());
       }
+    }
+  }
+
+  private void endLostRights(Connection connection, User before, User after) {
+    UsedRights used =
+        lastChange
+            .filter(last -> last.isOf(before, after))
+            .orElseGet(() -> new UsedRights(before, after, commands));
+    lastChange = Optional.of(used);
+    boolean mustClose = !used.keepsMessages(connection);
+    if (mustClose || (connection.client().tracker().isPresent() && !used.keepsCaches())) {
+      connection.rightsChanged(mustClose);
     }
   }
 

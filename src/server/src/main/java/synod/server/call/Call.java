@@ -266,6 +266,12 @@ public final class Call {
             };
   }
 
+  /** Once the reply has been written, the client follows this feed in place of an earlier one. */
+  public void followAfterAnswer(Supplier<Feed> feed) {
+    client.feedRequests().add(arguments);
+    afterAnswer(() -> connection.follow(feed.get()));
+  }
+
   /** The reply has been written. */
   public void finish() {
     reservation.release();

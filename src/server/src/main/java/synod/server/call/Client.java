@@ -1,5 +1,8 @@
 package synod.server.call;
 
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.LinkedHashMap;
@@ -51,6 +54,7 @@ public final class Client {
   private String libraryVersion = "";
   private Optional<ClientTracker> tracker = Optional.empty();
   private Optional<Feed> invalidations = Optional.empty();
+  private final Queue<List<Bytes>> feedRequests = new ArrayDeque<>(0);
 
   public Client(
       long id,
@@ -167,6 +171,11 @@ public final class Client {
 
   public void setToFollower(boolean on) {
     isToFollower = on;
+  }
+
+  /** The request of the feed that the client follows, and then those whose feeds will begin. */
+  public Queue<List<Bytes>> feedRequests() {
+    return feedRequests;
   }
 
   public void setMonitoring(boolean on) {

@@ -32,6 +32,11 @@ public interface ClientSubscriptions {
 
   void unwatch(Watch watch);
 
+  List<Watch> watches();
+
+  /** The database of all watches. */
+  int watchedDatabase();
+
   /** Ends all subscriptions and drops all messages. */
   void close();
 }

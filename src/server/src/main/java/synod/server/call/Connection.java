@@ -71,7 +71,7 @@ public interface Connection {
   /** A reply or an event is ready. */
   void wake();
 
-  /** Sends the events of a feed to the client, in place of those of an earlier one. */
+  /** Only for {@link Call#followAfterAnswer}, which also records the request of the feed. */
   void follow(Feed events);
 
   void endFeed();
@@ -80,10 +80,12 @@ public interface Connection {
   Runnable endInput();
 
   /**
-   * Closes the connection if its user is gone, or if it has subscriptions, which were allowed by
-   * the old rights. Requests in flight are still answered. The client's cache is invalidated.
+   * Invalidates the client's cache, because its user has lost a right or is gone.
+   *
+   * @param mustClose whether the connection gets no further message, and is closed once the
+   *     requests in flight are answered
    */
-  void rightsChanged();
+  void rightsChanged(boolean mustClose);
 
   /** Closes the connection if its idle, login or close timeout has expired. */
   void sweep(long now);

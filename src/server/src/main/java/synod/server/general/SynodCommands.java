@@ -167,7 +167,7 @@ public final class SynodCommands {
     if (call.size() > 2 && !fields) {
       throw CommandError.of("SYNOD " + call.text(1) + " takes FIELDS or nothing");
     }
-    call.afterAnswer(() -> call.connection().follow(source.apply(fields)));
+    call.followAfterAnswer(() -> source.apply(fields));
     call.answer(Reply.OK);
   }
 

@@ -78,11 +78,8 @@ public final class MonitoringCommands {
           "MONITOR is off, because it shows all keys and values to any client. To turn it on, set"
               + " 'clients.monitor = true' in conf/synod.conf and reload it, or use CONFIG SET");
     }
-    call.afterAnswer(
-        () -> {
-          call.connection().follow(monitor.feed(call.connection()));
-          call.client().setMonitoring(true);
-        });
+    call.followAfterAnswer(() -> monitor.feed(call.connection()));
+    call.afterAnswer(() -> call.client().setMonitoring(true));
     call.answer(Reply.OK);
   }
 

@@ -466,9 +466,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void rightsChanged() {
-    boolean wasListening = pushes.isListening();
-    if (wasListening) {
+  public void rightsChanged(boolean mustClose) {
+    if (mustClose) {
       pushes.mute();
     }
     post(
@@ -477,7 +476,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
             client.tracker().get().distrust();
             process();
           }
-          if (client.user().isEmpty() || wasListening || pushes.isListening()) {
+          if (mustClose) {
             guarded(Guard.RIGHTS);
             requests
                 .lastStarted()

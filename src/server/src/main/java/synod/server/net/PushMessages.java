@@ -20,7 +20,7 @@ final class PushMessages {
   private @Nullable Subscriptions subscriptions;
   private @Nullable Feed feed;
 
-  /** The user's rights have changed, so the feed is muted until the connection closes. */
+  /** The user has lost a right, so the feed is muted until the connection closes. */
   private boolean isMuted;
 
   PushMessages(
@@ -67,6 +67,7 @@ final class PushMessages {
   void endFeed() {
     if (feed != null) {
       client.setMonitoring(false);
+      client.feedRequests().remove();
       feed.close();
       feed = null;
     }

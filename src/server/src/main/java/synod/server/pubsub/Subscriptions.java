@@ -190,6 +190,16 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   }
 
   @Override
+  public List<Watch> watches() {
+    return watches.all();
+  }
+
+  @Override
+  public int watchedDatabase() {
+    return watches.database();
+  }
+
+  @Override
   public void close() {
     List.copyOf(topics).forEach(this::unsubscribe);
     pubSub.counter().report();

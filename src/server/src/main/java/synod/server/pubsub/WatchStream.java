@@ -77,6 +77,10 @@ final class WatchStream {
     return watches.count();
   }
 
+  int database() {
+    return database;
+  }
+
   List<Watch> all() {
     return watches.all();
   }
