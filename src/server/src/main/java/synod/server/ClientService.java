@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import synod.replica.api.Replica;
+import synod.server.call.Connections;
 import synod.server.call.Guards.Guard;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
@@ -85,7 +86,7 @@ public final class ClientService {
     Optional<String> refusal = shared.executor().greet(connection.client());
     if (tls.isEmpty() && refusal.isPresent()) {
       refuse(channel, refusal.get());
-    } else if (shared.connections().add(connection)) {
+    } else if (shared.connections().add(connection, () -> refuse(channel, Connections.FULL))) {
       if (tls.isPresent()) {
         Runnable lost = () -> connection.guarded(Guard.HANDSHAKE);
         Supplier<TlsHandshake> handshake =
@@ -94,7 +95,7 @@ public final class ClientService {
       }
       channel.pipeline().addLast(connection);
     } else {
-      refuse(channel, "ERR max number of clients reached");
+      refuse(channel, Connections.FULL);
     }
   }
 

@@ -18,6 +18,7 @@ import synod.server.auth.AccessControl;
 import synod.server.auth.AclCommands;
 import synod.server.auth.Logins;
 import synod.server.auth.Passwords;
+import synod.server.auth.ReserveConnections;
 import synod.server.auth.RightsHold;
 import synod.server.auth.StartupHold;
 import synod.server.auth.Users;
@@ -102,6 +103,7 @@ final class ServerParts implements AutoCloseable {
   private final RunningSettings running;
   private final AccessControl access;
   private final Logins logins;
+  private final ReserveConnections reserve;
   private final RightsHold rightsHold;
   private final StoreAccess store;
   private final Trials trials;
@@ -122,11 +124,12 @@ final class ServerParts implements AutoCloseable {
     this.loop = loop;
     this.stats = new ServerStats(loop);
     this.audit = new AuditLog(commands, loop);
+    int ports = settings.ofSentinelPort().isPresent() ? 2 : 1;
     this.running =
         new RunningSettings(
             settings,
             host,
-            OpenFiles.maxClients(settings.ofSentinelPort().isPresent() ? 2 : 1),
+            OpenFiles.maxClients(ports),
             () -> replica.status().resources().maxMemory(),
             loop.worker("settings"));
     this.state = replica.state();
@@ -145,6 +148,12 @@ final class ServerParts implements AutoCloseable {
     this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
     this.rightsHold = new RightsHold(replica, replica, events, users);
     this.logins = new Logins(replica, events, access, passwords, connections);
+    var ofReserve =
+        new ReserveConnections.Limits(
+            () -> OpenFiles.reserveConnections(ports, connections.ordinary()),
+            settings.access().encryption().isPresent());
+    this.reserve = new ReserveConnections(connections, access, holds, loop, ofReserve);
+    connections.keepReserve(reserve);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
     this.trials = new Trials(replica, events, stats.longScript);
     this.writes = new ScriptWrites(replica, trials, loop);
@@ -294,6 +303,7 @@ final class ServerParts implements AutoCloseable {
     stats.peakMemory(state.footprint());
     audit.sweep(now);
     logins.sweep();
+    reserve.sweep();
     tracking.sweep(now);
     subscribers.sweep(now);
     blocked.sweep();

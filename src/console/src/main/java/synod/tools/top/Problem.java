@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * Something that is wrong with a replica although it answers.
  *
- * @param kind one word: state, clock, disk, memory, certificate, pauses or busy
+ * @param kind one word: state, clock, disk, memory, clients, certificate, pauses or busy
  */
 public record Problem(String kind, int replica, String text) {
   private static final long MEBIBYTE = 1 << 20;
@@ -20,7 +20,15 @@ public record Problem(String kind, int replica, String text) {
     List<Problem> problems = new ArrayList<>();
     for (String field :
         List.of(
-            "state", "clock", "clock_rate", "disk", "memory", "certificate", "pauses", "busy")) {
+            "state",
+            "clock",
+            "clock_rate",
+            "disk",
+            "memory",
+            "clients",
+            "certificate",
+            "pauses",
+            "busy")) {
       String kind = field.equals("clock_rate") ? "clock" : field;
       new TreeMap<>(statuses)
           .forEach(

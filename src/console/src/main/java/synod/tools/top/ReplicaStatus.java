@@ -173,11 +173,12 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
     return fields.keySet().stream().anyMatch(name -> name.startsWith("refused."));
   }
 
-  /** Whether it has the state of the others, and stores what clients send. */
+  /** Whether it has the state of the others, accepts clients, and stores what they send. */
   boolean isSound() {
     return !refusesAny()
         && !field("certificate").contains("has expired")
-        && Stream.of("full", "diverged", "differs_from").allMatch(name -> field(name).isEmpty());
+        && Stream.of("full", "clients", "diverged", "differs_from")
+            .allMatch(name -> field(name).isEmpty());
   }
 
   boolean hasStalledDisk() {

@@ -89,6 +89,9 @@ public final class MemberCommands {
     if (replica.clusterId() != 0) {
       fields.put("cluster_id", HexFormat.of().toHexDigits(replica.clusterId()));
     }
+    if (call.client().isInReserve()) {
+      fields.put("clients", "full");
+    }
     call.answer(Reply.fields(fields));
   }
 

@@ -18,6 +18,8 @@
  *       the one that was tried least recently is forgotten.
  *   <li>Pairs of address and user with failed log-ins ({@code FailedLogins}). Bound: 1,000. At the
  *       bound: the oldest is forgotten.
+ *   <li>Connections beyond the limit ({@code ReserveConnections}). Bound: 256, and 60 s each. At
+ *       the bound: an old one is closed.
  *   <li>Refusals in {@code ACL LOG} ({@code AccessLog}). Bound: 128. At the bound: the oldest is
  *       forgotten.
  * </ul>

@@ -1,13 +1,13 @@
 package synod.server.call;
 
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Queue;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Predicate;
 import synod.acl.Denial;
 import synod.acl.Rights;
@@ -44,6 +44,7 @@ public final class Client {
   private boolean waiting;
   private boolean touchesKeys = true;
   private boolean mayOnlyAskReadiness;
+  private boolean isInReserve;
   private Optional<User> user = Optional.empty();
   private Bytes userId = Bytes.EMPTY;
   private final Login login = new Login();
@@ -206,6 +207,15 @@ public final class Client {
 
   public boolean mayOnlyAskReadiness() {
     return mayOnlyAskReadiness;
+  }
+
+  /** Whether its connection is beyond the limit, and so only for an operator or a health check. */
+  public boolean isInReserve() {
+    return isInReserve;
+  }
+
+  void setInReserve(boolean on) {
+    isInReserve = on;
   }
 
   /** The RESP version: 2 or 3. */

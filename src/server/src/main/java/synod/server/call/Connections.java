@@ -16,6 +16,9 @@ import synod.transport.Clock;
 
 /** The open connections of a server, and their limits. */
 public final class Connections {
+  /** The error for a client beyond the limit. Libraries know it by this text. */
+  public static final String FULL = "ERR max number of clients reached";
+
   private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
 
   /** Warnings about HTTP appear at most this often. */
@@ -35,6 +38,18 @@ public final class Connections {
 
   private int max;
   private Duration idleLimit;
+  private Optional<Reserve> reserve = Optional.empty();
+
+  /** The open connections that count against {@link #max}. The others are of the reserve. */
+  private int ordinary;
+
+  /** Takes the connections beyond the limit, and counts each as accepted or as refused. */
+  public interface Reserve {
+    /** {@code sendError} sends {@link #FULL} without a request. */
+    void add(Connection connection, Runnable sendError);
+
+    void remove(Connection connection);
+  }
 
   public Connections(
       ReplicaId replica, ServerSettings.Limits limits, ServerStats stats, Clock clock) {
@@ -89,23 +104,69 @@ public final class Connections {
     return all().stream().filter(connection -> !connection.isClosing());
   }
 
-  /** Adds a connection, or returns false if there are too many. */
-  public boolean add(Connection connection) {
-    if (open.size() < max) {
-      open.put(connection.client().id(), connection);
-      stats.connections.increment();
-      return true;
+  public void keepReserve(Reserve beyondLimit) {
+    reserve = Optional.of(beyondLimit);
+  }
+
+  public int ordinary() {
+    return ordinary;
+  }
+
+  public boolean usesReserve() {
+    return open.size() > ordinary;
+  }
+
+  /**
+   * Adds a connection, or returns false if there are too many and there is no reserve.
+   *
+   * @param sendError see {@link Reserve#add}
+   */
+  public boolean add(Connection connection, Runnable sendError) {
+    if (ordinary < max) {
+      ordinary++;
+      countAccepted();
+    } else if (reserve.isPresent()) {
+      connection.client().setInReserve(true);
+      reserve.get().add(connection, sendError);
+    } else {
+      countRefusal();
+      return false;
     }
+    open.put(connection.client().id(), connection);
+    return true;
+  }
+
+  /** Makes a connection of the reserve an ordinary one, or returns false if there are too many. */
+  public boolean takeFromReserve(Connection connection) {
+    if (ordinary >= max) {
+      return false;
+    }
+    ordinary++;
+    connection.client().setInReserve(false);
+    return true;
+  }
+
+  public void countAccepted() {
+    stats.connections.increment();
+  }
+
+  public void countRefusal() {
     stats.rejectedConnections.increment();
     if (!refusalLogged) {
       refusalLogged = true;
       LOG.warn("refuses new clients: {} are connected, the most allowed", max);
     }
-    return false;
   }
 
   public void remove(Connection connection) {
-    open.remove(connection.client().id());
+    if (open.remove(connection.client().id()) == null) {
+      return;
+    }
+    if (connection.client().isInReserve()) {
+      reserve.orElseThrow().remove(connection);
+    } else {
+      ordinary--;
+    }
     if (refusalLogged && isBelowLimit()) {
       refusalLogged = false;
       LOG.info(
@@ -115,7 +176,7 @@ public final class Connections {
 
   /** A tenth must be free: at the limit itself, each client that reconnects would log two lines. */
   private boolean isBelowLimit() {
-    return open.size() <= max - (max + 9) / 10;
+    return ordinary <= max - (max + 9) / 10;
   }
 
   public void warnOfHttp(Client client) {

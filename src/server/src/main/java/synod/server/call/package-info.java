@@ -10,7 +10,8 @@
  * <ul>
  *   <li>Connections ({@code Connections}). Bound: 4,096, or 450 fewer than the open files that the
  *       system allows ({@code clients.max-connections}). At the bound: {@code -ERR max number of
- *       clients reached}, and the connection is closed.
+ *       clients reached}, and the connection is closed, unless {@code auth.ReserveConnections}
+ *       serves it.
  *   <li>Events of applied slots, until the event loop delivers them ({@code StoreEvents}). Bound: 4
  *       MiB with values, then the account {@code results} without. At the bound: subscribers are
  *       disconnected, client caches are invalidated, and watchers read {@code

@@ -56,6 +56,9 @@ public final class SynodCommands {
   private static final int MAX_COSTS = 1000;
   private static final String VOTING = DiskStatus.of(DiskStatus.Kind.VOTING).toString();
 
+  private static final String FULL =
+      "refuses new ones: close some, or raise clients.max-connections with 'config set'";
+
   private final Diagnostics replica;
   private final StoreAccess store;
   private final Count dropped;
@@ -142,6 +145,9 @@ public final class SynodCommands {
             replica, replica.status(), call.connection().loop().timeOfDay());
     String paused = pause.describe();
     fields.put("busy", paused.isEmpty() ? costs.loudest() : paused);
+    if (call.client().isInReserve()) {
+      fields.put("clients", FULL);
+    }
     call.answer(Reply.fields(fields));
   }
 

@@ -15,12 +15,21 @@ import java.util.OptionalLong;
 public final class OpenFiles {
   /**
    * The files of a replica without its clients: about 110 after a start, 40 connections between
-   * five replicas, a few snapshots, and one for each 16 MiB of the log.
+   * five replicas, a few snapshots, one for each 16 MiB of the log, and some reserve connections.
    */
   static final int RESERVE = 450;
 
   /** If the limit is too low for the reserve, clients get limit / CLIENT_FRACTION files. */
   private static final int CLIENT_FRACTION = 8;
+
+  /** The reserve connections that count in {@link #RESERVE}. */
+  private static final int MIN_RESERVE_CONNECTIONS = 32;
+
+  /**
+   * Twice the connections that one pass of the event loop accepts. So a storm of clients does not
+   * displace a health check before its first request is read.
+   */
+  private static final int MAX_RESERVE_CONNECTIONS = 256;
 
   private static final OptionalLong LIMIT = readLimit(Path.of("/proc/self/limits"));
 
@@ -58,6 +67,17 @@ public final class OpenFiles {
     return files.isEmpty()
         ? Integer.MAX_VALUE
         : Math.max(1, forClients(files.getAsLong(), Integer.MAX_VALUE) / ports);
+  }
+
+  /** How many connections the client port may have beside so many ordinary ones. */
+  public static int reserveConnections(int ports, int ordinary) {
+    return forReserve(limit().orElse(Integer.MAX_VALUE), maxClients(ports) - ordinary);
+  }
+
+  /** {@code unused}: the files that ordinary connections could still take. */
+  static int forReserve(long limit, long unused) {
+    long own = Math.min(MIN_RESERVE_CONNECTIONS, limit / CLIENT_FRACTION / 2);
+    return Math.toIntExact(Math.min(MAX_RESERVE_CONNECTIONS, own + Math.max(0, unused)));
   }
 
   /** The number of clients, at most {@code wanted}, for a process with this limit. */

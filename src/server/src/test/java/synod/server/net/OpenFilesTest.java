@@ -44,4 +44,10 @@ class OpenFilesTest {
     assertEquals(
         OptionalLong.empty(), OpenFiles.limit("Max open files   unlimited   unlimited   files"));
   }
+
+  @ParameterizedTest
+  @CsvSource({"65536, 60990, 256", "4646, 100, 132", "1024, 0, 32", "256, 0, 16"})
+  void theReserveConnectionsFitIntoTheLimit(long limit, long unused, int connections) {
+    assertEquals(connections, OpenFiles.forReserve(limit, unused));
+  }
 }

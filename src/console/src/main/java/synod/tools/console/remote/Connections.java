@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import synod.client.ErrorCode;
 
 /** Keeps a connection to each replica between commands, and replaces one that has died. */
 final class Connections {
@@ -18,7 +19,8 @@ final class Connections {
 
   /**
    * Pings an old connection first, because it may be dead. If it is, the new one is pinged too: the
-   * system accepts connections for a process that is paused, or is ending.
+   * system accepts connections for a process that is paused, or is ending. A full replica closes a
+   * connection after a ping, but takes the commands of an operator on a new one.
    */
   RespConnection to(Address replica, int database, Runnable ifDead) throws IOException {
     if (database != selectedDatabase) {
@@ -37,7 +39,10 @@ final class Connections {
     try {
       if (old != null) {
         connection.setTimeout(PING_TIMEOUT_MS);
-        connection.call(RespConnection.PING);
+        if (connection.call(RespConnection.PING).is(ErrorCode.MAX_CLIENTS)) {
+          connection.close();
+          connection = open(replica, database);
+        }
         connection.setTimeout(RespConnection.COMMAND_TIMEOUT_MS);
       }
     } catch (IOException e) {

@@ -137,6 +137,8 @@ public final class MemberSurvey {
     SERVING_OLD,
     /** It is a member in the latest epoch. */
     LEADERLESS,
+    /** It is a member in the latest epoch, and serves no further client but operators. */
+    FULL,
     /** It has not answered. */
     SILENT,
     /** It is in an earlier epoch or cluster, has other members, or is no member. */
@@ -155,6 +157,9 @@ public final class MemberSurvey {
             && newest().filter(newest -> agree(newest, answer)).isPresent();
     if (!isMember) {
       return Standing.OUTSIDE;
+    }
+    if (answer.has("clients")) {
+      return Standing.FULL;
     }
     if (!MemberFields.reachesLeader(answer)) {
       return Standing.LEADERLESS;
