@@ -421,6 +421,8 @@ class ArchitectureTest {
           "server/auth/Passwords",
           // A bounded queue of events, with the threads that report them.
           "server/monitoring/EventFeed",
+          // The queue of TLS handshakes, with the thread that runs them.
+          "server/net/HandshakeWorker",
           // Whether a trial is cancelled, with the thread that runs it.
           "server/scripts/Trials",
           // The queue of tasks for its thread.

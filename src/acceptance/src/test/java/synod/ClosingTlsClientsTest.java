@@ -8,35 +8,26 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.fixtures.Waits;
-import synod.server.ExampleSettings;
-import synod.server.ReplyText;
-import synod.server.Server;
-import synod.server.ServerFixture;
-import synod.server.call.ServerSettings.Access;
-import synod.server.call.ServerSettings.Encryption;
-import synod.tls.PemFiles;
-import synod.tools.certificates.Certificates;
+import synod.server.TlsFixture;
 
 /** The server finds the end of the handshake, the requests and the end of the input at once. */
 @Tag("full")
-final class ClosingTlsClientsTest extends ServerFixture {
+final class ClosingTlsClientsTest extends TlsFixture {
   private static final int WRITES = 1500;
 
-  private PemFiles ofClient = PemFiles.ofClient(Path.of(""));
-
   @ParameterizedTest
-  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-  void requestsBehindTheHandshakeRun(boolean isMutual, boolean resets, @TempDir Path directory)
-      throws IOException {
-    restartWithTls(Certificates.in(directory, 1), isMutual);
+  @CsvSource({
+    "BORING_SSL, false", "BORING_SSL, true",
+    "JDK,        false", "JDK,        true",
+    "JDK_MUTUAL, false", "JDK_MUTUAL, true"
+  })
+  void requestsBehindTheHandshakeRun(Provider provider, boolean resets) throws IOException {
+    restartWith(provider);
 
     try (Delaying plain = new Delaying(server.port())) {
       encrypt(plain).getOutputStream().write("INCR n\r\n".repeat(WRITES).getBytes(UTF_8));
@@ -44,8 +35,8 @@ final class ClosingTlsClientsTest extends ServerFixture {
       loop.await(plain::sendAndClose);
     }
 
-    try (SSLSocket reader = encrypt(new Socket(InetAddress.getLoopbackAddress(), server.port()))) {
-      boolean mayLose = isMutual && resets;
+    try (SSLSocket reader = encrypt(plain())) {
+      boolean mayLose = provider == Provider.JDK_MUTUAL && resets;
       Waits.awaitUntil(
           "all writes, or a count of their loss",
           () ->
@@ -53,28 +44,6 @@ final class ClosingTlsClientsTest extends ServerFixture {
                   || (mayLose && ask(reader, "INFO stats").contains("guard_handshake:1")));
       Waits.awaitUntil("it is freed", () -> ask(reader, "CLIENT LIST").lines().count() == 1);
     }
-  }
-
-  private void restartWithTls(Path certificates, boolean isMutual) {
-    Encryption encryption = new Encryption(PemFiles.ofReplica(certificates, 1), isMutual);
-    Access access = new Access(false, Optional.empty(), Optional.empty(), Optional.of(encryption));
-    ofClient = PemFiles.ofClient(certificates);
-    server.close();
-    server =
-        Server.open(
-            ExampleSettings.of(limits(), ExampleSettings.DEFAULTS.monitoring(), access),
-            loop,
-            replica);
-  }
-
-  private SSLSocket encrypt(Socket plain) throws IOException {
-    return (SSLSocket)
-        ofClient.load().getSocketFactory().createSocket(plain, "127.0.0.1", server.port(), true);
-  }
-
-  private static String ask(Socket socket, String request) throws IOException {
-    socket.getOutputStream().write((request + "\r\n").getBytes(UTF_8));
-    return new ReplyText(socket.getInputStream()).next();
   }
 
   /** Keeps all that follows the client's hello. */

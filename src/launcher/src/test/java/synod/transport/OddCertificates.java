@@ -11,11 +11,11 @@ import java.util.List;
 import synod.tools.certificates.Authority;
 
 /** Issues certificates for 127.0.0.1 that an {@link Authority} in this directory would not make. */
-record OddCertificates(Path made) {
+public record OddCertificates(Path made) {
   private static final String PASSWORD = "synod-authority";
 
   /** The options are those of keytool. */
-  void issue(String name, String... options) throws Exception {
+  public void issue(String name, String... options) throws Exception {
     Path store = made.resolve("authority.p12");
     ProcessBuilder keytool =
         new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());

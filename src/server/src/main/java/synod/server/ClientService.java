@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import synod.replica.api.Replica;
 import synod.server.call.Connections;
-import synod.server.call.Guards.Guard;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
 import synod.server.net.ConnectionHandler;
+import synod.server.net.HandshakeWorker;
 import synod.server.net.TlsDetector;
 import synod.server.net.TlsHandshake;
 import synod.server.settings.Host;
@@ -44,6 +44,7 @@ public final class ClientService {
   private final EventLoop loop;
   private final ServerParts parts;
   private final Optional<Tls> tls;
+  private final Optional<HandshakeWorker> handshakes;
   private final Optional<SentinelPort> sentinel;
   private EventLoop.Timer nextSweep;
 
@@ -51,6 +52,7 @@ public final class ClientService {
     this.parts = parts;
     this.tls = tls;
     this.loop = parts.shared().events().loop();
+    this.handshakes = tls.map(port -> new HandshakeWorker(loop, port.worker()));
     tls.ifPresent(port -> replica.watchClientCertificate(port::expires));
     parts.start(replica);
     this.sentinel =
@@ -88,9 +90,9 @@ public final class ClientService {
       refuse(channel, refusal.get());
     } else if (shared.connections().add(connection, () -> refuse(channel, Connections.FULL))) {
       if (tls.isPresent()) {
-        Runnable lost = () -> connection.guarded(Guard.HANDSHAKE);
+        Supplier<SSLEngine> engines = () -> engine(tls.get(), shared.settings());
         Supplier<TlsHandshake> handshake =
-            () -> new TlsHandshake(engine(tls.get(), shared.settings()), tls.get().worker(), lost);
+            () -> new TlsHandshake(engines, handshakes.orElseThrow(), connection::guarded);
         channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
       }
       channel.pipeline().addLast(connection);

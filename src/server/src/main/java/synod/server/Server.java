@@ -30,6 +30,13 @@ public final class Server implements AutoCloseable {
   /** Events that a client follows can fill all buffers, and replies come after them. */
   private static final int MAX_UNSENT = 128 * 1024;
 
+  /**
+   * Beyond it the kernel ignores a new connection, and its client tries again after a second. So
+   * 4,000 clients that come at once need three retries at most. But this queue keeps its order, and
+   * the clients that have given up. With a longer one, a slow event loop would meet only those.
+   */
+  private static final int BACKLOG = 1024;
+
   private final EventLoopThread loop;
   private final ClientService service;
   private final Optional<Tls> tls;
@@ -111,7 +118,7 @@ public final class Server implements AutoCloseable {
             .group(loop.group())
             .channel(loop.sockets().serverChannel())
             .option(ChannelOption.SO_REUSEADDR, true)
-            .option(ChannelOption.SO_BACKLOG, 511)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.RCVBUF_ALLOCATOR, Sockets.acceptingMany())
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -139,6 +146,11 @@ public final class Server implements AutoCloseable {
   /** The settings that can change while the server runs. */
   public RunningSettings settings() {
     return service.settings();
+  }
+
+  /** The encryption of the client port, if it has any. */
+  Optional<Tls> tls() {
+    return tls;
   }
 
   /** The port that clients connect to. */
