@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -37,7 +38,8 @@ import synod.tls.PemFiles;
  * would refuse the new ones: open connections would hide that until the next restart.
  *
  * <p>The costly part of a handshake runs on a thread of its own. Strangers who begin many
- * handshakes therefore do not delay the open connections.
+ * handshakes therefore do not delay the open connections. The client port and the links each have
+ * such a thread, so a link never waits behind the handshakes of clients.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the task catches everything
 public final class Tls implements AutoCloseable {
@@ -54,7 +56,11 @@ public final class Tls implements AutoCloseable {
   private final PemFiles files;
   private final Check check;
   private final ScheduledThreadPoolExecutor thread;
-  private volatile SSLContext context;
+  private volatile PemFiles.Loaded loaded;
+
+  /** Makes the engines of {@link #fromClient()}; null until the first is needed. */
+  private @Nullable Supplier<SSLEngine> forClients;
+
   private volatile Instant expires;
   private List<FileTime> used;
   private List<FileTime> seen;
@@ -65,10 +71,10 @@ public final class Tls implements AutoCloseable {
     Optional<String> refusal(SSLContext context);
   }
 
-  private Tls(PemFiles files, SSLContext context, Check check) {
+  private Tls(PemFiles files, PemFiles.Loaded loaded, Check check) {
     this.files = files;
     this.check = check;
-    this.context = context;
+    this.loaded = loaded;
     this.expires = files.expires();
     this.used = timesOf(files);
     this.seen = used;
@@ -93,10 +99,10 @@ public final class Tls implements AutoCloseable {
   public static Tls forReplicas(PemFiles files, String host, BooleanSupplier hasPeers) {
     Check check =
         context -> hasPeers.getAsBoolean() ? refusalByPeer(context, host) : Optional.empty();
-    SSLContext context = files.load();
-    require(check, context, files);
+    PemFiles.Loaded loaded = files.read();
+    require(check, loaded.context(), files);
     warn(files);
-    return new Tls(files, context, check);
+    return new Tls(files, loaded, check);
   }
 
   /**
@@ -106,10 +112,10 @@ public final class Tls implements AutoCloseable {
    * @throws CertificateFileException if they cannot be used
    */
   public static Tls forClients(PemFiles files, String host) {
-    SSLContext context = files.load();
-    RenewalCheck check = new RenewalCheck(context, host);
+    PemFiles.Loaded loaded = files.read();
+    RenewalCheck check = new RenewalCheck(loaded.context(), host);
     warn(files);
-    Tls tls = new Tls(files, context, check);
+    Tls tls = new Tls(files, loaded, check);
     // The trial must not delay the start, but has to come before these certificates expire.
     long halfLife = Duration.between(Instant.now(), tls.expires).toSeconds() / 2;
     tls.thread.schedule(
@@ -179,7 +185,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection to a replica. Its certificate must name the host. */
   public SSLEngine toReplica(String host, int port) {
-    return toReplica(context, host, port);
+    return toReplica(loaded.context(), host, port);
   }
 
   private static SSLEngine toReplica(SSLContext context, String host, int port) {
@@ -194,7 +200,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection from a replica. */
   public SSLEngine fromReplica() {
-    return fromReplica(context);
+    return fromReplica(loaded.context());
   }
 
   private static SSLEngine fromReplica(SSLContext context) {
@@ -204,9 +210,26 @@ public final class Tls implements AutoCloseable {
     return engine;
   }
 
-  /** For a connection from a client, which may be as old as TLS 1.2. */
+  /**
+   * For a connection from a client, which may be as old as TLS 1.2. The first call may load {@link
+   * BoringSsl}, so the event loop must leave it to the {@link #worker}. An engine that gets no
+   * {@link SslHandler} needs a release.
+   */
   public SSLEngine fromClient() {
-    return fromClient(context);
+    return enginesForClients().get();
+  }
+
+  /** Has the worker prepare {@link #fromClient()}, so that the first client need not wait. */
+  public void expectClients() {
+    thread.execute(this::enginesForClients);
+  }
+
+  private synchronized Supplier<SSLEngine> enginesForClients() {
+    if (forClients == null) {
+      SSLContext context = loaded.context();
+      forClients = BoringSsl.servers(loaded).orElse(() -> fromClient(context));
+    }
+    return forClients;
   }
 
   private static SSLEngine fromClient(SSLContext context) {
@@ -217,7 +240,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection from a client that has to show a certificate. */
   public SSLEngine fromKnownClient() {
-    SSLEngine engine = fromClient();
+    SSLEngine engine = fromClient(loaded.context());
     engine.setNeedClientAuth(true);
     return engine;
   }
@@ -304,15 +327,16 @@ public final class Tls implements AutoCloseable {
       return;
     }
     try {
-      SSLContext next = files.load();
+      PemFiles.Loaded next = files.read();
       Instant end = files.expires();
       if (!now.equals(timesOf(files))) {
         // The files were replaced meanwhile, so the expiry may be that of other certificates.
         return;
       }
-      require(check, next, files);
+      require(check, next.context(), files);
       expires = end;
-      context = next;
+      loaded = next;
+      forClients = null;
       used = now;
       LOG.info("new connections use the new certificates: {}", files.all());
       warn(files);
