@@ -18,9 +18,15 @@ final class SyncParts {
   /** A part should take at least this long, and at most twice as long. */
   private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+  /** Twice this time is still too short for a suspicion. */
+  private static final long MAX_LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
   private final LongSupplier nanoTime;
   private final AtomicLong slowParts = new AtomicLong();
   private int bytes = MIN_BYTES;
+
+  /** The time of the last part that had half the size. */
+  private long nanosOfHalf = Long.MAX_VALUE;
 
   SyncParts(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -47,9 +53,12 @@ final class SyncParts {
   }
 
   private void resize(long took) {
-    if (took < PART_NANOS) {
+    // If twice the bytes take hardly longer, the time is the disk's latency.
+    if (took < PART_NANOS || (took < MAX_LATENCY_NANOS && took / 3 < nanosOfHalf / 2)) {
       bytes = Math.min(MAX_BYTES, 2 * bytes);
+      nanosOfHalf = took;
     } else if (took > 2 * PART_NANOS) {
+      nanosOfHalf = 0;
       bytes = (int) Math.max(MIN_BYTES, bytes * PART_NANOS / took);
     }
   }

@@ -63,6 +63,20 @@ class SyncPartsTest {
   }
 
   @Test
+  void partsGrowOnADiskWhoseSyncsAreSlowWhateverTheirSize() throws IOException {
+    List<Integer> sizes = new ArrayList<>();
+
+    parts.syncAllButTheLast(
+        ByteBuffer.allocate(16 * MIB),
+        part -> {
+          sizes.add(part.remaining() / MIB);
+          nanos += TimeUnit.MILLISECONDS.toNanos(270);
+        });
+
+    assertEquals(List.of(1, 2, 4, 8), sizes);
+  }
+
+  @Test
   void eachPartIsReportedOnceTheGroupHasTakenAQuarterOfASecond() throws IOException {
     sync(16, 10);
 
