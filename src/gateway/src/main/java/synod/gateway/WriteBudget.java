@@ -1,26 +1,26 @@
 package synod.gateway;
 
-import java.util.Comparator;
-import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import synod.paxos.flow.Budget;
 import synod.store.log.Outcome;
 
 /**
  * Keeps the writes of a replica's clients within what the log takes in a short time. Beyond that
  * {@link Budget}, writes wait at their connections, where no timeout runs. So the queues towards
- * the log stay short, and a small write does not wait for seconds behind other clients' data.
+ * the log stay short, and a small write does not wait for seconds behind other clients' data. A
+ * {@link WorkWindow} does the same for scripts and other writes that keep the processors busy.
  *
  * <ol>
- *   <li>Waiting connections get equal shares of the bytes, so smaller writes go first.
+ *   <li>Waiting connections get equal shares: see {@link WaitingWrites}.
  *   <li>Small writes do not ask, and could use the whole budget. So a waiting connection goes on at
  *       the latest when the writes up to the last granted one have ended.
  *   <li>While writes fail for lack of progress, nothing waits here. Each client then gets its error
  *       after one timeout.
+ *   <li>The write of a client that has left goes on at once, or it could land after a newer one
+ *       from the client's next connection. Such writes take two further budgets, and then wait too.
  * </ol>
- *
- * <p>Source: Golestani, A Self-Clocked Fair Queueing Scheme for Broadband Applications, 1994.
  */
 public final class WriteBudget {
   /** One batch, with the default settings. */
@@ -34,10 +34,23 @@ public final class WriteBudget {
   /** The shortest round trip is that of a small write. A larger one also waits at each stage. */
   private static final long QUEUE_MS = 250;
 
-  private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS);
-  private final PriorityQueue<Waiting> waiting =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Waiting::finish).thenComparingLong(Waiting::number));
+  /**
+   * A longer round trip is a queue that other gateways keep up. If each gateway took it for
+   * distance, their budgets would grow without end.
+   */
+  static final long MAX_ROUND_TRIP_MS = 400;
+
+  /** Weighs work against bytes among the connections that wait. */
+  private static final int STEPS_PER_BYTE = 16;
+
+  private static final int BUDGETS_OF_OVERDRAFT = 2;
+
+  /** A client that still waits gets so many times the share of one that has left. */
+  private static final int WEIGHT_OF_DEPARTED = 16;
+
+  private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS, MAX_ROUND_TRIP_MS);
+  private final WorkWindow window = new WorkWindow();
+  private final WaitingWrites<Share> waiting = new WaitingWrites<>();
   private final LongSupplier clock;
 
   /** The numbers of the last write that has begun, and of the last one that has ended. */
@@ -52,12 +65,19 @@ public final class WriteBudget {
   /** The bytes of the grants that no write has used yet. Each tick forgets them. */
   private long granted;
 
-  private long virtualTime;
+  private long grantedSteps;
+
+  /** The steps of the admitted writes. The next write that begins carries them. */
+  private long admittedSteps;
+
+  /** The budgets that clients which have left have got, since the log was last idle. */
+  private double overdraft;
+
   private long arrivals;
+  private long ticks;
+  private boolean isOverloaded;
   private boolean isStalled;
   private boolean lacksQuorum;
-
-  private record Waiting(Share share, long bytes, long finish, long number) {}
 
   /** {@code clock} tells the elapsed time in ms. */
   public WriteBudget(LongSupplier clock) {
@@ -68,7 +88,7 @@ public final class WriteBudget {
    * Returns the share of a new connection.
    *
    * @param wake runs when its write may start
-   * @param hasLeft tells whether the connection has ended, so that it waits no longer
+   * @param hasLeft tells whether its client has closed the connection
    */
   public Share newShare(Runnable wake, BooleanSupplier hasLeft) {
     return new Share(wake, hasLeft);
@@ -78,9 +98,18 @@ public final class WriteBudget {
   public final class Share {
     private final Runnable wake;
     private final BooleanSupplier hasLeft;
-    private boolean isWaiting;
+    private WaitingWrites.@Nullable Entry<Share> place;
     private long credit;
     private long reserved;
+    private long wanted;
+    private long wantedSteps;
+    private long reservedSteps;
+
+    /** Its rank among the connections that have had to wait; 0 if it has caught up since. */
+    private long behindSince;
+
+    /** The credit that a grant leaves is valid only until the next tick. */
+    private long creditedAt;
 
     private Share(Runnable wake, BooleanSupplier hasLeft) {
       this.wake = wake;
@@ -88,37 +117,86 @@ public final class WriteBudget {
     }
 
     /**
-     * Returns whether a write of this size may start now. If not, the connection is woken later.
+     * Returns whether a write of this size, which probably takes so many steps, may start now. If
+     * not, the connection is woken later.
      */
-    public boolean admits(long bytes) {
-      if (credit >= bytes) {
-        credit -= bytes;
-        granted = Math.max(0, granted - reserved);
-        reserved = 0;
+    public boolean admits(long bytes, long steps) {
+      if (spends(bytes, steps) || (waiting.isEmpty() && hasCapacity()) || overdraws(bytes, steps)) {
+        withdraw();
+        admittedSteps += steps;
         return true;
       }
-      if (waiting.isEmpty() && hasCapacity()) {
-        return true;
-      }
-      if (!isWaiting) {
-        isWaiting = true;
+      if (place == null) {
         awaited = waiting.isEmpty() ? Math.max(awaited, begun) : awaited;
-        long size = Math.max(bytes, QUANTUM);
-        waiting.add(new Waiting(this, size, virtualTime + size, arrivals++));
+        wantedSteps = steps;
+        behindSince = behindSince == 0 ? ++arrivals : behindSince;
+        wanted = steps > 0 ? bytes : Math.max(bytes, QUANTUM);
+        long weight = hasLeft.getAsBoolean() ? WEIGHT_OF_DEPARTED : 1;
+        place = waiting.add(this, weight * (wanted + steps / STEPS_PER_BYTE), behindSince);
       }
       return false;
     }
+
+    /** A grant holds for the write that has asked, and its credit for short writes behind that. */
+    private boolean spends(long bytes, long steps) {
+      if (reserved == 0 && (steps > 0 || credit < bytes || creditedAt != ticks)) {
+        return false;
+      }
+      credit -= bytes;
+      creditedAt = ticks;
+      return true;
+    }
+
+    private boolean overdraws(long bytes, long steps) {
+      boolean may = !isOverloaded && overdraft < BUDGETS_OF_OVERDRAFT && hasLeft.getAsBoolean();
+      if (may) {
+        overdraft += Math.max((double) bytes / budget.bytes(), (double) steps / window.limit());
+      }
+      return may;
+    }
+
+    /** All requests of the connection have started. */
+    public void hasCaughtUp() {
+      behindSince = 0;
+    }
+
+    /** The connection no longer waits. */
+    public void withdraw() {
+      if (place != null) {
+        waiting.remove(place);
+        place = null;
+      }
+      granted = Math.max(0, granted - reserved);
+      grantedSteps = Math.max(0, grantedSteps - reservedSteps);
+      reserved = 0;
+      reservedSteps = 0;
+    }
+  }
+
+  /**
+   * Under lasting overload, the connections that have fallen behind last go first. The clients of
+   * the others will soon give up.
+   */
+  public void setOverloaded(boolean overloaded) {
+    isOverloaded = overloaded;
   }
 
   private boolean hasCapacity() {
     return isStalled
         || lacksQuorum
-        || (budget.admits(clock.getAsLong()) && budget.inFlight() + granted < budget.bytes());
+        || (budget.admits(clock.getAsLong())
+            && budget.inFlight() + granted < budget.bytes()
+            && window.inFlight() + grantedSteps < window.limit());
   }
 
   /** Counts a write as in flight, and returns its number for {@link #end}. */
   public long begin(long bytes) {
-    budget.sent(++begun, bytes, clock.getAsLong());
+    long now = clock.getAsLong();
+    budget.sent(++begun, bytes, now);
+    if (admittedSteps > 0) {
+      window.sent(begun, admittedSteps, now);
+      admittedSteps = 0;
+    }
     inFlight++;
     grant();
     return begun;
@@ -136,7 +214,9 @@ public final class WriteBudget {
       ended = Math.max(ended, number);
     }
     ended = inFlight == 0 ? begun : ended;
-    budget.delivered(ended, clock.getAsLong());
+    long now = clock.getAsLong();
+    budget.delivered(ended, now);
+    window.delivered(ended, now);
     grant();
   }
 
@@ -144,20 +224,23 @@ public final class WriteBudget {
   public void tick(boolean hasNoQuorum) {
     lacksQuorum = hasNoQuorum;
     granted = 0;
-    waiting.removeIf(next -> next.share().hasLeft.getAsBoolean());
+    grantedSteps = 0;
+    admittedSteps = 0;
+    ticks++;
+    overdraft = inFlight == 0 || (waiting.isEmpty() && hasCapacity()) ? 0 : overdraft;
     grant();
   }
 
   private void grant() {
     while (!waiting.isEmpty() && (hasCapacity() || (granted == 0 && ended >= awaited))) {
-      Waiting next = waiting.remove();
-      virtualTime = next.finish();
+      Share share = waiting.take(isOverloaded);
       awaited = begun + 1;
-      granted += next.bytes();
-      Share share = next.share();
-      share.isWaiting = false;
-      share.credit = next.bytes();
-      share.reserved = next.bytes();
+      granted += share.wanted;
+      grantedSteps += share.wantedSteps;
+      share.place = null;
+      share.credit = share.wanted;
+      share.reserved = share.wanted;
+      share.reservedSteps = share.wantedSteps;
       share.wake.run();
     }
   }

@@ -40,8 +40,16 @@ class WriteBudgetTest {
       write();
     }
 
+    /** Its write may still start. */
+    void leave() {
+      hasLeft = true;
+      if (share.admits(size, 0)) {
+        log.add(new Write(budget.begin(size), size, () -> {}));
+      }
+    }
+
     void write() {
-      if (!hasLeft && share.admits(size)) {
+      if (!hasLeft && share.admits(size, 0)) {
         written += size;
         log.add(new Write(budget.begin(size), size, this::write));
       }
@@ -122,6 +130,39 @@ class WriteBudgetTest {
   }
 
   @Test
+  void aLargeWriteWaitsForAboutOneRoundOfACrowd() {
+    connections(500, MEDIUM);
+    Connection large = new Connection(LARGE);
+
+    run(2L * 500 * MEDIUM / BYTES_PER_MS);
+
+    assertTrue(large.written > 0);
+  }
+
+  @Test
+  void underOverloadTheNewestConnectionGoesFirst() {
+    List<Connection> old = connections(20, LARGE);
+    Connection newest = new Connection(LARGE);
+
+    budget.setOverloaded(true);
+    end(DONE);
+
+    assertEquals(LARGE, newest.written);
+    run(20L * 16 * LARGE / BYTES_PER_MS);
+    old.forEach(connection -> assertTrue(connection.written > 0, "it starves"));
+  }
+
+  @Test
+  void clientsThatHaveLeftOverdrawTheBudgetOnlyALittle() {
+    List<Connection> all = connections(100, MEDIUM);
+    int before = log.size();
+
+    all.subList(before, all.size()).forEach(Connection::leave);
+
+    assertEquals(3 * before, log.size());
+  }
+
+  @Test
   void aWriteDoesNotStarveBehindThoseThatDoNotAsk() {
     IntStream.range(0, 2_000).forEach(i -> writeSmall());
     Connection medium = new Connection(MEDIUM);
@@ -180,12 +221,11 @@ class WriteBudgetTest {
    * Clients that time out and connect again would otherwise fill the queue faster than it moves.
    */
   @Test
-  void connectionsThatHaveLeftDelayNoOther() {
+  void connectionsThatHaveClosedDelayNoOther() {
     connections(1, LARGE).get(0).hasLeft = true;
-    connections(1_000, LARGE).forEach(connection -> connection.hasLeft = true);
+    connections(1_000, LARGE).forEach(connection -> connection.share.withdraw());
     Connection last = new Connection(LARGE);
 
-    budget.tick(false);
     end(DONE);
 
     assertEquals(LARGE, last.written);

@@ -150,6 +150,9 @@
  *   <li>Rule 45. A full link or disk slows the cluster to its rate, and no further. No payload is
  *       sent again while it is in flight. A follower catches up whenever its link is faster than
  *       the writes. Tests: {@code SaturationTest}, {@code SeedsTest}.
+ *   <li>Rule 46. Clients cannot starve the protocol, or each other. Beyond its capacity a replica
+ *       keeps answering in time, and it recovers as soon as the load falls. Tests: {@code
+ *       ClientSchedulerTest}, {@code BackpressureTest}, {@code SeedsTest}.
  * </ul>
  *
  * <p><b>Bounded queues.</b>

@@ -60,7 +60,7 @@ public final class ClientService {
             .shared()
             .settings()
             .ofSentinelPort()
-            .map(own -> new SentinelPort(own, replica, parts.shared().events()));
+            .map(own -> new SentinelPort(own, replica, parts.shared()));
     sentinel.ifPresent(port -> parts.running().follow(port.shared().connections()::apply));
     this.nextSweep = loop.after(SWEEP, this::sweep);
   }
@@ -118,6 +118,7 @@ public final class ClientService {
     long now = loop.now();
     parts.sweep(now);
     sweep(parts.shared(), now);
+    parts.shared().overload().sweep(now);
     sentinel.ifPresent(SentinelPort::publishChanges);
     sentinel.ifPresent(port -> sweep(port.shared(), now));
   }

@@ -23,10 +23,10 @@ import synod.server.general.SentinelPortCommands;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.Dispatcher;
 import synod.server.net.PipelineLimits;
+import synod.server.pubsub.FanOut;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
 import synod.server.tracking.Tracking;
-import synod.transport.TimeSlices;
 
 /**
  * The port that is only a sentinel. Its clients need no password.
@@ -43,14 +43,16 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   private final SentinelCommands sentinel;
   private final List<Subscription> followers;
 
-  /** {@code settings} are those of this port. */
-  SentinelPort(ServerSettings settings, Replica replica, StoreEvents events) {
+  /** {@code settings} are those of this port. It shares the event loop with the client port. */
+  SentinelPort(ServerSettings settings, Replica replica, ConnectionHandler.Shared clientPort) {
+    StoreEvents events = clientPort.events();
     var stats = new ServerStats(events.loop());
     var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
-    var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty);
+    var accounts = new Accounts(settings.limits()::maxMemoryBytes);
+    var fanOut = new FanOut(clientPort.scheduler(), events.loop(), accounts);
+    var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty, fanOut);
     int offset = settings.discovery().sentinelPortOffset();
     this.sentinel = new SentinelCommands(replica, settings, pubSub, offset);
-    var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     accounts.serve(events.loop()::post, settings.limits().maxMemoryBytes());
     var holds = new Holds();
     var commands = new CommandTable();
@@ -72,7 +74,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             stats,
             () -> limits,
             Runnable::run,
-            TimeSlices.of(events.loop()),
+            clientPort.scheduler(),
+            clientPort.overload(),
             new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             accounts);
     this.followers =

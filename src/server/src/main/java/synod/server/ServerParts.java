@@ -66,7 +66,9 @@ import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.OpenFiles;
+import synod.server.net.Overload;
 import synod.server.net.PipelineLimits;
+import synod.server.pubsub.FanOut;
 import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
@@ -81,8 +83,8 @@ import synod.server.settings.RunningSettings;
 import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
 import synod.store.StoreReader;
+import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
-import synod.transport.TimeSlices;
 
 /**
  * Makes the parts of a server that all connections share, and gives each the others that it needs.
@@ -115,6 +117,7 @@ final class ServerParts implements AutoCloseable {
   private final SubscriberCounts subscribers;
   private final NotificationSetting notifications;
   private final List<Subscription> followers = new ArrayList<>();
+  private final Overload overload;
   private final Costs costs;
   private final Metrics metrics;
   private final SentinelCommands sentinel;
@@ -164,7 +167,20 @@ final class ServerParts implements AutoCloseable {
         new StoreAccess(replica, access, settings.limits(), reads, databases, blocked, writes);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     this.notifications = new NotificationSetting(replica);
-    PubSub pubSub = new PubSub(replica.changes(), subscribers, notifications::now);
+    ClientScheduler scheduler = ClientScheduler.of(loop);
+    this.overload =
+        new Overload(
+            loop::now,
+            isLasting -> {
+              scheduler.serveNewestFirst(isLasting);
+              replica.writeBudget().setOverloaded(isLasting);
+            });
+    var pubSub =
+        new PubSub(
+            replica.changes(),
+            subscribers,
+            notifications::now,
+            new FanOut(scheduler, loop, memory));
     this.tracking = new Tracking(replica, memory, loop);
     this.sentinel = new SentinelCommands(replica, settings, pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);
@@ -187,7 +203,8 @@ final class ServerParts implements AutoCloseable {
             stats,
             store::requestLimits,
             loop.worker("slow-reads"),
-            TimeSlices.of(loop),
+            scheduler,
+            overload,
             new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             memory);
     List.of(monitor, users, blocked, pubSub, tracking).forEach(events::add);

@@ -34,8 +34,8 @@
  * <p><b>Bounded queues.</b>
  *
  * <ul>
- *   <li>Work for connections in one pass of the event loop ({@code TimeSlices}). Bound: 256 slices,
- *       and then 25 ms. At the bound: the others wait until timers and links have run.
+ *   <li>Work for connections in one pass of the event loop ({@code ClientScheduler}). Bound: 10 to
+ *       100 ms, and one command. At the bound: the rest waits until timers and links have run.
  *   <li>Input that one socket of Java has read ahead ({@code JavaSocket}). Bound: 32 KiB. At the
  *       bound: the rest stays in the kernel.
  *   <li>Messages to one peer ({@code OutgoingConnection}). Bound: 24 MiB; none while it is not

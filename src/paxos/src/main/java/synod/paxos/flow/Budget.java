@@ -30,6 +30,7 @@ public final class Budget {
   private final long minBytes;
   private final long maxBytes;
   private final long queueMs;
+  private final long maxRoundTripMs;
   private final Deque<Flight> flights = new ArrayDeque<>();
   private long inFlight;
   private long roundTripMs;
@@ -57,11 +58,15 @@ public final class Budget {
   private record Flight(long position, long bytes, long sentAt, boolean isAlone) {}
 
   public Budget(long minBytes, long maxBytes) {
-    this(minBytes, maxBytes, QUEUE_MS);
+    this(minBytes, maxBytes, QUEUE_MS, Long.MAX_VALUE);
   }
 
-  /** Creates a budget whose bytes may wait in queues for {@code queueMs}, in place of 75 ms. */
-  public Budget(long minBytes, long maxBytes, long queueMs) {
+  /**
+   * Creates a budget whose bytes may wait in queues for {@code queueMs}, in place of 75 ms. A round
+   * trip counts only up to {@code maxRoundTripMs}.
+   */
+  public Budget(long minBytes, long maxBytes, long queueMs, long maxRoundTripMs) {
+    this.maxRoundTripMs = maxRoundTripMs;
     this.queueMs = queueMs;
     this.minBytes = minBytes;
     this.maxBytes = maxBytes;
@@ -124,7 +129,7 @@ public final class Budget {
     long bytes = 0;
     while (!flights.isEmpty() && flights.element().position() <= position) {
       Flight flight = flights.remove();
-      long took = now - flight.sentAt();
+      long took = Math.min(maxRoundTripMs, now - flight.sentAt());
       roundTripMs = flight.isAlone() ? took : Math.min(roundTripMs, took);
       bytes += flight.bytes();
     }

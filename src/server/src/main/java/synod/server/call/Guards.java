@@ -28,6 +28,7 @@ public final class Guards {
     BLOCKED("dropped the requests of a client that had closed while it was blocked"),
     HANDSHAKE("dropped the input of a client that had reset its connection in the TLS handshake"),
     TLS_QUEUE("dropped a TLS handshake that had waited until its client left, or for too long"),
+    OVERLOAD("dropped the requests of a client that had closed while this replica was overloaded"),
     SCRIPT("dropped the long script of a client that had closed"),
     RIGHTS("closed a connection, since its user is gone or has lost a right that it used"),
     SUBSCRIBER("closed the connection of a subscriber that would have missed messages"),

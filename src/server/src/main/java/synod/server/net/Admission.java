@@ -87,13 +87,23 @@ final class Admission {
     ANSWER_MEMORY,
     THROUGHPUT;
 
+    /** Whether it opens as soon as the replica has done the work before it. */
+    boolean isOfCapacity() {
+      return this != ORDER && this != HOLD;
+    }
+
     String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
-  /** An admitted request, and its expected cost for {@link LongCommands}. */
-  record Ticket(Call call, Demand demand, long steps) {}
+  /**
+   * An admitted request.
+   *
+   * @param steps its expected cost for {@link LongCommands}
+   * @param hasQueued whether it has waited at {@link Gate#THROUGHPUT}
+   */
+  record Ticket(Call call, Demand demand, long steps, boolean hasQueued) {}
 
   Admission(PipelineLimits shared, Hold holds, ClientMemory memory, Pipeline pipeline) {
     this.shared = shared;
@@ -110,6 +120,7 @@ final class Admission {
 
   /** Counts the request as in flight, or returns null if it has to wait. */
   @Nullable Ticket admit(Call call, Demand demand) {
+    boolean hasQueued = closed == Gate.THROUGHPUT;
     boolean isPlain = demand.effort() == Effort.PLAIN;
     long steps = isPlain ? 0 : longCommands.expected(demand);
     long answer = isPlain || isOverdue(call) ? 0 : longCommands.expectedAnswer(call, demand);
@@ -133,7 +144,7 @@ final class Admission {
     if (demand.isForReplica() && !call.answered()) {
       call.reservation().start(demand.bytes(), answer);
     }
-    return new Ticket(call, demand, steps);
+    return new Ticket(call, demand, steps, hasQueued);
   }
 
   void end(Ticket ticket) {
@@ -152,22 +163,34 @@ final class Admission {
         || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
   }
 
-  /**
-   * A connection with few bytes in flight does not ask: its write delays no other for long. Nor
-   * does a client that has left, or its write could land after a newer one from its next
-   * connection.
-   */
+  /** A connection with a short write and few bytes in flight delays no other, and does not ask. */
   private boolean fitsTheLog(Call call, Demand demand) {
-    if (demand.order() != Order.WRITE
-        || bytes + demand.bytes() <= SMALL_REQUEST
-        || call.answered()
-        || call.connection().hasEnded()) {
+    if (demand.order() != Order.WRITE || call.answered()) {
+      return true;
+    }
+    long steps = demand.effort() == Effort.PLAIN ? 0 : longCommands.likelyWork(demand);
+    if (steps == 0 && bytes + demand.bytes() <= SMALL_REQUEST) {
+      withdraw();
       return true;
     }
     if (share == null) {
       share = shared.writeBudget().newShare(call.connection()::wake, call.connection()::hasEnded);
     }
-    return share.admits(demand.bytes());
+    return share.admits(demand.bytes(), steps);
+  }
+
+  /** All requests that have arrived have started. */
+  void hasCaughtUp() {
+    if (share != null) {
+      share.hasCaughtUp();
+    }
+  }
+
+  /** The next request no longer waits for {@link Gate#THROUGHPUT}. */
+  void withdraw() {
+    if (share != null) {
+      share.withdraw();
+    }
   }
 
   private @Nullable Gate gateOfFirst(Demand demand) {

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CodecException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +39,8 @@ import synod.server.net.ConnectionTimeouts.Timeout;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.Subscriptions;
 import synod.server.tracking.Tracking;
+import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
-import synod.transport.TimeSlices;
 
 /**
  * Reacts to the events of one client's channel: passes its bytes to the {@link ConnectionReader},
@@ -72,7 +71,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final PushMessages pushes;
   private final ConnectionTimeouts timeouts;
   private final KeepAlive keepAlive;
-  private final Runnable slice = this::resume;
+  private final ClientScheduler.Job job;
+  private final Runnable requestSlice;
+  private final Runnable startAfterRead;
   private boolean wakeupPending;
 
   /** This connection's event loop is inside a batch of reads, and flushes at its end. */
@@ -85,8 +86,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private @Nullable Guard lastGuard;
-  private boolean isScheduled;
-
   private long readAt;
 
   /** What all connections of a server share. */
@@ -102,7 +101,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       ServerStats stats,
       Supplier<RequestLimits> requestLimits,
       Executor slowReads,
-      TimeSlices slices,
+      ClientScheduler scheduler,
+      Overload overload,
       PipelineLimits pipelines,
       Accounts accounts) {}
 
@@ -112,7 +112,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.loop = shared.events().loop();
     this.readAt = loop.now();
     this.memory = shared.accounts().newClient();
-    this.writer = new ConnectionWriter(channel, memory, shared, this::processLater);
+    this.job = shared.scheduler().newJob(() -> guard(this::process));
+    this.requestSlice = job::request;
+    this.startAfterRead = () -> guard(this::startRequests);
+    this.writer = new ConnectionWriter(channel, memory, shared, job::requestLater);
     this.client =
         new Client(
             shared.connections().nextId(),
@@ -123,8 +126,8 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.input = new ConnectionReader(this, shared);
     this.pipeline = new Pipeline(memory);
     this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
-    this.requests = new RequestQueue(input, admission, shared.commands(), shared.executor());
-    this.departure = new Departure(this, input, requests, shared.holds());
+    this.requests = new RequestQueue(input, admission, shared);
+    this.departure = new Departure(this, input, requests, shared);
     this.pushes =
         new PushMessages(client, requests, writer, () -> new Subscriptions(shared.pubSub(), this));
     this.keepAlive = new KeepAlive(channel, shared.settings().keepAlive());
@@ -210,13 +213,17 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     inBatch = true;
     readAt = loop.now();
     timeouts.hasRead(readAt);
+    job.hasRead(readAt);
     ByteBuf bytes = (ByteBuf) message;
     shared.stats().bytesIn.add(bytes.readableBytes());
     if (input.hasEnded()) {
       bytes.release();
     } else {
-      input.add(bytes, parses() && !shared.slices().areOver());
-      startRequests();
+      input.add(bytes, parses() && !job.isWaiting());
+      if (!job.tryToRun(startAfterRead)) {
+        job.requestLater();
+        input.trim();
+      }
       updateAutoRead();
     }
   }
@@ -228,7 +235,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    shared.slices().take(slice);
+    job.request();
   }
 
   /** A client that has closed its side still gets its answers. */
@@ -244,7 +251,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
     if (channel.isWritable() && writer.isInPieces()) {
-      processLater();
+      job.requestLater();
     } else if (channel.isWritable()) {
       wake();
     }
@@ -252,11 +259,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    boolean hasWork = !requests.isIdle() || input.hasBacklog() || input.waitsForMemory();
+    boolean hasWork = !requests.isIdle() || input.hasUnparsed();
     isDraining = isOpen() && hasWork && !writer.hasEnded();
     if (isDraining) {
       departure.begin();
-      processLater();
+      job.requestLater();
     } else {
       release();
     }
@@ -302,7 +309,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     loop.check();
     if (!inBatch && !wakeupPending) {
       wakeupPending = true;
-      loop.post(() -> shared.slices().take(slice));
+      loop.post(requestSlice);
     }
   }
 
@@ -321,15 +328,18 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   private void process() {
     wakeupPending = false;
     inBatch = true;
+    departure.shed();
     if (input.hasBacklog() && parses()) {
       input.advance();
       readAt = loop.now();
     }
     writer.beginSlice();
+    boolean hasReplied;
     do {
       startRequests();
       pushes.writeInvalidations();
-    } while (isDraining ? discardReplies() : writer.writeReplies(requests));
+      hasReplied = isDraining ? discardReplies() : writer.writeReplies(requests);
+    } while (hasReplied && !shared.scheduler().isSliceOver());
     if (isDraining && writer.hasEnded()) {
       release();
     }
@@ -339,9 +349,10 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       channel.flush();
     }
     updateAutoRead();
-    boolean hasMoreInput = input.hasBacklog() && parses();
-    if (hasMoreInput || (writer.mustYield() && requests.ready() != null)) {
-      processLater();
+    boolean hasMoreInput = requests.isInterrupted() || (input.hasBacklog() && parses());
+    boolean hasMoreOutput = (hasReplied && !requests.isIdle()) || writer.hasYielded();
+    if ((hasMoreInput && !writer.hasEnded()) || hasMoreOutput) {
+      job.requestLater();
     }
   }
 
@@ -353,19 +364,6 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     call.afterSending().ifPresent(receipt -> receipt.accept(false));
     requests.finish();
     return true;
-  }
-
-  /** Uses a timer, because a posted task would run before the loop reads the other sockets. */
-  private void processLater() {
-    if (!isScheduled) {
-      isScheduled = true;
-      Runnable task =
-          () -> {
-            isScheduled = false;
-            shared.slices().take(slice);
-          };
-      loop.after(Duration.ZERO, task);
-    }
   }
 
   private void startRequests() {
@@ -401,12 +399,13 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void resume() {
-    guard(this::process);
+    job.request();
   }
 
   @Override
   public boolean isStalled() {
-    return timeouts.isStalled(loop.now(), pushes.isListening() || input.waitsForMemory())
+    return !job.isWaiting()
+        && timeouts.isStalled(loop.now(), pushes.isListening() || input.waitsForMemory())
         && !(writer.unsentBytes() > 0 && keepAlive.hasSentWithin(ConnectionTimeouts.STALL_NANOS));
   }
 
@@ -487,6 +486,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void sweep(long now) {
+    departure.sweep();
     boolean waitsForMessages = pushes.isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(now, idleLimit, waitsForMessages);
@@ -545,7 +545,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     channel.close();
     if (isDraining) {
       writer.end();
-      processLater();
+      job.requestLater();
     }
   }
 }

@@ -35,6 +35,9 @@ final class ConnectionReader {
   private final Deque<ByteBuf> backlog = new ArrayDeque<>(0);
   private long backlogBytes;
 
+  /** The decoder has got input, and has not been asked for a request since. */
+  private boolean isFresh;
+
   /** The server ignores all further input. */
   private boolean hasEnded;
 
@@ -51,6 +54,7 @@ final class ConnectionReader {
 
   /** Null if no further request has arrived whole. */
   @Nullable Call next() {
+    isFresh = false;
     if (decoder.isEmpty() && last == null) {
       return null;
     }
@@ -82,6 +86,11 @@ final class ConnectionReader {
     return !backlog.isEmpty();
   }
 
+  /** Whether input has arrived that may hold further requests. */
+  boolean hasUnparsed() {
+    return hasBacklog() || waitsForMemory() || isFresh;
+  }
+
   /** Takes ownership of the buffer. {@code isWanted}: the decoder is ready for more input. */
   void add(ByteBuf bytes, boolean isWanted) {
     if (isWanted && backlog.isEmpty()) {
@@ -106,6 +115,7 @@ final class ConnectionReader {
   private void append(ByteBuf bytes) {
     reader.setLimits(shared.requestLimits().get());
     decoder.append(bytes);
+    isFresh = true;
   }
 
   /** Frees the parsed bytes, and charges the rest to the client's account. */
@@ -139,6 +149,7 @@ final class ConnectionReader {
   void clear() {
     hasEnded = true;
     last = null;
+    isFresh = false;
     backlog.clear();
     backlogBytes = 0;
     decoder.clear();

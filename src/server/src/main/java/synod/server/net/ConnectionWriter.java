@@ -3,7 +3,6 @@ package synod.server.net;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,9 +41,6 @@ final class ConnectionWriter {
   /** A new buffer is this much larger than the content of the previous one. */
   private static final int SPARE_BYTES = 128;
 
-  /** After a read that took longer, the connection yields to the others. */
-  private static final long LONG_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionWriter.class);
   private static final Reply FAULT = Reply.error("a fault of Synod, see its log file");
 
@@ -63,8 +59,8 @@ final class ConnectionWriter {
   /** The size of the next buffer for replies. A buffer that grows is copied at each doubling. */
   private int expectedBytes = SPARE_BYTES;
 
-  /** The connection must end its time slice: a read took long, or a reply has more pieces. */
-  private boolean mustYield;
+  /** The rest of a reply, or further messages, are left for the next time slice. */
+  private boolean hasYielded;
 
   /** The next short buffer waits until the last one is sent. */
   private boolean waitsForNetwork;
@@ -115,8 +111,8 @@ final class ConnectionWriter {
     return unsentBytes > 0 && nextBufferSize() == 0;
   }
 
-  boolean mustYield() {
-    return mustYield;
+  boolean hasYielded() {
+    return hasYielded;
   }
 
   boolean isInPieces() {
@@ -128,7 +124,7 @@ final class ConnectionWriter {
   }
 
   void beginSlice() {
-    mustYield = false;
+    hasYielded = false;
     continueMessage();
   }
 
@@ -149,7 +145,7 @@ final class ConnectionWriter {
   /** Writes the replies that are ready. Returns whether there were any. */
   boolean writeReplies(RequestQueue requests) {
     Call call = requests.ready();
-    int bufferSize = call != null && source == null && !mustYield ? nextBufferSize() : 0;
+    int bufferSize = call != null && source == null && !hasYielded ? nextBufferSize() : 0;
     if (bufferSize == 0) {
       return false;
     }
@@ -160,10 +156,10 @@ final class ConnectionWriter {
         && out.readableBytes() < bufferSize
         && !(any && call.client().hasInvalidationsDue())
         && !hasEnded
-        && !mustYield
+        && !hasYielded
         && writeReply(out, call, requests, bufferSize)) {
       any = true;
-      call = requests.ready();
+      call = shared.scheduler().isSliceOver() ? null : requests.ready();
     }
     expectedBytes = Math.min(out.readableBytes() + SPARE_BYTES, ClientMemory.SMALL);
     write(out);
@@ -182,10 +178,9 @@ final class ConnectionWriter {
       }
     }
     if (pieces != null && !pieces.write(out, 2 * bufferSize)) {
-      mustYield = true;
+      hasYielded = true;
       return true;
     }
-    mustYield = pieces == null && call.profile().readNanos() > LONG_READ_NANOS;
     pieces = null;
     frozenBytes = null;
     memory.endReply();
@@ -283,11 +278,26 @@ final class ConnectionWriter {
 
   // ---------------------------------------------------------------- messages
 
+  /** Writes messages until the time slice is over. */
   void writeEvents(Feed events, int protocol) {
-    while (pieces == null && frozenBytes == null && nextBufferSize() > 0 && events.hasNext()) {
+    writeEvents(events, protocol, true);
+  }
+
+  /** Writes messages that no reply may overtake, even if that takes longer than the time slice. */
+  void writeUrgentEvents(Feed events, int protocol) {
+    writeEvents(events, protocol, false);
+  }
+
+  private void writeEvents(Feed events, int protocol, boolean mayYield) {
+    boolean yields = false;
+    while (!yields
+        && pieces == null
+        && frozenBytes == null
+        && nextBufferSize() > 0
+        && events.hasNext()) {
       int bufferSize = nextBufferSize();
       ByteBuf out = channel.alloc().ioBuffer();
-      while (pieces == null && out.readableBytes() < bufferSize && events.hasNext()) {
+      while (!yields && pieces == null && out.readableBytes() < bufferSize && events.hasNext()) {
         Reply message = events.next();
         if (Reply.memoryOf(message) <= bufferSize) {
           ReplyEncoder.write(out, message, protocol);
@@ -296,10 +306,12 @@ final class ConnectionWriter {
           pieces = new ReplyPieces(message, protocol);
           source = events;
         }
+        yields = mayYield && shared.scheduler().isSliceOver();
       }
       write(out);
       continueMessage();
     }
+    hasYielded |= yields;
   }
 
   private void continueMessage() {

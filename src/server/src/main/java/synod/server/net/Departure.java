@@ -19,7 +19,7 @@ import synod.server.call.Hold;
  *
  * <p>A request blocks if it finds its keys empty, if a hold {@linkplain Hold#blocks blocks} it, or
  * if it fails in an outage. A wait for flow control or for a working quorum does not count: it ends
- * by itself, and Valkey would have run the request at once.
+ * by itself, and Valkey would have run the request at once. The exception is an {@link Overload}.
  */
 final class Departure {
   /** A client that has closed only its side reads this. */
@@ -28,22 +28,51 @@ final class Departure {
           "BUSY the client had closed during a pause or an outage of this replica; this request and"
               + " later ones have changed nothing");
 
+  private static final Reply SHED =
+      new Reply.Failure(
+          "BUSY the client had closed while this replica was overloaded; this request and later"
+              + " ones have changed nothing");
+
+  /** Beyond so much input, a queued client gets backpressure, and its end is seen later. */
+  private static final int MAX_READ_AHEAD = 128 << 10;
+
   private final Connection connection;
   private final ConnectionReader input;
   private final RequestQueue requests;
   private final Hold holds;
+  private final Overload overload;
   private boolean hasLeft;
+  private long leftAt;
 
-  Departure(Connection connection, ConnectionReader input, RequestQueue requests, Hold holds) {
+  /** The arrival of the oldest request that had no reply when the client left. */
+  private long waitedSince;
+
+  private long finishedBefore;
+  private boolean isReported;
+
+  Departure(
+      Connection connection,
+      ConnectionReader input,
+      RequestQueue requests,
+      ConnectionHandler.Shared shared) {
     this.connection = connection;
     this.input = input;
     this.requests = requests;
-    this.holds = holds;
+    this.holds = shared.holds();
+    this.overload = shared.overload();
   }
 
   /** No further input comes from the client. */
   void begin() {
-    hasLeft = true;
+    if (!hasLeft) {
+      hasLeft = true;
+      leftAt = connection.loop().now();
+      waitedSince = requests.oldest().map(Call::arrivedAt).orElse(connection.readAt());
+      finishedBefore = requests.finished();
+      if (leftAt - waitedSince >= Overload.GRACE_NANOS) {
+        report(); // by the next sweep, the request that it has waited for may have run
+      }
+    }
     if (!input.hasEnded()) {
       input.endAfter(Reply.NOTHING);
     }
@@ -53,9 +82,11 @@ final class Departure {
 
   /** Whether the connection must read on without parsing: the end follows all unread input. */
   boolean needsInput() {
+    boolean isQueued =
+        requests.waitsForThroughput() || (overload.isLasting() && requests.waitsForCapacity());
     return connection.client().isWaiting()
         || holds.needsInput()
-        || requests.waitsForThroughput()
+        || (isQueued && input.unreadBytes() < MAX_READ_AHEAD)
         || blockingHold().isPresent();
   }
 
@@ -68,12 +99,67 @@ final class Departure {
   void checkNext() {
     Optional<Guard> guard = hasLeft ? blockingHold() : Optional.empty();
     if (guard.isPresent()) {
-      connection.guarded(guard.get());
-      input.clear();
-      requests.dropWaiting();
-      input.endAfter(DROPPED);
+      drop(guard.get(), DROPPED);
       requests.start();
     }
+  }
+
+  private void drop(Guard guard, Reply last) {
+    connection.guarded(guard);
+    input.clear();
+    requests.dropWaiting();
+    input.endAfter(last);
+  }
+
+  void sweep() {
+    if (hasLeft) {
+      report();
+      shed();
+    }
+  }
+
+  /**
+   * Tells the overload of requests that nobody waits for. A client that has closed only its side
+   * may still read, as {@code nc -N} does, so a pipeline counts only if it takes no reply.
+   */
+  private void report() {
+    boolean isLone = requests.size() == 1 && !input.hasUnparsed();
+    boolean isSilent =
+        !connection.takesReplies()
+            || (!stillReads() && connection.loop().now() - leftAt >= Overload.GRACE_NANOS);
+    boolean isAbandoned =
+        isLone ? hasQueuedWork() || requests.hasStartedLate() : isSilent && hasQueuedWork();
+    if (isAbandoned) {
+      overload.abandoned(waitedSince, leftAt, !isReported);
+      isReported = true;
+    }
+  }
+
+  /**
+   * Under overload, drops the requests that have not run, unless the client still takes replies.
+   */
+  void shed() {
+    if (!hasLeft || !overload.isLasting()) {
+      return;
+    }
+    if (!stillReads() && hasQueuedWork() && overload.sheds(waitedSince, leftAt)) {
+      drop(Guard.OVERLOAD, SHED);
+      if (requests.hasReadToRun()) {
+        connection.close();
+      }
+    }
+  }
+
+  private boolean stillReads() {
+    return connection.takesReplies() && requests.finished() > finishedBefore;
+  }
+
+  /** Whether a request waits for nothing but its share of the replica. */
+  private boolean hasQueuedWork() {
+    return connection.isOpen()
+        && (requests.waitsForCapacity()
+            || (requests.takesAnother() && input.hasUnparsed())
+            || (requests.hasReadToRun() && connection.takesReplies()));
   }
 
   /** Applies the rule to a started request that has blocked, and is about to be answered. */

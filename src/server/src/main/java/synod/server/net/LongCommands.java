@@ -61,6 +61,17 @@ final class LongCommands {
     return Math.max(Math.max(cost, recent), least);
   }
 
+  /**
+   * The steps that the command probably takes, or 0 if they are few. Unlike {@link #expected}, it
+   * does not assume the worst of a new kind.
+   */
+  long likelyWork(Demand demand) {
+    Cost known = shared.costOf(demand.kind());
+    long unknown = demand.effort() == Effort.LONG && !hasAnswers ? 2 * CommandResult.MIN_WORK : 0;
+    long steps = Math.max(known == null ? unknown : known.steps(), recent);
+    return steps > CommandResult.MIN_WORK ? steps : 0;
+  }
+
   /** The bytes that the answer is expected to take, or 0 if that is little. */
   long expectedAnswer(Call call, Demand demand) {
     Cost known = shared.costOf(demand.kind());

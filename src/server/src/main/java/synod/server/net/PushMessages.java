@@ -103,7 +103,7 @@ final class PushMessages {
    */
   void writeInvalidations() {
     if (client.invalidations().isPresent() && (client.protocol() == 3 || isConfirmed())) {
-      writer.writeEvents(client.invalidations().get(), client.protocol());
+      writer.writeUrgentEvents(client.invalidations().get(), client.protocol());
     }
   }
 

@@ -11,6 +11,7 @@ import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
 import synod.server.call.CommandTable;
 import synod.server.net.Admission.Ticket;
+import synod.transport.ClientScheduler;
 
 /**
  * The requests of one client whose replies are not written yet. They finish in the order in which
@@ -25,6 +26,7 @@ final class RequestQueue {
   private final Admission admission;
   private final CommandTable commands;
   private final Dispatcher executor;
+  private final ClientScheduler scheduler;
   private final ArrayDeque<Ticket> started = new ArrayDeque<>();
 
   /** The oldest started request. Its reply comes next. */
@@ -36,24 +38,37 @@ final class RequestQueue {
   /** The cached demand of {@link #waiting}: that of a transaction is costly to compute. */
   private @Nullable Demand demand;
 
-  RequestQueue(
-      ConnectionReader source, Admission admission, CommandTable commands, Dispatcher executor) {
+  /** The time slice has ended before {@link #waiting} could start. */
+  private boolean isInterrupted;
+
+  private long finished;
+
+  RequestQueue(ConnectionReader source, Admission admission, ConnectionHandler.Shared shared) {
     this.source = source;
     this.admission = admission;
-    this.commands = commands;
-    this.executor = executor;
+    this.commands = shared.commands();
+    this.executor = shared.executor();
+    this.scheduler = shared.scheduler();
   }
 
-  /** Starts the requests that may start now. */
+  /** Starts the requests that may start now: one at least, and more until the slice is over. */
   void start() {
+    boolean hasStarted = false;
+    isInterrupted = false;
     for (Call call = peek(); call != null; call = peek()) {
+      if (hasStarted && scheduler.isSliceOver()) {
+        isInterrupted = true;
+        break;
+      }
+      hasStarted = true;
       Demand next = demand == null ? Demand.of(call, commands) : demand;
       demand = next;
       Ticket ticket = admission.admit(call, next);
       if (ticket == null) {
         break;
       }
-      dropWaiting();
+      waiting = null;
+      demand = null;
       started.addLast(ticket);
       head = head == null ? call : head;
       call.start();
@@ -61,6 +76,9 @@ final class RequestQueue {
         executor.execute(call);
       }
       countReply(call);
+    }
+    if (waiting == null && !source.hasBacklog()) {
+      admission.hasCaughtUp();
     }
     if (head != null) {
       countReply(head); // such as the element for which it has waited
@@ -82,6 +100,41 @@ final class RequestQueue {
     if (isOther && call.answered() && call.reservation().answerBytes() == 0) {
       call.reservation().addAnswer(Reply.memoryOf(call.reply()));
     }
+  }
+
+  boolean isInterrupted() {
+    return isInterrupted;
+  }
+
+  /** Whether the next request waits only for its share of the replica's capacity. */
+  boolean waitsForCapacity() {
+    Admission.Gate gate = admission.closedGate();
+    return waiting != null && !waiting.answered() && (gate == null || gate.isOfCapacity());
+  }
+
+  /** Whether the next reply is that of a read, which runs only when its reply is written. */
+  boolean hasReadToRun() {
+    return head != null && head.reply() instanceof Reply.Deferred;
+  }
+
+  /** Whether the oldest request is a write in flight that has had to wait for the log before. */
+  boolean hasStartedLate() {
+    return head != null && !head.answered() && started.element().hasQueued();
+  }
+
+  /** The number of parsed requests, without the synthetic one that ends the connection. */
+  long size() {
+    return all().filter(call -> call.size() > 0).count();
+  }
+
+  /** The oldest request without a written reply. */
+  Optional<Call> oldest() {
+    return Optional.ofNullable(head == null ? waiting : head);
+  }
+
+  /** The number of replies that have been written. */
+  long finished() {
+    return finished;
   }
 
   /** Whether the next request waits until the log takes more bytes. */
@@ -119,6 +172,7 @@ final class RequestQueue {
   /** Removes the oldest request after its reply has been written. */
   void finish() {
     Ticket ended = started.removeFirst();
+    finished++;
     Ticket next = started.peekFirst();
     head = next == null ? null : next.call();
     admission.end(ended);
@@ -127,6 +181,8 @@ final class RequestQueue {
   }
 
   void dropWaiting() {
+    admission.withdraw();
+    isInterrupted = false;
     waiting = null;
     demand = null;
   }

@@ -75,7 +75,13 @@ final class MessageQueue {
 
   /** The messages that were taken are no longer in memory. */
   void written() {
-    for (Message message = taken.poll(); message != null; message = taken.poll()) {
+    written(taken.size());
+  }
+
+  /** The same for the oldest of them. */
+  void written(int count) {
+    for (int left = Math.min(count, taken.size()); left > 0; left--) {
+      Message message = taken.remove();
       bytes -= message.bytes().size();
       memory.leave(message.bytes());
     }

@@ -3,6 +3,8 @@ package synod.server.pubsub;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,10 @@ public final class PubSub implements StoreEvents.Listener {
   private static final String KEY_SPACE = "__keyspace@";
   private static final String KEY_EVENT = "__keyevent@";
 
+  /** Beyond so many deliveries for one slot, watchers read its changes in their own time slices. */
+  private static final int MAX_DELIVERIES = 20_000;
+
+  private final FanOut fanOut;
   private final ChangeHistory history;
   private final Counter counter;
   private final Supplier<Optional<EventClasses>> setting;
@@ -62,7 +68,12 @@ public final class PubSub implements StoreEvents.Listener {
    * {@code setting} is empty until a client has set it. Until then all notifications go to the
    * patterns that name them, and none to others such as {@code *}.
    */
-  public PubSub(ChangeHistory history, Counter counter, Supplier<Optional<EventClasses>> setting) {
+  public PubSub(
+      ChangeHistory history,
+      Counter counter,
+      Supplier<Optional<EventClasses>> setting,
+      FanOut fanOut) {
+    this.fanOut = fanOut;
     this.setting = setting;
     this.counter = counter;
     this.history = history;
@@ -71,6 +82,10 @@ public final class PubSub implements StoreEvents.Listener {
 
   Counter counter() {
     return counter;
+  }
+
+  FanOut fanOut() {
+    return fanOut;
   }
 
   ChangeHistory history() {
@@ -164,24 +179,33 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   private void publishAll(SlotEvents events) {
+    if (bytes() == 0 && fanOut.isIdle()) {
+      return;
+    }
     Optional<EventClasses> classes =
         events.notifications().isEmpty() ? Optional.empty() : setting.get();
     int published = 0;
     for (Notification notification : events.notifications()) {
       publish(events.messages().subList(published, notification.messagesBefore()));
       published = notification.messagesBefore();
-      publish(notification, classes);
+      fanOut.deliver(notification.key().size(), () -> publish(notification, classes));
     }
     publish(events.messages().subList(published, events.messages().size()));
   }
 
   private void publish(List<SlotEvents.Publication> messages) {
     for (SlotEvents.Publication each : messages) {
-      if (each.channel().kind() == Topic.Kind.SHARD) {
-        publishWithoutPatterns(each.channel(), each.message(), client -> true);
-      } else if (!SentinelEvent.isChannel(each.channel())) {
-        publish(each.channel(), each.message(), true, client -> true);
-      }
+      long bytes = (long) each.channel().name().size() + each.message().size();
+      fanOut.deliver(bytes, () -> publish(each));
+    }
+  }
+
+  private void publish(SlotEvents.Publication publication) {
+    Topic channel = publication.channel();
+    if (channel.kind() == Topic.Kind.SHARD) {
+      publishWithoutPatterns(channel, publication.message(), client -> true);
+    } else if (!SentinelEvent.isChannel(channel)) {
+      publish(channel, publication.message(), true, client -> true);
     }
   }
 
@@ -254,8 +278,12 @@ public final class PubSub implements StoreEvents.Listener {
 
   private void passToWatchers(List<KeyChange> ofSlot) {
     InterimDeletions interim = InterimDeletions.of(ofSlot);
+    List<KeyChange> changes = ChangeHistory.lastOfEachCommand(ofSlot);
+    if (leavesToHistory(changes, interim)) {
+      return;
+    }
     Set<WatchStream> concerned = new LinkedHashSet<>();
-    for (KeyChange change : ChangeHistory.lastOfEachCommand(ofSlot)) {
+    for (KeyChange change : changes) {
       Set<WatchStream> clients = new LinkedHashSet<>();
       watchers.forEachCovering(change, interim, clients::addAll);
       if (!clients.isEmpty()) {
@@ -267,6 +295,19 @@ public final class PubSub implements StoreEvents.Listener {
     // The expiries of a slot have the version just before its first command.
     long slot = StoredValue.slotOf(ofSlot.get(ofSlot.size() - 1).version() + 1);
     concerned.forEach(client -> client.slotEnded(StoredValue.versionBefore(slot + 1)));
+  }
+
+  /** If a crowd watches these changes, it has them read from the history, and returns true. */
+  private boolean leavesToHistory(List<KeyChange> changes, InterimDeletions interim) {
+    List<Set<WatchStream>> crowds = new ArrayList<>();
+    changes.forEach(change -> watchers.forEachCovering(change, interim, crowds::add));
+    long deliveries = crowds.stream().mapToLong(crowd -> crowd.size() - 1).sum();
+    if (deliveries <= MAX_DELIVERIES || !history.isKnown(passed)) {
+      return false;
+    }
+    Set<Set<WatchStream>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    crowds.stream().filter(seen::add).flatMap(Set::stream).forEach(one -> one.fallBehind(passed));
+    return true;
   }
 
   private Set<WatchStream> allWatchers() {

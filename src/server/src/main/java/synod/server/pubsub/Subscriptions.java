@@ -128,6 +128,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   }
 
   @Override
+  public void change(Call call, Runnable change) {
+    pubSub.fanOut().afterMessages(() -> call.run(connection.isOpen() ? change : () -> {}));
+  }
+
+  @Override
   public void subscribe(Topic topic) {
     if (topics.add(topic)) {
       counts[topic.kind().code()]++;
@@ -157,13 +162,13 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     while (!messages.isEmpty()) {
       replies.add(messages.take());
     }
+    int taken = replies.size();
     replies.addAll(confirmations);
     unconfirmed++;
     call.afterAnswer(
         () -> {
-          if (--unconfirmed == 0) {
-            messages.written();
-          }
+          unconfirmed--;
+          messages.written(taken);
         });
     Runnable answer = () -> call.answer(new Reply.Sequence(replies));
     if (namesOnlySentinelEvents(call)) {

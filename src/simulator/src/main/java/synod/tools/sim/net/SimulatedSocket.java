@@ -141,6 +141,12 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
   }
 
   @Override
+  protected Object filterOutboundMessage(Object message) {
+    process.loop().sends(((ByteBuf) message).readableBytes());
+    return message;
+  }
+
+  @Override
   protected void doWrite(ChannelOutboundBuffer flushed) throws IOException {
     if (wire.isReset()) {
       throw new IOException("Broken pipe");

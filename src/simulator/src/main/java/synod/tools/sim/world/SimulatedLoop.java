@@ -36,7 +36,27 @@ public final class SimulatedLoop implements EventLoop {
   private boolean isBusy;
   private boolean isCurrent;
   private long workedMicros;
+  private Speed speed = Speed.UNLIMITED;
+
+  /** The work of the running task that has not reached a whole microsecond, in ns. */
+  private long workedNanos;
+
+  /** By how many microseconds the running task is ahead of the world. */
+  private long lead;
+
   private List<String> hungWorkers = List.of();
+
+  /**
+   * The time that work takes within a task, in ns. The simulator cannot see computation, so it
+   * charges where a task touches its environment.
+   *
+   * @param call a reading of the clock or a check of the thread. The server makes a few for each
+   *     command, and one for each connection that it lists or wakes
+   * @param sentByte a byte for a client
+   */
+  public record Speed(long call, long sentByte) {
+    static final Speed UNLIMITED = new Speed(0, 0);
+  }
 
   /** {@code hiccups}: the tasks in ten thousand that take long, as during a garbage collection. */
   SimulatedLoop(
@@ -66,6 +86,10 @@ public final class SimulatedLoop implements EventLoop {
       nextPass = empty;
     }
     runAsTask(tasks.remove());
+    if (lead > 0) {
+      scheduler.pause(lead);
+      lead = 0;
+    }
     if (tasks.isEmpty() && nextPass.isEmpty()) {
       isBusy = false;
       whenIdle.run();
@@ -160,7 +184,27 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public boolean isCurrent() {
+    charge(speed.call());
     return isCurrent;
+  }
+
+  public void setSpeed(Speed next) {
+    speed = next;
+  }
+
+  /** The running task has encoded so many bytes for a client. */
+  public void sends(int bytes) {
+    charge(bytes * speed.sentByte());
+  }
+
+  /** The running task computes for so many ns. The process stands still once the task has ended. */
+  public void charge(long nanos) {
+    if (nanos > 0 && isCurrent) {
+      workedNanos += nanos;
+      workedMicros += workedNanos / 1_000;
+      lead = clock.work(workedNanos / 1_000);
+      workedNanos %= 1_000;
+    }
   }
 
   /** The running task computes for so long, and the process does nothing else meanwhile. */
@@ -211,6 +255,7 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public long now() {
+    charge(speed.call());
     return clock.now();
   }
 

@@ -1,0 +1,237 @@
+package synod.transport;
+
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Shares the event loop between the protocol and the clients, and among the clients (rule 46). All
+ * work for clients runs in measured slices. A slice asks {@link #isSliceOver} between two commands,
+ * replies or messages, and requests another slice for the rest.
+ *
+ * <ol>
+ *   <li>The slices of one pass take 10 ms. Then timers, links and roles run. If those take longer,
+ *       so may the next slices, up to 100 ms.
+ *   <li>A slice runs at once while none waits. Otherwise it waits in one of three lanes, which get
+ *       equal time. So neither a crowd of new or busy connections nor a burst of messages delays a
+ *       connection that only renews its lock.
+ *   <li>In the lane of busy connections, a long slice delays the next one of its connection until
+ *       the others have had as much time, and by a second at most.
+ * </ol>
+ */
+public final class ClientScheduler {
+  static final long MIN_PASS = MILLISECONDS.toNanos(10);
+  static final long MAX_PASS = MILLISECONDS.toNanos(100);
+
+  /** In a shorter slice, most of the time would go into its write to the socket. */
+  static final long MIN_SLICE = MICROSECONDS.toNanos(200);
+
+  private static final long MAX_DELAY = SECONDS.toNanos(1);
+
+  /** A connection counts as busy until it sends a request so long after its start. */
+  static final long NEW_NANOS = SECONDS.toNanos(1);
+
+  /** While the newest go first, one in so many slices goes to the oldest, so none starves. */
+  private static final int OLDEST_EVERY = 8;
+
+  private final Executor nextPass;
+  private final LongSupplier clock;
+  private final Runnable beginPass = this::beginPass;
+  private final long origin;
+  private final Lane light = new Lane();
+  private final Lane shared = new Lane();
+  private final Lane busy = new Lane();
+  private final List<Lane> lanes = List.of(light, shared, busy);
+  private int waiting;
+  private long arrivals;
+  private long picks;
+
+  /** The time that the last lane had used when it was picked. */
+  private long laneTime;
+
+  /** The time that is left for slices in this pass. */
+  private long left = MIN_PASS;
+
+  private long sliceEnd;
+  private long yieldedAt;
+  private boolean isInSlice;
+  private boolean isPassPlanned;
+  private boolean servesNewestFirst;
+
+  private static final class Lane {
+    private final NavigableSet<Job> jobs =
+        new TreeSet<>(
+            Comparator.<Job>comparingLong(job -> job.due).thenComparingLong(job -> job.number));
+    private long used;
+  }
+
+  /** {@code nextPass} runs a task after the timers and sockets. {@code clock}: in ns. */
+  ClientScheduler(Executor nextPass, LongSupplier clock) {
+    this.nextPass = nextPass;
+    this.clock = clock;
+    this.origin = clock.getAsLong();
+  }
+
+  public static ClientScheduler of(EventLoop loop) {
+    return new ClientScheduler(task -> loop.after(Duration.ZERO, task), loop::now);
+  }
+
+  /** Returns the job of a new connection. {@code slice} must not throw. */
+  public Job newJob(Runnable slice) {
+    return new Job(slice, false);
+  }
+
+  /** Returns a job that works for many connections, and so gets as much time as all of them. */
+  public Job newSharedJob(Runnable slice) {
+    return new Job(slice, true);
+  }
+
+  /** Whether the running slice should end. A slice does one step before it asks. */
+  public boolean isSliceOver() {
+    return isInSlice && now() >= sliceEnd;
+  }
+
+  /** Under overload, the oldest work is that of clients which are about to give up. */
+  public void serveNewestFirst(boolean on) {
+    servesNewestFirst = on;
+  }
+
+  private long now() {
+    return clock.getAsLong() - origin;
+  }
+
+  /** Work that runs in slices, one at a time. */
+  public final class Job {
+    private final Runnable slice;
+    private final boolean isShared;
+    private final long createdAt = now();
+
+    /** The duration of its longest slice. It is forgotten within a few requests. */
+    private long cost;
+
+    private long lastSlice;
+    private long due;
+    private long number;
+    private boolean isWaiting;
+    private boolean isNew = true;
+
+    private Job(Runnable slice, boolean isShared) {
+      this.slice = slice;
+      this.isShared = isShared;
+    }
+
+    /** Records that its connection was read at this time. */
+    public void hasRead(long at) {
+      isNew &= at - origin - createdAt < NEW_NANOS;
+    }
+
+    /** Runs a slice now or later. A job waits only once, however often it asks. */
+    public void request() {
+      if (!tryToRun(slice)) {
+        requestLater();
+      }
+    }
+
+    /** Runs a slice after the loop has served its timers and sockets, or other jobs have run. */
+    public void requestLater() {
+      if (!isWaiting) {
+        enqueue(this);
+      }
+    }
+
+    /** Runs other work of this job as a slice, unless that would have to wait. */
+    public boolean tryToRun(Runnable work) {
+      boolean mayRun = waiting == 0 && !isInSlice && left > 0;
+      if (mayRun) {
+        run(this, work, MIN_PASS);
+      }
+      return mayRun;
+    }
+
+    /** Whether it has requested a slice that has not begun yet. */
+    public boolean isWaiting() {
+      return isWaiting;
+    }
+  }
+
+  private void enqueue(Job job) {
+    long now = now();
+    boolean isLight = !job.isNew && job.cost < MIN_SLICE;
+    Lane lane = job.isShared ? shared : isLight ? light : busy;
+    boolean isDelayed = lane == busy && !servesNewestFirst;
+    job.due = now + (isDelayed ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0);
+    job.number = arrivals++;
+    job.isWaiting = true;
+    lane.used = Math.max(lane.used, laneTime);
+    lane.jobs.add(job);
+    waiting++;
+    planPass(now);
+  }
+
+  private void planPass(long now) {
+    if (!isPassPlanned) {
+      isPassPlanned = true;
+      yieldedAt = now;
+      nextPass.execute(beginPass);
+    }
+  }
+
+  private void beginPass() {
+    left = Math.max(MIN_PASS, Math.min(MAX_PASS, now() - yieldedAt));
+    // Only the jobs that wait now: the sockets may have work for others meanwhile.
+    for (int slices = waiting; slices > 0 && left > 0; slices--) {
+      runNext();
+    }
+    isPassPlanned = false;
+    if (waiting > 0) {
+      planPass(now());
+    }
+  }
+
+  private void runNext() {
+    Lane lane = leastServed();
+    boolean takesNewest = lane == busy && servesNewestFirst && ++picks % OLDEST_EVERY != 0;
+    Job job = Objects.requireNonNull(takesNewest ? lane.jobs.pollLast() : lane.jobs.pollFirst());
+    job.isWaiting = false;
+    long length = job.isShared ? MIN_PASS / 2 : Math.max(MIN_SLICE, MIN_PASS / waiting);
+    waiting--;
+    laneTime = lane.used;
+    run(job, job.slice, length);
+    lane.used += job.lastSlice;
+  }
+
+  private Lane leastServed() {
+    Lane least = null;
+    for (Lane lane : lanes) {
+      if (!lane.jobs.isEmpty() && (least == null || lane.used < least.used)) {
+        least = lane;
+      }
+    }
+    return Objects.requireNonNull(least);
+  }
+
+  private void run(Job job, Runnable work, long length) {
+    long began = now();
+    sliceEnd = began + length;
+    isInSlice = true;
+    try {
+      work.run();
+    } finally {
+      isInSlice = false;
+    }
+    // A pause of the process must not count as the work of one job.
+    long took = Math.min(now() - began, MAX_PASS);
+    job.lastSlice = took;
+    job.cost = Math.max(Math.min(took, 4 * MIN_SLICE), job.cost - job.cost / 8);
+    left -= took;
+  }
+}
