@@ -30,6 +30,7 @@ import synod.tools.sim.clients.SlotOrderCheck;
 import synod.tools.sim.clients.Workers;
 import synod.tools.sim.habits.Habits;
 import synod.tools.sim.net.ClientNetwork;
+import synod.tools.sim.overload.Rush;
 import synod.tools.sim.saturation.Situation;
 import synod.tools.sim.saturation.Testbed;
 import synod.tools.sim.script.Knob;
@@ -153,6 +154,8 @@ public final class Simulation {
       if (settings.is(Knob.SATURATION)) {
         Testbed bed = Situation.run(world);
         world.log(() -> "-- ratios to the limits: " + bed.figures());
+      } else if (settings.is(Knob.OVERLOAD)) {
+        Rush.run(world);
       } else {
         run(applications, clients, random, invariants);
       }

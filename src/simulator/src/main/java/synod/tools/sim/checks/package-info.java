@@ -96,6 +96,9 @@
  *   <li>I45: a full link or disk slows the cluster to its rate, and no further. Each payload
  *       crosses a link once and is written once, a follower catches up at the spare rate of its
  *       link, and there is no election or error. Checked in worlds with {@code saturation}.
+ *   <li>I46: clients cannot starve the protocol or each other. Beyond its capacity a replica keeps
+ *       answering in time, it recovers when the load falls, and a short burst loses nothing. There
+ *       is no election, and a held lock stays. Checked in worlds with {@code overload}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

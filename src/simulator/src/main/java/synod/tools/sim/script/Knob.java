@@ -184,6 +184,11 @@ public enum Knob {
    * {@code Situation}, from 1.
    */
   SATURATION(0),
+  /**
+   * Clients fill the processors, in place of the actions of the script. The number is that of a
+   * {@code Rush}, from 1.
+   */
+  OVERLOAD(0),
   /** How much clocks may run too fast or too slowly, in a thousand. */
   SKEW(0),
   /** 1: a sole voter counts downtime by its wall clock too. */

@@ -10,6 +10,7 @@ import static synod.tools.sim.habits.Habit.WRITES_AND_READS_IN_A_PIPELINE;
 
 import java.util.Locale;
 import java.util.function.LongFunction;
+import synod.tools.sim.overload.Rush;
 import synod.tools.sim.saturation.Situation;
 import synod.tools.sim.script.Script;
 
@@ -136,6 +137,14 @@ public enum Scenario {
   CATCH_UP_BY_SNAPSHOT(Situation.LOST_DISK::draw),
   NEEDED_LAGGARD(Situation.NEEDED_LAGGARD::draw),
   LARGE_OPEN_SLOTS(Situation.OPEN_SLOTS::draw),
+
+  // Clients fill the processors: see Rush.
+  TOO_MANY_SCRIPTS(Rush.SCRIPTS::draw),
+  TOO_MANY_READS(Rush.READS::draw),
+  SHORT_BURST(Rush.BURST::draw),
+  DASHBOARD(Rush.DASHBOARD::draw),
+  BURST_OF_MESSAGES(Rush.MESSAGES::draw),
+
   /** Spares join under other quorums, and then first members lose their votes. */
   GROWING_CLUSTER(MemberScenarios::growingCluster),
   /** An operator mistypes the address of a voter that the quorum needs. */

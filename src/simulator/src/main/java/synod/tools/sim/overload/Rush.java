@@ -1,0 +1,51 @@
+package synod.tools.sim.overload;
+
+import static synod.tools.sim.saturation.Testbed.SECOND;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import synod.tools.sim.saturation.Testbed;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.Script;
+import synod.tools.sim.world.World;
+
+/**
+ * The kinds of runs with {@link Knob#OVERLOAD}. The seed draws the costs, the load and its form.
+ */
+public enum Rush {
+  /** Scripts come at 0.5 to 4 times the capacity, from clients that time out. */
+  SCRIPTS,
+  /** The same with large reads. */
+  READS,
+  /** Scripts exceed the capacity for a few seconds. */
+  BURST,
+  /** One connection lists a crowd of clients a hundred times. */
+  DASHBOARD,
+  /** Many messages or changes come at once, for many subscribers or watchers. */
+  MESSAGES;
+
+  @SuppressWarnings("EnumOrdinal") // a knob is a number
+  public Script draw(long seed) {
+    return new Script(
+        Testbed.settings(seed, seed % 4 == 0 ? 5 : 3).with(Knob.OVERLOAD, ordinal() + 1),
+        List.of(),
+        0);
+  }
+
+  /** Runs the rush that the world's settings name. */
+  public static void run(World world) {
+    Testbed bed = new Testbed(world);
+    SplittableRandom random = new SplittableRandom(world.settings().seed()).split();
+    bed.start();
+    int at = random.nextInt(1, 3);
+    new Bystander(bed, at);
+    switch (values()[world.settings().number(Knob.OVERLOAD) - 1]) {
+      case SCRIPTS -> new Requests(bed, at, random).scripts();
+      case READS -> new Requests(bed, at, random).reads();
+      case BURST -> new Requests(bed, at, random).burst();
+      case DASHBOARD -> new Crowd(bed, at, random).listedByADashboard();
+      case MESSAGES -> new Crowd(bed, at, random).getsMessages();
+    }
+    bed.pass(2 * SECOND);
+  }
+}
