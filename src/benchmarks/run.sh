@@ -18,6 +18,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   shapes [young|warm]  typical pipelines beside five Valkeys; needs valkey-server
   zones                the same with a delay between the servers; also needs root, gcc and ip
   links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
+  overload [pooled|pipelined]  answers in time against the offered load; needs valkey-server
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
@@ -87,7 +88,7 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes | hits | sizes) need valkey-server ;;
+  shapes | hits | sizes | overload) need valkey-server ;;
   zones) need valkey-server gcc ip ;;
   links)
     need gcc ip
@@ -104,7 +105,7 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young)
+  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | overload)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -16,6 +16,7 @@ final class Main {
           case "queues" -> new Queues();
           case "endless" -> new EndlessScripts();
           case "churn" -> new Churn();
+          case "overload" -> new OverloadBenchmark();
           case "sizes" -> new Sizes();
           case "young" -> new YoungReplicas();
           case "hits" -> new HitRate();

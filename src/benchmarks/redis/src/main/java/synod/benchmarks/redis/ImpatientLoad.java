@@ -1,0 +1,190 @@
+package synod.benchmarks.redis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends one request at a given rate, however slow the answers are. After {@link #TIMEOUT} a client
+ * closes its connection, and the next request opens another one. The reply must be one line.
+ */
+final class ImpatientLoad implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final InetSocketAddress server;
+  private final byte[] request;
+  private final Selector selector = Selector.open();
+  private final ByteBuffer input = ByteBuffer.allocateDirect(16 << 10);
+  private final Deque<Link> idle = new ArrayDeque<>();
+  private final @Nullable Link[] shared;
+  private final List<Request> all = new ArrayList<>();
+  private int timedOutBelow;
+
+  private static final class Request {
+    private final long sentAt = System.nanoTime();
+    private final Link link;
+    private long took = Long.MAX_VALUE;
+    private boolean hasReply;
+
+    Request(Link link) {
+      this.link = link;
+    }
+  }
+
+  /** The requests are pipelined on so many connections. With 0, each has one to itself. */
+  ImpatientLoad(InetSocketAddress server, List<String> command, int connections)
+      throws IOException {
+    StringBuilder frame = new StringBuilder("*" + command.size() + "\r\n");
+    command.forEach(word -> frame.append("$" + word.length() + "\r\n" + word + "\r\n"));
+    this.server = server;
+    this.request = frame.toString().getBytes(UTF_8);
+    this.shared = new Link[connections];
+  }
+
+  /** Sends so many requests a second for this long. */
+  void offer(double perSecond, Duration time) throws IOException {
+    long began = System.nanoTime();
+    for (long sent = 0; System.nanoTime() - began < time.toNanos(); ) {
+      for (; sent < (System.nanoTime() - began) / 1e9 * perSecond; sent++) {
+        Request next = new Request(link());
+        all.add(next);
+        next.link.send(next);
+      }
+      selector.select(key -> ((Link) key.attachment()).serve(), 2);
+      closeOverdue();
+    }
+  }
+
+  private Link link() throws IOException {
+    int index = shared.length == 0 ? 0 : all.size() % shared.length;
+    Link old = shared.length == 0 ? idle.pollLast() : shared[index];
+    Link link = old != null && old.channel.isOpen() ? old : new Link();
+    if (shared.length > 0) {
+      shared[index] = link;
+    }
+    return link;
+  }
+
+  private void closeOverdue() throws IOException {
+    long due = System.nanoTime() - TIMEOUT.toNanos();
+    for (; timedOutBelow < all.size() && all.get(timedOutBelow).sentAt - due < 0; timedOutBelow++) {
+      if (!all.get(timedOutBelow).hasReply) {
+        all.get(timedOutBelow).link.channel.close();
+      }
+    }
+  }
+
+  /** The answers a second that have come in time, between two values of the monotonic clock. */
+  double answersInTime(long from, long to) {
+    long count =
+        all.stream()
+            .filter(one -> one.took <= TIMEOUT.toNanos())
+            .filter(one -> one.sentAt + one.took - from >= 0 && one.sentAt + one.took - to < 0)
+            .count();
+    return count * 1e9 / (to - from);
+  }
+
+  /** The median latency in ms of the requests between these moments, and the timeout at most. */
+  double medianMs(long from, long to) {
+    long[] times =
+        all.stream()
+            .filter(one -> one.sentAt - from >= 0 && one.sentAt - to < 0)
+            .mapToLong(one -> Math.min(one.took, TIMEOUT.toNanos()))
+            .sorted()
+            .toArray();
+    return times[times.length / 2] / 1e6;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (SelectionKey key : selector.keys()) {
+      key.channel().close();
+    }
+    selector.close();
+  }
+
+  private final class Link {
+    private final SocketChannel channel = SocketChannel.open();
+    private final Deque<Request> unanswered = new ArrayDeque<>(1);
+    private final Deque<ByteBuffer> unsent = new ArrayDeque<>(1);
+    private final SelectionKey key;
+    private boolean isError;
+
+    Link() throws IOException {
+      channel.configureBlocking(false);
+      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      channel.connect(server);
+      key = channel.register(selector, SelectionKey.OP_CONNECT, this);
+    }
+
+    void send(Request next) {
+      unanswered.add(next);
+      unsent.add(ByteBuffer.wrap(request));
+      serve();
+    }
+
+    /** A connection that fails loses its requests, as after a timeout. */
+    void serve() {
+      try {
+        if (channel.finishConnect()) {
+          write();
+          read();
+          key.interestOps(SelectionKey.OP_READ | (unsent.isEmpty() ? 0 : SelectionKey.OP_WRITE));
+        }
+      } catch (IOException failed) {
+        abandon();
+      }
+    }
+
+    private void abandon() {
+      try {
+        channel.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private void write() throws IOException {
+      while (!unsent.isEmpty() && channel.write(unsent.element()) > 0) {
+        if (!unsent.element().hasRemaining()) {
+          unsent.remove();
+        }
+      }
+    }
+
+    private void read() throws IOException {
+      if (channel.read(input.clear()) < 0) {
+        throw new IOException("the server has closed the connection");
+      }
+      for (input.flip(); input.hasRemaining(); ) {
+        byte next = input.get();
+        isError |= next == '-';
+        if (next == '\n') {
+          answered(unanswered.remove());
+        }
+      }
+    }
+
+    private void answered(Request oldest) {
+      oldest.hasReply = true;
+      oldest.took = isError ? Long.MAX_VALUE : System.nanoTime() - oldest.sentAt;
+      if (shared.length == 0 && !isError) {
+        idle.add(this);
+      }
+      isError = false;
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package synod.benchmarks.redis;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import synod.benchmarks.Benchmark;
+import synod.benchmarks.Checkout;
+import synod.benchmarks.Cluster;
+import synod.benchmarks.MarkdownTable;
+import synod.benchmarks.Options;
+import synod.benchmarks.Placement;
+import synod.benchmarks.Workspace;
+
+/** Answers in time against the offered load, for clients that time out and connect again. */
+final class OverloadBenchmark implements Benchmark {
+  private static final List<String> REQUEST =
+      List.of(
+          "EVAL",
+          "for i = 1, 1000 do redis.call('hincrby', KEYS[1], 'n', 1) end return 1",
+          "1",
+          "counter");
+  private static final List<Double> LOADS = List.of(0.5, 1.0, 2.0, 4.0);
+  private static final double LIGHT_LOAD = 0.5;
+  private static final int PIPELINES = 50;
+  private static final int PATIENT_CLIENTS = 16;
+  private static final int DEPTH = 4;
+  private static final Duration RECOVERY = Duration.ofSeconds(3);
+  private static final Duration SAMPLE = Duration.ofSeconds(2);
+
+  @Override
+  public void run(Workspace workspace, Options options) throws Exception {
+    Map<String, Servers> stores = new LinkedHashMap<>();
+    stores.put("Valkey", RedisServers.valkeyInMemory(workspace));
+    for (Checkout checkout : workspace.checkouts()) {
+      var three = new SynodStore.Layout(Placement.LOOPBACK, false, 3, Cluster.HEAP);
+      stores.put(checkout.title("Synod"), new SynodStore(workspace, checkout, three));
+    }
+    Map<String, List<Double>> curves = new LinkedHashMap<>();
+    for (Map.Entry<String, Servers> store : stores.entrySet()) {
+      store.getValue().start();
+      capacity(store.getValue(), options.warmUp(45));
+      double capacity = capacity(store.getValue(), SAMPLE.multipliedBy(2));
+      for (String form : options.names("pooled")) {
+        String title = store.getKey() + ", " + form;
+        curves.put(title, measure(store.getValue(), title, capacity, connectionsOf(form), options));
+      }
+      store.getValue().cluster().kill();
+    }
+    Path picture = workspace.home().resolve("target/overload.svg");
+    Files.writeString(picture, OverloadPicture.draw(LOADS, curves));
+    System.out.println("\nThe picture is " + picture);
+  }
+
+  private static int connectionsOf(String form) {
+    return switch (form) {
+      case "pooled" -> 0;
+      case "pipelined" -> PIPELINES;
+      default -> throw new Options.Invalid("unknown form " + form + ": see 'run.sh help'");
+    };
+  }
+
+  /** The requests a second that patient clients get. Each waits for its replies. */
+  private static double capacity(Servers store, Duration time) throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(PATIENT_CLIENTS);
+    try {
+      long began = System.nanoTime();
+      Callable<Long> client = () -> runUntil(store, began + time.toNanos());
+      long done = 0;
+      for (Future<Long> each : threads.invokeAll(Collections.nCopies(PATIENT_CLIENTS, client))) {
+        done += each.get();
+      }
+      return done * 1e9 / (System.nanoTime() - began);
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private static long runUntil(Servers store, long end) throws Exception {
+    try (BlockingClient client = store.open(store.leader())) {
+      long done = 0;
+      for (; System.nanoTime() - end < 0; done += DEPTH) {
+        for (int i = 0; i < DEPTH; i++) {
+          client.send(REQUEST.toArray(String[]::new));
+        }
+        client.receive();
+      }
+      return done;
+    }
+  }
+
+  /** Prints a table, and returns the answers in time at each load, as shares of the capacity. */
+  private static List<Double> measure(
+      Servers store, String title, double capacity, int connections, Options options)
+      throws Exception {
+    MarkdownTable table =
+        MarkdownTable.print(
+            title + ": load / " + Math.round(capacity) + " a second",
+            List.of("in time / capacity", "in the second half", "ms before", "ms 3 s after"));
+    var server = new InetSocketAddress(Placement.LOOPBACK.host(0), store.port(store.leader()));
+    List<Double> shares = new ArrayList<>();
+    for (double load : LOADS) {
+      try (var clients = new ImpatientLoad(server, REQUEST, connections)) {
+        long began = System.nanoTime();
+        clients.offer(LIGHT_LOAD * capacity, SAMPLE);
+        long rose = System.nanoTime();
+        clients.offer(load * capacity, load <= LIGHT_LOAD ? SAMPLE : options.turn(20));
+        long fell = System.nanoTime();
+        clients.offer(LIGHT_LOAD * capacity, RECOVERY.plus(SAMPLE));
+        long ended = System.nanoTime();
+        clients.offer(0, ImpatientLoad.TIMEOUT);
+        shares.add(clients.answersInTime(rose, fell) / capacity);
+        table.row(
+            "" + load,
+            List.of(
+                shares.get(shares.size() - 1),
+                clients.answersInTime(rose + (fell - rose) / 2, fell) / capacity,
+                clients.medianMs(began, rose),
+                clients.medianMs(fell + RECOVERY.toNanos(), ended)));
+      }
+    }
+    return shares;
+  }
+}
