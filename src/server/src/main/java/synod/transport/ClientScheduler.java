@@ -148,6 +148,13 @@ public final class ClientScheduler {
       }
     }
 
+    /** Runs a slice ahead of the jobs that wait, and only a short one if there are any. */
+    public void runNow() {
+      if (!tryToRun(slice)) {
+        run(this, slice, MIN_SLICE);
+      }
+    }
+
     /** Runs other work of this job as a slice, unless that would have to wait. */
     public boolean tryToRun(Runnable work) {
       boolean mayRun = waiting == 0 && !isInSlice && left > 0;

@@ -133,6 +133,16 @@ final class ClientSchedulerTest {
   }
 
   @Test
+  void aConnectionThatGetsItsMemoryRunsAtOnceButBriefly() {
+    crowd(3_000, MS, ENDLESS);
+    Client resumed = client(SHORT).send(ENDLESS);
+
+    resumed.job.runNow();
+
+    assertEquals(ClientScheduler.MIN_SLICE, resumed.used);
+  }
+
+  @Test
   void aSharedJobGetsAsMuchTimeAsAllBusyConnections() {
     List<Client> subscribers = crowd(1_000, SHORT, ENDLESS);
     Client fanOut = new Client(SHORT, true).send(ENDLESS);

@@ -350,8 +350,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     }
     updateAutoRead();
     boolean hasMoreInput = requests.isInterrupted() || (input.hasBacklog() && parses());
-    boolean hasMoreOutput = (hasReplied && !requests.isIdle()) || writer.hasYielded();
-    if ((hasMoreInput && !writer.hasEnded()) || hasMoreOutput) {
+    if ((hasMoreInput && !writer.hasEnded()) || hasReplied || writer.hasYielded()) {
       job.requestLater();
     }
   }
@@ -399,7 +398,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void resume() {
-    job.request();
+    job.runNow(); // its place at the head of the queue holds only during this call
   }
 
   @Override
