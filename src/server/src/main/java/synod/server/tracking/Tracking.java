@@ -38,6 +38,12 @@ import synod.transport.Clock;
  * memory than {@code clients.max-memory} / 16.
  */
 public final class Tracking implements StoreEvents.Listener {
+  /**
+   * Invalidations must precede later replies, so they cannot wait for a time slice. If one slot has
+   * more copies of them, each cache gets one message for all keys instead.
+   */
+  private static final int MAX_COPIES = 250_000;
+
   /** The client with the most keys loses one in so many when the table is full. */
   private static final int EVICTED_PART = 16;
 
@@ -171,15 +177,24 @@ public final class Tracking implements StoreEvents.Listener {
 
   @Override
   public void applied(SlotEvents events) {
-    if (!trackers.isEmpty()) {
-      events.changes().forEach(this::changed);
+    if (trackers.isEmpty()) {
+      return;
+    }
+    long copies = 0;
+    for (SlotEvents.KeyChange change : events.changes()) {
+      copies += Math.max(0, changed(change) - 1);
+      if (copies > MAX_COPIES) {
+        tellAll(Tracker::distrust);
+        return;
+      }
     }
   }
 
-  private void changed(SlotEvents.KeyChange change) {
+  /** Returns the number of clients that are told of this key. */
+  private int changed(SlotEvents.KeyChange change) {
     if (change.isOfAllKeys()) {
       tellAll(Tracker::allChanged);
-      return;
+      return 0;
     }
     Set<Long> clients = new LinkedHashSet<>();
     tables.keys().find(change.key(), clients);
@@ -189,6 +204,7 @@ public final class Tracking implements StoreEvents.Listener {
       Objects.requireNonNull(trackers.get(id)).changed(change.key(), change.version());
     }
     enforceLimits();
+    return clients.size();
   }
 
   @Override
