@@ -53,7 +53,12 @@ public final class Replicas extends Store {
               Programs.run(issue);
               return true;
             });
-    Files.writeString(settings(), "tls { certificates = certificates, clients = off }\n", APPEND);
+    configure("tls { certificates = certificates, clients = off }");
+  }
+
+  /** Before the start: adds a line to the settings. */
+  public void configure(String line) throws IOException {
+    Files.writeString(settings(), line + "\n", APPEND);
   }
 
   /** Before the start: each replica gets a {@link #disk} instead of the real one. */

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class SaturationIT extends OnSlowLinks {
   @Test
   void fiveReplicasWithTlsServeSmallRequestsWhileLargeValuesFillTheUplink() throws Exception {
-    Line uplink = Line.of(ofMillis(2), 40);
-    Requests values = Requests.burst(48, 500 * KB, 8);
+    Line uplink = Line.of(ofMillis(2), 50);
+    Requests values = Requests.burst(24, MB, 8);
     create(5);
     replicas.useTls();
     replicas.start();
@@ -43,10 +43,9 @@ class SaturationIT extends OnSlowLinks {
     assertEquals(values.count(), large.storedAt(5));
   }
 
-  /** The burst is smaller than {@code log.max-bytes}, so no snapshot adds to the bytes. */
   @Test
   void aBurstOfLargeValuesIsWrittenOnceToASlowDisk() throws Exception {
-    writeToSlowDisks(8 * MB, Requests.burst(8, 2 * MB, 2), List.of(1, 2, 3));
+    writeToSlowDisks(30 * MB, Requests.burst(16, 2 * MB, 2), List.of(1, 2, 3));
   }
 
   /** One sync of the value would take twice as long as the leader's timeout. */
@@ -55,9 +54,11 @@ class SaturationIT extends OnSlowLinks {
     writeToSlowDisks(4 * MB, Requests.burst(1, LARGEST_VALUE, 1), List.of(1));
   }
 
+  /** The log holds the whole burst, so no snapshot adds to the bytes. */
   private void writeToSlowDisks(int bytesPerSecond, Requests values, List<Integer> through)
       throws Exception {
     create(3);
+    replicas.configure("log.max-bytes = 256 MiB");
     replicas.start();
     network.hosts().forEach(id -> replicas.disk(id).limitTo(bytesPerSecond));
     long elections = elections();
