@@ -7,15 +7,19 @@ import static synod.fixtures.Waits.awaitUntil;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import synod.base.Bytes;
 import synod.fixtures.Clocks;
 import synod.memory.MemoryJournal;
 import synod.memory.state.MemoryState;
+import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
+import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -119,12 +123,41 @@ class MessageRouterTest {
     assertFalse(router.ignores(answer));
   }
 
+  /** The acceptor sends from its own thread, while the event loop is busy. */
+  @Test
+  void noLaterAnswerOvertakesALargePromise() {
+    Link link = new Link(position -> {}, 1 << 20);
+    link.echoed(0, 0);
+    List<Message> sent = new CopyOnWriteArrayList<>();
+    router.connect(linksOf(link, sent), Roles.NONE, () -> {});
+    Ballot ballot = new Ballot(2, TWO);
+    Batch batch = new Batch(0, Bytes.of(new byte[3 << 20]));
+    var large = new Acceptance(1, new Ballot(1, TWO), batch);
+    Message first = new Message.Promise(ballot, 1, List.of(large), 0, 0, 0);
+    Message second = new Message.Promise(new Ballot(3, TWO), 2, List.of(), 0, 0, 0);
+    CompletableFuture<Void> bothAreSent = new CompletableFuture<>();
+    loop.run(bothAreSent::join);
+
+    router.send(new Envelope<>(ONE, TWO, first));
+    router.send(new Envelope<>(ONE, TWO, second));
+    bothAreSent.complete(null);
+
+    awaitUntil("both have left", () -> sent.size() == 2);
+    assertEquals(ballot, ((Message.Promise) sent.get(0)).ballot());
+  }
+
   private static Links linksToOldPeers() {
     Link link = new Link(position -> {}, 1 << 20);
     link.answeredByOldPeer(0);
+    return linksOf(link, new CopyOnWriteArrayList<>());
+  }
+
+  private static Links linksOf(Link link, List<Message> sent) {
     return new Links() {
       @Override
-      public void send(Envelope<?> envelope) {}
+      public void send(Envelope<?> envelope) {
+        sent.add(envelope.message());
+      }
 
       @Override
       public void sendToElector(Envelope<Message.ToElector> envelope) {}
