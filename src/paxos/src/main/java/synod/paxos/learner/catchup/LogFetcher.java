@@ -47,6 +47,9 @@ final class LogFetcher {
   /** When this replica last needed nothing, made progress, or saw that something is on its way. */
   private long lastSign;
 
+  /** When a payload of the leader last arrived. Its announcements wait behind payloads. */
+  private long payloadOfLeaderAt = Long.MIN_VALUE;
+
   private long avoidsLeaderUntil = Long.MIN_VALUE;
 
   /** The time at which the last fetch from a peer that is ahead times out. */
@@ -90,6 +93,9 @@ final class LogFetcher {
     now = time;
     boolean isStuck = learner.lacksNext() && machine.applied() == appliedAtTick;
     appliedAtTick = machine.applied();
+    if (links.isReceiving(learner.announcedBy().replica())) {
+      payloadOfLeaderAt = now;
+    }
     acknowledge(out);
     if (isOnItsWay()) {
       lastSign = now;
@@ -267,7 +273,8 @@ final class LogFetcher {
   /** Returns the leader, if it is another replica and has been heard lately. */
   private Optional<ReplicaId> leader(Outbox out) {
     ReplicaId leader = learner.announcedBy().replica();
-    boolean isHeard = now - learner.announcedAt() < settings.fetchMs() && now >= avoidsLeaderUntil;
+    long heardAt = Math.max(learner.announcedAt(), payloadOfLeaderAt);
+    boolean isHeard = now - heardAt < settings.fetchMs() && now >= avoidsLeaderUntil;
     return isHeard && settings.replicas().contains(leader) && !leader.equals(out.self())
         ? Optional.of(leader)
         : Optional.empty();

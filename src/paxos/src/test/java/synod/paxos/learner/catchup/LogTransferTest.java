@@ -241,6 +241,20 @@ class LogTransferTest {
     assertEquals(List.of(3, 3, 3), asked());
   }
 
+  /** Otherwise a second peer would send the same pages, and take half of the link. */
+  @Test
+  void staysWithALeaderWhoseAnnouncementsWaitBehindItsPages() {
+    tickUnderTheLeader(5);
+    late.hear(1, new Message.Learned(1, List.of(SMALL), 5));
+    late.links.receiving.addAll(List.of(1, 3));
+
+    for (int i = 0; i < 3 * FETCH_MS / TICK_MS; i++) {
+      late.pass(TICK_MS);
+    }
+
+    assertEquals(List.of(3), asked().stream().distinct().toList());
+  }
+
   @Test
   void asksTheOthersIfTheLeaderIsHeardButDoesNotAnswer() {
     for (int i = 0; i < FETCH_MS / TICK_MS + 2; i++) {
