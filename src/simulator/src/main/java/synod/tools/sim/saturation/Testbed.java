@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import synod.base.Invariant;
+import synod.paxos.Batch;
+import synod.paxos.Envelope;
 import synod.paxos.Event;
+import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.net.Line;
@@ -42,6 +45,7 @@ public final class Testbed implements Observer {
   private long began;
   private int ballots;
   private int snapshots;
+  private long pagesOfFollowers;
 
   private record Used(long received, long written) {
     static Used of(SimulatedReplica replica) {
@@ -105,6 +109,7 @@ public final class Testbed implements Observer {
     began = now();
     ballots = 0;
     snapshots = 0;
+    pagesOfFollowers = 0;
     disturbances.clear();
     writers.clear();
     world.replicas().forEach(replica -> usedBefore.put(replica.self(), Used.of(replica)));
@@ -237,6 +242,11 @@ public final class Testbed implements Observer {
     return snapshots;
   }
 
+  /** The bytes of the log that replicas have received from others than the leader. */
+  public long pagesOfFollowers() {
+    return pagesOfFollowers;
+  }
+
   /** Checks that no client got an error, and that no replica called itself cut off. */
   public void checkCalm(int allowedBallots) {
     writers.forEach(some -> disturbances.addAll(some.errors()));
@@ -248,6 +258,14 @@ public final class Testbed implements Observer {
   public void happened(SimulatedReplica at, Event event) {
     ballots += event instanceof Event.BallotMade ? 1 : 0;
     snapshots += event instanceof Event.SnapshotBegun ? 1 : 0;
+  }
+
+  @Override
+  public void received(SimulatedReplica at, Envelope<?> envelope, long number) {
+    if (envelope.message() instanceof Message.Learned page
+        && !world.replica(envelope.from()).leads()) {
+      pagesOfFollowers += page.batches().stream().mapToLong(Batch::size).sum();
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package synod.tools.sim.saturation;
 
 import synod.base.Invariant;
 import synod.paxos.Batch;
+import synod.paxos.flow.Progress;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** What happens on a {@link Testbed} that has started, and what must hold there (I45). */
@@ -16,6 +17,11 @@ public final class Trials {
 
   /** A budget doubles with each round trip: from 16 KiB to 8 MiB in nine of them. */
   private static final int SLOW_START = 12;
+
+  /** The bytes of a page of the log, and the pages in flight on the thinnest line. */
+  private static final long PAGE = 128 << 10;
+
+  private static final int MIN_PAGES = 5;
 
   private final Testbed bed;
 
@@ -119,18 +125,40 @@ public final class Trials {
   private void catchUp(
       SimulatedReplica follower, Writers writers, long backlog, Writers.Load load) {
     SimulatedReplica leader = bed.world().leader().orElseThrow();
-    long others = (bed.world().alive().size() - 2) * load.bytesPerSecond();
-    long rate = Math.min(Testbed.rateOf(follower), leader.line().up().rate() - others);
+    long rate = rateBeside(load, follower, leader);
     long limit = Testbed.timeOf(backlog, rate - load.bytesPerSecond());
     long before = writers.bytes();
     bed.restartMeasuring();
     long took = awaitShortLag(follower, leader, 5 * limit + 30 * SECOND);
-    long ofValue = Testbed.timeOf(load.size(), rate - load.bytesPerSecond());
-    long slack = STAGES * ofValue + 2 * startUp() + 2 * SECOND;
+    long extra =
+        (long) STAGES * load.size() + Math.min(bed.pagesOfFollowers(), window(follower, load));
+    long slack = Testbed.timeOf(extra, rate - load.bytesPerSecond()) + 2 * startUp() + 2 * SECOND;
     bed.checkRatio("time to catch up", took, limit, MAX_TIME, slack);
-    bed.checkReceived(follower, backlog + writers.bytes() - before + (long) STAGES * load.size());
+    bed.checkReceived(follower, backlog + writers.bytes() - before + extra);
     Invariant.check(writers.errors().isEmpty(), "I45: %s", writers.errors());
     bed.checkCalm(0);
+  }
+
+  /**
+   * The mean rate that the follower can get. While the leader sends a value to the others, all
+   * connections get equal shares of its line. The follower cannot make up for that above its rate.
+   */
+  private long rateBeside(Writers.Load load, SimulatedReplica follower, SimulatedReplica leader) {
+    int others = bed.world().alive().size() - 2;
+    long line = leader.line().up().rate();
+    long alone = Math.min(Testbed.rateOf(follower), line);
+    long shared = Math.min(alone, line / (others + 1));
+    double partShared = others == 0 ? 0 : (double) others * load.bytesPerSecond() / (line - shared);
+    return (long) (alone - partShared * (alone - shared));
+  }
+
+  /**
+   * The pages that one peer can have in flight. A follower that hears no leader yet asks another
+   * peer. When it changes to the leader, it gets those pages twice.
+   */
+  private long window(SimulatedReplica follower, Writers.Load load) {
+    long inFlight = follower.line().down().rate() * (2 * bed.roundTrip() + SECOND / 10) / SECOND;
+    return Math.min(Progress.MAX_BUDGET, inFlight) + MIN_PAGES * Math.max(PAGE, load.size());
   }
 
   /** Waits until the follower has all that the leader had applied half a second earlier. */
