@@ -210,7 +210,7 @@ public sealed interface Message {
   /** The answer to {@link AskVotes}, if the acceptor does not hold the batches of these slots. */
   record Missing(Ballot ballot, long question, List<Long> slots) implements ToProposer, AtBallot {}
 
-  /** The acceptor that has promised this ballot is silent, because its disk is in a long write. */
+  /** An acceptor does not answer the owner of this ballot, because its disk is in a long write. */
   record Writing(Ballot ballot) implements ToProposer, AtBallot {}
 
   /** The acceptor has promised no higher ballot. */

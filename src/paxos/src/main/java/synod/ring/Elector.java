@@ -117,6 +117,9 @@ public final class Elector implements Role<Message.ToElector> {
     if (state.leadership.leader().filter(this::isExcused).isPresent()) {
       state.timer.excuse(leaderBallot().replica(), now);
     }
+    if (state.leadership.isCandidate() && busy.isWriting()) {
+      election.excuseOwnBallot(now, outbox);
+    }
     state.reach.tick(now, outbox);
     if (state.peers.isEmpty()) {
       // A sole voter receives no pongs, which normally trigger the comparison of wall clocks.
@@ -132,10 +135,12 @@ public final class Elector implements Role<Message.ToElector> {
   /**
    * Returns whether a long slot explains the leader's silence. At the leader itself any busy
    * replica counts, because it needs a quorum to make progress and its followers apply the slot
-   * later.
+   * later. A long write here hides the accepts of another leader, but not its pongs.
    */
   private boolean isExcused(ReplicaId leader) {
-    return leader.equals(state.self) ? busy.isAnyInGracePeriod() : busy.isInGracePeriod(leader);
+    return leader.equals(state.self)
+        ? busy.isAnyInGracePeriod()
+        : busy.mayMissPongs(leader) || (busy.isWriting() && state.reach.reaches(leader, now));
   }
 
   /**
@@ -221,7 +226,7 @@ public final class Elector implements Role<Message.ToElector> {
       state.reach.answered(from, now);
       election.acknowledged(from, ack);
     } else if (message instanceof Message.Coordinator coordinator) {
-      election.coordinator(coordinator, now, outbox);
+      election.coordinator(from, coordinator, now, outbox);
     } else if (message instanceof Message.Successor successor) {
       request.named(successor, now, outbox);
     } else if (message instanceof Message.AskSuspicion ask) {

@@ -131,6 +131,11 @@ final class Leadership {
         && now - unanswered.getAsLong() < FORGOTTEN_MS;
   }
 
+  /** Restarts the time of {@link #isIgnored}, because the disk is slow and does not hang. */
+  void excuse(long now) {
+    unanswered = unanswered.isPresent() ? OptionalLong.of(now) : unanswered;
+  }
+
   /** Asks the local proposer to lead. */
   void stand(Message.Lead lead, long now, Outbox outbox) {
     unanswered = isIgnored(0, now) ? unanswered : OptionalLong.of(now);

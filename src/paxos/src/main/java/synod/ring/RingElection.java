@@ -27,7 +27,7 @@ import synod.ring.Tokens.TokenId;
  *       operator asks for it.
  *   <li>It asks the local proposer to lead only when a ring closed with this replica as the winner.
  *   <li>The announcement of a winner does not make it the leader: it only extends the suspect timer
- *       once.
+ *       once. Only the winner can extend it again, while its ballot waits for a disk that moves.
  * </ol>
  */
 final class RingElection {
@@ -36,11 +36,18 @@ final class RingElection {
   private final long pollMs;
   private final long takeoverMs;
   private final TokenSender sender;
+  private final long hopMs;
   private Optional<DirectPoll> poll = Optional.empty();
+
+  /** The last announcement that named this replica, and when it may be repeated. */
+  private Optional<Coordinator> won = Optional.empty();
+
+  private long repeatAt;
 
   RingElection(ElectorState state, ElectorSettings.Lap lap) {
     this.state = state;
     this.self = state.self;
+    this.hopMs = lap.hopMs();
     this.pollMs = 2 * lap.hopMs();
     this.takeoverMs = lap.takeoverMs();
     this.sender = new TokenSender(lap.hopMs());
@@ -257,7 +264,7 @@ final class RingElection {
     outbox.emit(Tokens.elected(state.ring, token, winner));
     var coordinator = new Coordinator(token.round(), token.initiator(), winner, token.path());
     outbox.sendAll(state.peers, coordinator);
-    coordinator(coordinator, now, outbox);
+    coordinator(self, coordinator, now, outbox);
   }
 
   // ---------------------------------------------------------------- win
@@ -266,8 +273,12 @@ final class RingElection {
    * Handles the announcement of a winner. Ignores it if its round is old, or if this replica knows
    * a higher ballot than any in the token.
    */
-  void coordinator(Coordinator coordinator, long now, Outbox outbox) {
-    TokenId id = new TokenId(coordinator.round(), coordinator.initiator());
+  void coordinator(ReplicaId from, Coordinator coordinator, long now, Outbox outbox) {
+    TokenId id = Tokens.id(coordinator);
+    if (from.equals(coordinator.winner()) && state.rounds.isLastAnnouncement(id)) {
+      state.timer.announcedAgain(now);
+      return;
+    }
     Ballot highest = Tokens.promised(coordinator.path());
     if (state.rounds.isOldAnnouncement(id)
         || state.promised().isAbove(highest)
@@ -280,9 +291,25 @@ final class RingElection {
     state.rounds.heard(highest);
     state.timer.announced(now);
     if (coordinator.winner().equals(self)) {
+      won = Optional.of(coordinator);
+      repeatAt = now + hopMs;
       state.stand(Math.max(state.rounds.ballot(), coordinator.round() - 1), now, outbox);
     } else {
       state.leadership.yieldUntil(now + takeoverMs);
+    }
+  }
+
+  /**
+   * Repeats the announcement that this candidate has won. Its ballot and its own promise wait
+   * behind a long write, so the ring would take its disk for hung and elect again.
+   */
+  void excuseOwnBallot(long now, Outbox outbox) {
+    Optional<Coordinator> last = won.filter(it -> state.rounds.isLastAnnouncement(Tokens.id(it)));
+    if (last.isPresent() && now >= repeatAt) {
+      repeatAt = now + hopMs;
+      state.leadership.excuse(now);
+      state.timer.announcedAgain(now);
+      outbox.sendAll(state.peers, last.get());
     }
   }
 }

@@ -78,6 +78,11 @@ final class Rounds {
     return id.isBelow(seen) || (id.equals(seen) && !(back && isOpen(id)));
   }
 
+  /** Whether this token's winner was announced, and no later token has been seen. */
+  boolean isLastAnnouncement(TokenId id) {
+    return id.equals(announced) && id.equals(seen);
+  }
+
   /** Whether this announcement belongs to an older round, or was heard before. */
   boolean isOldAnnouncement(TokenId id) {
     return id.isBelow(seen) || id.equals(announced);

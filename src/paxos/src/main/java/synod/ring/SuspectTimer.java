@@ -22,6 +22,10 @@ final class SuspectTimer {
   private long heardAt;
   private long trustedUntil;
   private long startAt;
+
+  /** The time that the last announced winner has to take over, with its random part. */
+  private long takeoverMs;
+
   private ReplicaId gone = NONE;
   private long goneUntil;
   private int failures;
@@ -71,9 +75,14 @@ final class SuspectTimer {
 
   /** Postpones the next election, so that the announced winner has time to take over. */
   void announced(long now) {
-    long takeover = settings.lap().takeoverMs();
-    trustedUntil = Math.max(trustedUntil, now + takeover / 2);
-    startAt = Math.max(startAt, now + takeover + random.nextLong(settings.detection().suspectMs()));
+    takeoverMs = settings.lap().takeoverMs() + random.nextLong(settings.detection().suspectMs());
+    announcedAgain(now);
+  }
+
+  /** Gives the announced winner the same time once more. */
+  void announcedAgain(long now) {
+    trustedUntil = Math.max(trustedUntil, now + settings.lap().takeoverMs() / 2);
+    startAt = Math.max(startAt, now + takeoverMs);
   }
 
   /** Counts a failed election, and postpones the next one by the back-off. */

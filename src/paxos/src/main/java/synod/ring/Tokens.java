@@ -7,6 +7,7 @@ import java.util.Optional;
 import synod.paxos.Ballot;
 import synod.paxos.Event.Elected;
 import synod.paxos.Event.Elected.Merit;
+import synod.paxos.Message.Coordinator;
 import synod.paxos.Message.Token;
 import synod.paxos.Message.TokenEntry;
 import synod.paxos.ReplicaId;
@@ -33,6 +34,10 @@ final class Tokens {
 
   static TokenId id(Token token) {
     return new TokenId(token.round(), token.initiator());
+  }
+
+  static TokenId id(Coordinator coordinator) {
+    return new TokenId(coordinator.round(), coordinator.initiator());
   }
 
   static Token append(Token token, TokenEntry entry) {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,6 +156,37 @@ class CandidacyTest extends ElectorFixture {
 
     receive(new Message.Leading(new Ballot(6, SELF)));
     assertTrue(entryFor(7).eligible());
+  }
+
+  @Test
+  void oneWhoseDiskMovesRepeatsItsAnnouncementUntilTheDiskStops() {
+    boolean[] moves = {true};
+    started(Ballot.NONE, 1, writing(() -> moves[0]));
+    givenACandidate();
+    hear(new Ballot(3, ONE));
+
+    run(0, 5_000);
+    assertEquals(List.of(), said(Message.Token.class));
+    assertEquals(Set.of(coordinator(4, SELF)), Set.copyOf(said(Message.Coordinator.class)));
+
+    moves[0] = false;
+    said.clear();
+    run(5_010, 6_000);
+    assertEquals(List.of(), said(Message.Coordinator.class));
+    assertFalse(said(Message.Token.class).isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyTheWinnerExtendsItsTimeToTakeOver(boolean isFromWinner) {
+    receive(ONE, coordinator(4, THREE));
+
+    while (now < 5_000) {
+      receive(isFromWinner ? THREE : ONE, coordinator(4, THREE));
+      run(now + 10, now + 100);
+    }
+
+    assertEquals(isFromWinner, said(Message.Token.class).isEmpty());
   }
 
   @Test

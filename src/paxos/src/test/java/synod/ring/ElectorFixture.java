@@ -3,6 +3,7 @@ package synod.ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import synod.fixtures.Clocks;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
@@ -47,6 +48,31 @@ abstract class ElectorFixture {
             origin, Ring.of(ALL), ElectorSettings.DEFAULTS, new SplittableRandom(seed), busy);
     elector.start(0, outbox);
     return elector;
+  }
+
+  /** Only the local disk is busy, while the condition holds. */
+  static BusyReplicas writing(BooleanSupplier moves) {
+    return new BusyReplicas() {
+      @Override
+      public boolean isWriting() {
+        return moves.getAsBoolean();
+      }
+
+      @Override
+      public boolean isInGracePeriod(ReplicaId peer) {
+        return isWriting();
+      }
+
+      @Override
+      public boolean isAnyInGracePeriod() {
+        return isWriting();
+      }
+
+      @Override
+      public boolean mayMissPongs(ReplicaId peer) {
+        return false;
+      }
+    };
   }
 
   void run(long from, long to) {

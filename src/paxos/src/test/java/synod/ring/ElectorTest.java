@@ -115,6 +115,21 @@ class ElectorTest extends ElectorFixture {
   }
 
   @Test
+  void aLongWriteHereExcusesTheLeaderOnlyWhileItAnswersPings() {
+    started(Ballot.NONE, 1, writing(() -> true));
+    hear(THEIRS);
+
+    while (now < 5_000) {
+      pong(now);
+      run(now + 10, now + 100);
+    }
+    assertEquals(List.of(), said(Message.Token.class));
+
+    run(5_010, 6_600);
+    assertFalse(said(Message.Token.class).isEmpty());
+  }
+
+  @Test
   void aBusyLeaderIsSuspectedOnlyAfterItsExcuseHasEnded() {
     boolean[] isBusy = makeThreeBusy();
     hear(THEIRS);

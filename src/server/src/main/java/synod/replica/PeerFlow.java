@@ -40,6 +40,11 @@ final class PeerFlow implements LinkView {
   private Links links = Links.NONE;
   private long partialSyncs;
 
+  /** The highest ballot of a request for the acceptor, and when one came that is not reported. */
+  private Ballot asking = Ballot.NONE;
+
+  private long askedAt = Long.MIN_VALUE;
+
   /** {@code peers} sends a message to a peer, and {@code roles} gives one to a local role. */
   PeerFlow(ReplicaParts parts, LongSlots busy, Network peers, Network roles) {
     this.self = parts.self();
@@ -90,11 +95,21 @@ final class PeerFlow implements LinkView {
     long before = partialSyncs;
     partialSyncs = journal.partialSyncs();
     if (partialSyncs != before) {
-      busy.excuse(MOVING_MS);
-      Ballot promised = journal.promised();
-      if (!promised.equals(Ballot.NONE) && !promised.replica().equals(self)) {
-        peers.send(new Envelope<>(self, promised.replica(), new Message.Writing(promised)));
-      }
+      busy.writes(MOVING_MS);
+      reportWriting();
+    }
+  }
+
+  /** The requests that wait behind the write may be the first of a new ballot. */
+  private void reportWriting() {
+    Ballot ballot = journal.promised();
+    if (clock.nowMs() < askedAt + MOVING_MS && !asking.isBelow(ballot)) {
+      ballot = asking;
+      roles.send(new Envelope<>(self, self, new Message.Heard(ballot, Ballot.NONE)));
+    }
+    askedAt = Long.MIN_VALUE;
+    if (!ballot.equals(Ballot.NONE) && !ballot.replica().equals(self)) {
+      peers.send(new Envelope<>(self, ballot.replica(), new Message.Writing(ballot)));
     }
   }
 
@@ -137,11 +152,23 @@ final class PeerFlow implements LinkView {
 
   void received(Envelope<?> envelope) {
     Message message = envelope.message();
+    if (message instanceof Message.Prepare prepare) {
+      asks(prepare.ballot());
+    } else if (message instanceof Message.AskVotes ask) {
+      asks(ask.ballot());
+    }
     if (message instanceof Message.Fetch
         || message instanceof Message.Prepare
         || concerns(message)) {
       oldPeer(envelope.from())
           .ifPresent(old -> busy.excuse(old.carries(message, Payload.of(message), clock.nowMs())));
+    }
+  }
+
+  private void asks(Ballot ballot) {
+    if (!ballot.isBelow(asking)) {
+      asking = ballot;
+      askedAt = clock.nowMs();
     }
   }
 

@@ -30,6 +30,16 @@ public interface BusyReplicas {
   /** Returns whether any replica is in its grace period. */
   boolean isAnyInGracePeriod();
 
+  /** Returns whether the local disk is in a long write, and has moved lately. */
+  default boolean isWriting() {
+    return false;
+  }
+
+  /** Returns whether the peer's grace period has a cause that also delays the answers to pings. */
+  default boolean mayMissPongs(ReplicaId peer) {
+    return isInGracePeriod(peer);
+  }
+
   /** Returns whether slots are delayed, because a peer is busy or this replica just was. */
   default boolean holdUpSlots() {
     return false;

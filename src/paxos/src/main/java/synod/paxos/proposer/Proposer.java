@@ -1,5 +1,7 @@
 package synod.paxos.proposer;
 
+import java.util.TreeMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
@@ -61,6 +63,10 @@ public final class Proposer implements Role<Message.ToProposer> {
   private final LinkView links;
   private final Leader leader;
   private final RejectedBallot rejections;
+
+  /** Until when each acceptor counts as busy with a long write, in phase 1. */
+  private final Map<ReplicaId, Long> writesUntil = new TreeMap<>();
+
   private State state = State.IDLE;
   private Ballot ballot;
   private Ballot highestSeen;
@@ -178,6 +184,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     if (state == State.LEADING) {
       leader.writing(acceptor);
     } else if (state == State.PREPARING && phase1.missingPage(acceptor).isPresent()) {
+      writesUntil.put(acceptor, now + 2 * settings.timing().retransmitMs());
       phase1Moves();
     }
   }
@@ -211,6 +218,7 @@ public final class Proposer implements Role<Message.ToProposer> {
     rejections.end();
     long from = Math.max(lead.chosen() + 1, settings.group().first());
     phase1 = new Phase1(ballot, from, settings.quorums());
+    writesUntil.clear();
     state = State.PREPARING;
     lastProgress = now;
     prepare(out);
@@ -242,27 +250,28 @@ public final class Proposer implements Role<Message.ToProposer> {
   }
 
   /**
-   * Repeats the prepares. While a large page is arriving, the acceptors that owe no answer get a
-   * prepare for no slot. Otherwise they would suspect this candidate.
+   * Repeats the prepares. While a large page is arriving or waits for a slow disk, the acceptors
+   * that owe no answer get a prepare for no slot. Otherwise they would suspect this candidate.
    */
   private void prepareAgain(Outbox out) {
     if (now - lastSent < settings.timing().retransmitMs()) {
       return;
     }
-    if (settings.replicas().stream().noneMatch(this::isSendingAPage)) {
+    if (settings.replicas().stream().noneMatch(this::isAnswering)) {
       prepare(out);
       return;
     }
     phase1Moves();
     lastSent = now;
     for (ReplicaId acceptor : settings.replicas()) {
-      long page = isSendingAPage(acceptor) ? NO_SLOT : phase1.missingPage(acceptor).orElse(NO_SLOT);
+      long page = isAnswering(acceptor) ? NO_SLOT : phase1.missingPage(acceptor).orElse(NO_SLOT);
       out.send(acceptor, new Message.Prepare(ballot, page));
     }
   }
 
-  private boolean isSendingAPage(ReplicaId acceptor) {
-    return phase1.missingPage(acceptor).isPresent() && links.isReceiving(acceptor);
+  private boolean isAnswering(ReplicaId acceptor) {
+    return phase1.missingPage(acceptor).isPresent()
+        && (links.isReceiving(acceptor) || now < writesUntil.getOrDefault(acceptor, now));
   }
 
   private void phase1Moves() {

@@ -251,6 +251,16 @@ class SlowPathsTest {
     assertFalse(standsDown(() -> {}));
   }
 
+  @Test
+  void aCandidateWaitsForASlowDiskAndKeepsTheOthersFromSuspectingIt() {
+    prepare();
+    tell(2, new Message.Writing(OURS));
+    pass(RETRANSMIT);
+
+    assertEquals(List.of(new Message.Prepare(OURS, Long.MAX_VALUE)), probe.said(1));
+    assertFalse(standsDown(() -> tell(2, new Message.Writing(OURS))));
+  }
+
   /** It would hide the acceptances of the page that is on its way. */
   @Test
   void thePromiseForNoSlotDoesNotCount() {

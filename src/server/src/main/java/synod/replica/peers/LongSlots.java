@@ -37,6 +37,7 @@ public final class LongSlots implements BusyReplicas {
   private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
   private volatile boolean hasBegun;
   private volatile long excusedUntil = Long.MIN_VALUE;
+  private volatile long writesUntil = Long.MIN_VALUE;
   private long recoveryLeftMs;
   private long askedAt;
 
@@ -53,10 +54,12 @@ public final class LongSlots implements BusyReplicas {
     hasBegun = true;
   }
 
-  /**
-   * Starts a grace period for all replicas. The local acceptor hears none of them during a long
-   * write, and a large message blocks the link of an old peer.
-   */
+  /** Starts a grace period for all replicas, because a long write blocks the local acceptor. */
+  public void writes(long ms) {
+    writesUntil = clock.getAsLong() + ms;
+  }
+
+  /** Starts a grace period for all replicas, because a large message blocks an old peer's link. */
   public void excuse(long ms) {
     excusedUntil = Math.max(excusedUntil, clock.getAsLong() + ms);
   }
@@ -84,12 +87,22 @@ public final class LongSlots implements BusyReplicas {
 
   @Override
   public boolean isInGracePeriod(ReplicaId peer) {
+    return mayMissPongs(peer) || isWriting();
+  }
+
+  @Override
+  public boolean isWriting() {
+    return clock.getAsLong() < writesUntil;
+  }
+
+  @Override
+  public boolean mayMissPongs(ReplicaId peer) {
     return recovers() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
   }
 
   @Override
   public boolean isAnyInGracePeriod() {
-    return recovers() || busyUntil.keySet().stream().anyMatch(this::isInGracePeriod);
+    return recovers() || isWriting() || busyUntil.keySet().stream().anyMatch(this::isInGracePeriod);
   }
 
   @Override

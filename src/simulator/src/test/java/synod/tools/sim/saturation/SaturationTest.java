@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
+import synod.tools.sim.Simulation;
 import synod.tools.sim.checks.Invariants;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.WorldSettings;
@@ -123,6 +125,13 @@ class SaturationTest {
     start(withAFarReplica(voters)).returns(voters, (percent > 50 ? 2 : 8) * SECOND, load);
   }
 
+  /** The follower first asks another peer (46, 58, 76), or shares the leader's line (56). */
+  @ParameterizedTest
+  @ValueSource(longs = {46, 56, 58, 76})
+  void soDoesItInTheseWorlds(long seed) {
+    assertEquals(Optional.empty(), Simulation.of(Situation.RETURN.draw(seed)).failure());
+  }
+
   @Test
   void soDoesAMemberThatDoesNotVote() {
     Testbed bed = withAFarReplica(4);
@@ -211,6 +220,39 @@ class SaturationTest {
   @Test
   void aLargeOpenSlotIsAdoptedAtOneBallot() {
     start(testbed(3, 20 * MBIT, 30 * MS)).leaderDiesWithOpenSlots(6 * MB);
+  }
+
+  @Test
+  void aWinnerWhoseBallotWaitsBehindALongWriteIsNotReplaced() {
+    Testbed bed = testbed(3, 10_000 * MBIT, MS);
+    bed.replica(3).diskRate().setRate(3 * MB);
+    bed.start();
+    Writers large = bed.write(1, Writers.Load.burst(1, 12 * MB, 1));
+    bed.await("the value is written", SECOND, large::haveEnded);
+    bed.pass(200 * MS);
+    bed.replica(1).kill("killed");
+    bed.restartMeasuring();
+
+    Writers first = bed.write(2, Writers.Load.burst(1, 10, 1));
+
+    bed.await("a write is done", 6 * SECOND, first::haveEnded);
+    bed.checkCalm(1);
+    assertTrue(bed.replica(3).leads());
+  }
+
+  @Test
+  void norIsItInTheWorldThatShowedThis() {
+    assertEquals(
+        Optional.empty(), Simulation.of(Situation.OPEN_SLOTS.draw(393293681655841L)).failure());
+  }
+
+  /** The writes outlast the timeouts of the ring and of the candidate. */
+  @ParameterizedTest
+  @CsvSource({"3, 200", "5, 200", "3, 100000", "5, 100000"})
+  void aLongWriteAtTheDeathOfTheLeaderCostsNoSecondBallot(int voters, int mbit) {
+    Testbed bed = testbed(voters, mbit * MBIT, MS);
+    bed.world().replicas().forEach(replica -> replica.diskRate().setRate(3 * MB));
+    start(bed).leaderDiesWithOpenSlots(12 * MB);
   }
 
   /**
