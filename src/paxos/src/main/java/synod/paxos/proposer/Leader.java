@@ -82,6 +82,7 @@ final class Leader {
 
   private long now;
   private long lastProgress;
+  private long lastChosen = Long.MIN_VALUE;
   private long lastKeepAlive;
 
   /** The replica that takes over, and until when it may do so. */
@@ -169,6 +170,11 @@ final class Leader {
    */
   long lastProgress() {
     return Math.max(lastProgress, phase2.lastMoved());
+  }
+
+  /** Returns when a slot was last chosen or on its way to a quorum. A proposal does not count. */
+  long lastMoved() {
+    return Math.max(lastChosen, phase2.lastMoved());
   }
 
   /** Returns the {@link Message.Receipt#slot} for a gateway's question. */
@@ -334,6 +340,7 @@ final class Leader {
       return;
     }
     lastProgress = now;
+    lastChosen = now;
     if (!serving && window().chosen() >= ownNoOp) {
       serve(out);
     }

@@ -1,9 +1,9 @@
 package synod.paxos.proposer;
 
-import java.util.TreeMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
@@ -274,6 +274,15 @@ public final class Proposer implements Role<Message.ToProposer> {
         && (links.isReceiving(acceptor) || now < writesUntil.getOrDefault(acceptor, now));
   }
 
+  /** Returns whether phase 1 only waits for promises that are on their way. */
+  private boolean isQuorumAnswering() {
+    return state == State.PREPARING
+        && settings.replicas().stream()
+                .filter(acceptor -> phase1.missingPage(acceptor).isEmpty() || isAnswering(acceptor))
+                .count()
+            >= settings.quorums().phase1();
+  }
+
   private void phase1Moves() {
     lastProgress = phase1.isRepeated() ? lastProgress : now;
   }
@@ -333,11 +342,16 @@ public final class Proposer implements Role<Message.ToProposer> {
       return;
     }
     long slot = leader.slotFor(gateway, ask.question(), state == State.LEADING);
-    // A candidate without a quorum makes ballot after ballot. That must not stretch any timeout.
-    boolean isMoving =
-        state == State.LEADING && now - lastProgress() <= 2 * settings.timing().retransmitMs();
-    out.send(
-        gateway, new Message.Receipt(ask.question(), slot, isMoving && !leader.isChosen(slot)));
+    boolean isMoving = areCommandsMoving() && !leader.isChosen(slot);
+    out.send(gateway, new Message.Receipt(ask.question(), slot, isMoving));
+  }
+
+  /** New ballots and proposals need no quorum, so they must not stretch any timeout. */
+  private boolean areCommandsMoving() {
+    long since = now - 2 * settings.timing().retransmitMs();
+    return state == State.LEADING
+        ? Math.max(excusedAt, leader.lastMoved()) >= since
+        : isQuorumAnswering() && lastProgress() >= since;
   }
 
   private void read(ReplicaId from, Message.Read read, Outbox out) {

@@ -327,6 +327,15 @@ class SlowPathsTest {
   }
 
   @Test
+  void commandsMoveWhileTheLastPromiseOfAQuorumArrives() {
+    prepare();
+    submit();
+    links.receiving.add(2);
+
+    assertEquals(new Message.Receipt(7, Message.Receipt.QUEUED, true), receipt(7));
+  }
+
+  @Test
   void anIdleProposerRefusesTheQuestion() {
     tell(3, new Message.AskReceipt(7));
 
