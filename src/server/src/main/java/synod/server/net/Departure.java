@@ -1,6 +1,7 @@
 package synod.server.net;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
 import synod.server.call.Call;
 import synod.server.call.Connection;
@@ -41,14 +42,12 @@ final class Departure {
   private final RequestQueue requests;
   private final Hold holds;
   private final Overload overload;
-  private boolean hasLeft;
-  private long leftAt;
 
-  /** The arrival of the oldest request that had no reply when the client left. */
-  private long waitedSince;
+  /** Present once the client has left. */
+  private Overload.@Nullable Leaver leaver;
 
+  /** The replies that had been written by then. */
   private long finishedBefore;
-  private boolean isReported;
 
   Departure(
       Connection connection,
@@ -64,14 +63,10 @@ final class Departure {
 
   /** No further input comes from the client. */
   void begin() {
-    if (!hasLeft) {
-      hasLeft = true;
-      leftAt = connection.loop().now();
-      waitedSince = requests.oldest().map(Call::arrivedAt).orElse(connection.readAt());
+    if (leaver == null) {
+      leaver = overload.leaves(requests.oldest().map(Call::arrivedAt).orElse(connection.readAt()));
       finishedBefore = requests.finished();
-      if (leftAt - waitedSince >= Overload.GRACE_NANOS) {
-        report(); // by the next sweep, the request that it has waited for may have run
-      }
+      report(leaver); // by the next sweep, the request that it has waited for may have run
     }
     if (!input.hasEnded()) {
       input.endAfter(Reply.NOTHING);
@@ -97,7 +92,7 @@ final class Departure {
 
   /** Applies the rule to the request that starts next. */
   void checkNext() {
-    Optional<Guard> guard = hasLeft ? blockingHold() : Optional.empty();
+    Optional<Guard> guard = leaver != null ? blockingHold() : Optional.empty();
     if (guard.isPresent()) {
       drop(guard.get(), DROPPED);
       requests.start();
@@ -112,8 +107,8 @@ final class Departure {
   }
 
   void sweep() {
-    if (hasLeft) {
-      report();
+    if (leaver != null) {
+      report(leaver);
       shed();
     }
   }
@@ -122,16 +117,15 @@ final class Departure {
    * Tells the overload of requests that nobody waits for. A client that has closed only its side
    * may still read, as {@code nc -N} does, so a pipeline counts only if it takes no reply.
    */
-  private void report() {
+  private void report(Overload.Leaver left) {
     boolean isLone = requests.size() == 1 && !input.hasUnparsed();
     boolean isSilent =
         !connection.takesReplies()
-            || (!stillReads() && connection.loop().now() - leftAt >= Overload.GRACE_NANOS);
+            || (!stillReads() && left.nanosSinceLeaving() >= Overload.GRACE_NANOS);
     boolean isAbandoned =
         isLone ? hasQueuedWork() || requests.hasStartedLate() : isSilent && hasQueuedWork();
     if (isAbandoned) {
-      overload.abandoned(waitedSince, leftAt, !isReported);
-      isReported = true;
+      left.isQueued();
     }
   }
 
@@ -139,10 +133,10 @@ final class Departure {
    * Under overload, drops the requests that have not run, unless the client still takes replies.
    */
   void shed() {
-    if (!hasLeft || !overload.isLasting()) {
+    if (leaver == null || !overload.isLasting()) {
       return;
     }
-    if (!stillReads() && hasQueuedWork() && overload.sheds(waitedSince, leftAt)) {
+    if (!stillReads() && hasQueuedWork() && leaver.isShed()) {
       drop(Guard.OVERLOAD, SHED);
       if (requests.hasReadToRun()) {
         connection.close();
@@ -164,7 +158,7 @@ final class Departure {
 
   /** Applies the rule to a started request that has blocked, and is about to be answered. */
   void hasBlocked(Guard guard) {
-    if (!hasLeft || !connection.isOpen()) {
+    if (leaver == null || !connection.isOpen()) {
       return;
     }
     if (connection.unanswered().count() > 1 || input.hasBacklog() || input.waitsForMemory()) {

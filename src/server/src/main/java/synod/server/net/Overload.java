@@ -27,23 +27,27 @@ public final class Overload {
   /** The first abandoned request must be so old. A shorter burst is served in full. */
   static final long BURST_NANOS = SECONDS.toNanos(5);
 
-  /** Fewer clients may be bulk loads that do not read their replies. */
+  /** One sweep must find so many clients. Fewer may be bulk loads that read no replies. */
   static final int MIN_CLIENTS = 3;
 
-  /** A client may close as soon as it has sent its requests. They get so long to start. */
+  /** A client that leaves sooner has not timed out. It relies on its requests to run. */
   static final long GRACE_NANOS = MILLISECONDS.toNanos(250);
 
   /** After so long without abandoned requests, the replica has caught up. */
   static final long BREAK_NANOS = SECONDS.toNanos(1);
 
-  /** The overload is over if no client has waited in vain for so long. */
+  /** The overload is over if no requests have been abandoned for so long. */
   static final long CALM_NANOS = SECONDS.toNanos(5);
 
   private final LongSupplier clock;
   private final Consumer<Boolean> listener;
+  private long sweeps;
 
-  /** The clients that have abandoned requests since the replica last caught up. */
+  /** The clients with abandoned requests since the last sweep. */
   private int clients;
+
+  /** Whether there have been such clients since {@link #firstLeftAt}, without a break. */
+  private boolean hasBacklog;
 
   private long foundAt;
   private long firstArrivedAt;
@@ -59,48 +63,80 @@ public final class Overload {
     this.listener = listener;
   }
 
-  public boolean isLasting() {
+  boolean isLasting() {
     return isLasting;
   }
 
-  /** Reports a client with abandoned requests. Each sweep repeats that until they have started. */
-  void abandoned(long arrivedAt, long leftAt, boolean isNew) {
-    if (isLasting) {
-      return;
-    }
-    if (clients == 0) {
-      firstArrivedAt = arrivedAt;
-      firstLeftAt = leftAt;
-      lastLeftAt = leftAt;
-    }
-    clients += isNew || clients == 0 ? 1 : 0;
-    foundAt = clock.getAsLong();
-    firstArrivedAt = arrivedAt - firstArrivedAt < 0 ? arrivedAt : firstArrivedAt;
-    firstLeftAt = leftAt - firstLeftAt < 0 ? leftAt : firstLeftAt;
-    lastLeftAt = leftAt - lastLeftAt > 0 ? leftAt : lastLeftAt;
+  /** Records that a client leaves now. {@code arrivedAt}: of its oldest unanswered request. */
+  Leaver leaves(long arrivedAt) {
+    return new Leaver(arrivedAt, clock.getAsLong());
   }
 
-  /** Returns whether to drop such a client's requests now. Ask only while the overload lasts. */
-  boolean sheds(long arrivedAt, long leftAt) {
-    if (clock.getAsLong() - arrivedAt < GRACE_NANOS) {
-      return false;
+  /** A client that has left. */
+  final class Leaver {
+    private final long arrivedAt;
+    private final long leftAt;
+    private long countedIn = -1;
+
+    private Leaver(long arrivedAt, long leftAt) {
+      this.arrivedAt = arrivedAt;
+      this.leftAt = leftAt;
     }
-    boolean hasWaited = leftAt - arrivedAt >= GRACE_NANOS;
-    lastLeftAt = hasWaited && leftAt - lastLeftAt > 0 ? leftAt : lastLeftAt;
-    dropped++;
-    return true;
+
+    long nanosSinceLeaving() {
+      return clock.getAsLong() - leftAt;
+    }
+
+    /** Its requests are abandoned if it has timed out, or else once they outlast a burst. */
+    private boolean hasAbandoned() {
+      return leftAt - arrivedAt >= GRACE_NANOS || nanosSinceLeaving() >= BURST_NANOS;
+    }
+
+    /** Reports that it has queued requests. Each sweep repeats that until they have run. */
+    void isQueued() {
+      if (hasAbandoned() && countedIn != sweeps) {
+        countedIn = sweeps;
+        count(this);
+      }
+    }
+
+    /** Returns whether to drop its queued requests now, and counts that. */
+    boolean isShed() {
+      boolean sheds = isLasting && hasAbandoned();
+      if (sheds) {
+        dropped++;
+        foundAt = clock.getAsLong();
+      }
+      return sheds;
+    }
+  }
+
+  private void count(Leaver client) {
+    if (!hasBacklog) {
+      hasBacklog = true;
+      firstArrivedAt = client.arrivedAt;
+      firstLeftAt = client.leftAt;
+      lastLeftAt = client.leftAt;
+    }
+    clients++;
+    foundAt = clock.getAsLong();
+    firstArrivedAt += Math.min(0, client.arrivedAt - firstArrivedAt);
+    firstLeftAt += Math.min(0, client.leftAt - firstLeftAt);
+    lastLeftAt += Math.max(0, client.leftAt - lastLeftAt);
   }
 
   /** Ends a sweep over all connections. */
   public void sweep(long now) {
-    if (isLasting && now - lastLeftAt > CALM_NANOS) {
+    boolean hasLasted =
+        lastLeftAt - firstLeftAt >= LEAVING_NANOS && lastLeftAt - firstArrivedAt >= BURST_NANOS;
+    if (isLasting && now - foundAt > CALM_NANOS) {
       end(now);
-    } else if (clients >= MIN_CLIENTS
-        && lastLeftAt - firstLeftAt >= LEAVING_NANOS
-        && lastLeftAt - firstArrivedAt >= BURST_NANOS) {
+    } else if (!isLasting && hasLasted && clients >= MIN_CLIENTS) {
       begin(now);
     }
-    clients = isLasting || now - foundAt > BREAK_NANOS ? 0 : clients;
+    hasBacklog &= now - foundAt <= BREAK_NANOS;
+    clients = 0;
+    sweeps++;
   }
 
   private void begin(long now) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Times are in ms, and a sweep comes each half second. */
@@ -24,11 +25,8 @@ final class OverloadTest {
     for (long passed = 0; passed < ms; passed += 500) {
       now += MILLISECONDS.toNanos(500);
       for (int i = 0; i < clients; i++) {
-        if (overload.isLasting()) {
-          overload.sheds(ago(waitedMs + 300), ago(300));
-        } else {
-          overload.abandoned(ago(waitedMs), now, true);
-        }
+        Overload.Leaver client = overload.leaves(ago(waitedMs));
+        client.isQueued();
       }
       overload.sweep(now);
     }
@@ -45,13 +43,25 @@ final class OverloadTest {
   }
 
   @Test
-  void clientsThatCloseWithoutWaitingMayDoSoForFiveSeconds() {
-    leaveFor(5_000, 10, 0);
+  void clientsThatCloseWithoutWaitingCountOnlyOnceTheirRequestsHaveWaitedForSeconds() {
+    leaveFor(60_000, 10, 0);
     assertFalse(overload.isLasting());
 
-    leaveFor(500, 10, 0);
+    List<Overload.Leaver> queued = new ArrayList<>();
+    for (int sweep = 0; sweep < 22; sweep++) {
+      queued.add(overload.leaves(now));
+      queued.forEach(Overload.Leaver::isQueued);
+      leaveFor(500, 0, 0);
+    }
 
     assertTrue(overload.isLasting());
+  }
+
+  @Test
+  void oneClientAfterTheOtherIsNoOverload() {
+    leaveFor(60_000, 1, 2_000);
+
+    assertEquals(List.of(), changes);
   }
 
   @Test
@@ -66,13 +76,12 @@ final class OverloadTest {
 
   @Test
   void theBacklogOfOneStallIsNoOverloadHoweverLongItTakes() {
-    long stall = now;
+    List<Overload.Leaver> queued =
+        Stream.generate(() -> overload.leaves(ago(10_000))).limit(100).toList();
+
     for (int sweep = 0; sweep < 100; sweep++) {
-      now += MILLISECONDS.toNanos(500);
-      for (int client = 0; client < 100; client++) {
-        overload.abandoned(stall - MILLISECONDS.toNanos(10_000), stall, sweep == 0);
-      }
-      overload.sweep(now);
+      queued.forEach(Overload.Leaver::isQueued);
+      leaveFor(500, 0, 0);
     }
 
     assertEquals(List.of(), changes);
@@ -83,16 +92,19 @@ final class OverloadTest {
     leaveFor(30_000, 10, 2_000);
     assertEquals(List.of(true), changes);
 
-    leaveFor(5_000, 1, 0);
+    leaveFor(5_500, 10, 0);
 
     assertEquals(List.of(true, false), changes);
   }
 
   @Test
-  void aRequestThatHasJustArrivedIsNotDropped() {
+  void aClientThatHasNotWaitedKeepsItsRequestsForFiveSeconds() {
     leaveFor(4_000, 10, 2_000);
+    Overload.Leaver client = overload.leaves(ago(100));
 
-    assertFalse(overload.sheds(ago(100), ago(100)));
-    assertTrue(overload.sheds(ago(300), ago(300)));
+    assertTrue(overload.leaves(ago(300)).isShed());
+    assertFalse(client.isShed());
+    leaveFor(5_000, 10, 2_000);
+    assertTrue(client.isShed());
   }
 }
