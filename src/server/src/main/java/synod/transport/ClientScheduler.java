@@ -21,9 +21,10 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>The slices of one pass take 10 ms. Then timers, links and roles run. If those take longer,
  *       so may the next slices, up to 100 ms.
- *   <li>A slice runs at once while none waits. Otherwise it waits in one of three lanes, which get
- *       equal time. So neither a crowd of new or busy connections nor a burst of messages delays a
- *       connection that only renews its lock.
+ *   <li>A slice runs at once while none waits. Otherwise it waits in one of four lanes, which get
+ *       equal time: for light connections, busy or new ones, subscribers, and shared jobs. So
+ *       neither a crowd of new or busy connections nor a burst of messages delays a connection that
+ *       only renews its lock.
  *   <li>In the lane of busy connections, a long slice delays the next one of its connection until
  *       the others have had as much time, and by a second at most.
  * </ol>
@@ -47,10 +48,11 @@ public final class ClientScheduler {
   private final LongSupplier clock;
   private final Runnable beginPass = this::beginPass;
   private final long origin;
-  private final Lane light = new Lane();
-  private final Lane shared = new Lane();
-  private final Lane busy = new Lane();
-  private final List<Lane> lanes = List.of(light, shared, busy);
+  private final Lane light = new Lane(MIN_SLICE);
+  private final Lane shared = new Lane(MIN_PASS / 2);
+  private final Lane busy = new Lane(MIN_SLICE);
+  private final Lane subscribers = new Lane(MIN_PASS / 10);
+  private final List<Lane> lanes = List.of(light, shared, busy, subscribers);
   private int waiting;
   private long arrivals;
   private long picks;
@@ -71,7 +73,12 @@ public final class ClientScheduler {
     private final NavigableSet<Job> jobs =
         new TreeSet<>(
             Comparator.<Job>comparingLong(job -> job.due).thenComparingLong(job -> job.number));
+    private final long minSlice;
     private long used;
+
+    Lane(long minSlice) {
+      this.minSlice = minSlice;
+    }
   }
 
   /** {@code nextPass} runs a task after the timers and sockets. {@code clock}: in ns. */
@@ -115,7 +122,7 @@ public final class ClientScheduler {
     private final boolean isShared;
     private final long createdAt = now();
 
-    /** The duration of its longest slice. It is forgotten within a few requests. */
+    /** A moving average of its slices. One that a collection has hit does not make it busy. */
     private long cost;
 
     private long lastSlice;
@@ -123,6 +130,7 @@ public final class ClientScheduler {
     private long number;
     private boolean isWaiting;
     private boolean isNew = true;
+    private boolean isSubscriber;
 
     private Job(Runnable slice, boolean isShared) {
       this.slice = slice;
@@ -132,6 +140,10 @@ public final class ClientScheduler {
     /** Records that its connection was read at this time. */
     public void hasRead(long at) {
       isNew &= at - origin - createdAt < NEW_NANOS;
+    }
+
+    public void setSubscriber(boolean listens) {
+      isSubscriber = listens;
     }
 
     /** Runs a slice now or later. A job waits only once, however often it asks. */
@@ -173,7 +185,8 @@ public final class ClientScheduler {
   private void enqueue(Job job) {
     long now = now();
     boolean isLight = !job.isNew && job.cost < MIN_SLICE;
-    Lane lane = job.isShared ? shared : isLight ? light : busy;
+    Lane ofHeavy = job.isShared ? shared : job.isSubscriber ? subscribers : busy;
+    Lane lane = isLight ? light : ofHeavy;
     boolean isDelayed = lane == busy && !servesNewestFirst;
     job.due = now + (isDelayed ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0);
     job.number = arrivals++;
@@ -209,7 +222,7 @@ public final class ClientScheduler {
     boolean takesNewest = lane == busy && servesNewestFirst && ++picks % OLDEST_EVERY != 0;
     Job job = Objects.requireNonNull(takesNewest ? lane.jobs.pollLast() : lane.jobs.pollFirst());
     job.isWaiting = false;
-    long length = job.isShared ? MIN_PASS / 2 : Math.max(MIN_SLICE, MIN_PASS / waiting);
+    long length = Math.max(lane.minSlice, MIN_PASS / waiting);
     waiting--;
     laneTime = lane.used;
     run(job, job.slice, length);
@@ -238,7 +251,7 @@ public final class ClientScheduler {
     // A pause of the process must not count as the work of one job.
     long took = Math.min(now() - began, MAX_PASS);
     job.lastSlice = took;
-    job.cost = Math.max(Math.min(took, 4 * MIN_SLICE), job.cost - job.cost / 8);
+    job.cost = job.cost + (Math.min(took, 6 * MIN_SLICE) - job.cost) / 8;
     left -= took;
   }
 }

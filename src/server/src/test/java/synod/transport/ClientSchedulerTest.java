@@ -133,6 +133,20 @@ final class ClientSchedulerTest {
   }
 
   @Test
+  void aNewConnectionDoesNotWaitForThousandsOfSubscribers() {
+    for (int i = 0; i < 3_000; i++) {
+      Client subscriber = client(SHORT);
+      subscriber.job.setSubscriber(true);
+      subscriber.send(ENDLESS);
+    }
+
+    Client writer = client(MS).send(1);
+    pass();
+
+    assertEquals(0, writer.commands);
+  }
+
+  @Test
   void aConnectionThatGetsItsMemoryRunsAtOnceButBriefly() {
     crowd(3_000, MS, ENDLESS);
     Client resumed = client(SHORT).send(ENDLESS);
