@@ -175,12 +175,9 @@ final class ServerParts implements AutoCloseable {
               scheduler.serveNewestFirst(isLasting);
               replica.writeBudget().setOverloaded(isLasting);
             });
-    var pubSub =
-        new PubSub(
-            replica.changes(),
-            subscribers,
-            notifications::now,
-            new FanOut(scheduler, loop, memory));
+    var fanOut = new FanOut(scheduler, loop, memory);
+    holds.addPermanent(fanOut);
+    var pubSub = new PubSub(replica.changes(), subscribers, notifications::now, fanOut);
     this.tracking = new Tracking(replica, memory, loop);
     this.sentinel = new SentinelCommands(replica, settings, pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);

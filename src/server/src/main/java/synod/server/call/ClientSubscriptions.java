@@ -10,9 +10,6 @@ public interface ClientSubscriptions {
   /** Whether the memory of the server suffices for these further subscriptions. */
   boolean hasRoomFor(List<Bytes> names);
 
-  /** Runs the call's change of subscriptions after the messages that were applied before it. */
-  void change(Call call, Runnable change);
-
   void subscribe(Topic topic);
 
   void unsubscribe(Topic topic);

@@ -338,12 +338,14 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     do {
       startRequests();
       pushes.writeInvalidations();
+      pushes.writeEarlierMessages();
       hasReplied = isDraining ? discardReplies() : writer.writeReplies(requests);
     } while (hasReplied && !shared.scheduler().isSliceOver());
     if (isDraining && writer.hasEnded()) {
       release();
     }
     pushes.writeEvents();
+    job.setSubscriber(pushes.isListening());
     inBatch = false;
     if (writer.unsentBytes() > 0 || writer.hasEnded()) {
       channel.flush();

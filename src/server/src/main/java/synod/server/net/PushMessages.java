@@ -3,6 +3,8 @@ package synod.server.net;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Topic;
+import synod.commands.usage.Trait;
+import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.Feed;
 import synod.server.pubsub.Subscriptions;
@@ -94,6 +96,17 @@ final class PushMessages {
     if (subscriptions != null
         && requests.ready() == null) { // a subscription's first message follows its reply
       writer.writeEvents(subscriptions, client.protocol());
+    }
+  }
+
+  /** A subscriber's PING or QUIT is answered after the messages that it has got so far. */
+  void writeEarlierMessages() {
+    Call next = subscriptions == null ? null : requests.ready();
+    if (subscriptions != null
+        && next != null
+        && next.has(Trait.FOR_SUBSCRIBERS)
+        && !next.has(Trait.SUBSCRIBES)) {
+      writer.writeUrgentEvents(subscriptions, next.protocol());
     }
   }
 

@@ -2,10 +2,17 @@ package synod.server.pubsub;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.WeakHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage.Kind;
 import synod.heap.Account;
 import synod.heap.Accounts;
+import synod.server.call.Call;
+import synod.server.call.Connection;
+import synod.server.call.Hold;
 import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
 
@@ -13,10 +20,11 @@ import synod.transport.EventLoop;
  * Hands messages to their subscribers in time slices. A slot may have thousands of messages, and
  * each of them thousands of subscribers.
  *
- * <p>A change of subscriptions takes its place in the same queue. So a client gets exactly the
- * messages that were applied between its {@code SUBSCRIBE} and its {@code UNSUBSCRIBE}.
+ * <p>A subscription, and any request of a subscriber, is held until the messages before it have
+ * been handed over. So a client gets the messages that were applied between its {@code SUBSCRIBE}
+ * and its {@code UNSUBSCRIBE}, and its rights are checked only when the request runs.
  */
-public final class FanOut {
+public final class FanOut implements Hold {
   private static final Logger LOG = LoggerFactory.getLogger(FanOut.class);
 
   private final ClientScheduler scheduler;
@@ -25,7 +33,15 @@ public final class FanOut {
   private final Accounts accounts;
   private Deque<Step> steps = new ArrayDeque<>();
 
+  /** The number of steps that have left the queue. */
+  private long done;
+
+  /** The collector frees the marks of closed connections, even if the queue is never empty. */
+  private final Map<Connection, Mark> marks = new WeakHashMap<>();
+
   private record Step(long bytes, Runnable action) {}
+
+  private record Mark(long setAt, long step) {}
 
   public FanOut(ClientScheduler scheduler, EventLoop loop, Accounts accounts) {
     this.scheduler = scheduler;
@@ -46,17 +62,30 @@ public final class FanOut {
     }
   }
 
-  boolean isIdle() {
-    return steps.isEmpty();
+  @Override
+  public boolean admits(Call call) {
+    if (steps.isEmpty()) {
+      return true;
+    }
+    Connection connection = call.connection();
+    boolean changesSubscriptions = call.has(Trait.SUBSCRIBES);
+    boolean mayStart = !(changesSubscriptions || connection.isSubscriber()) || hasPassed(call);
+    if (mayStart && !changesSubscriptions && call.kind() != Kind.LOCAL) {
+      marks.remove(connection); // the requests behind it follow the messages that it publishes
+    }
+    return mayStart;
   }
 
-  /** Runs the action when the messages so far have reached their subscribers' queues. */
-  void afterMessages(Runnable action) {
-    if (steps.isEmpty()) {
-      action.run();
-    } else {
-      add(new Step(0, action));
+  /** One mark serves all requests that had arrived, or a pipeline would wait for each of them. */
+  private boolean hasPassed(Call call) {
+    Connection connection = call.connection();
+    Mark mark = marks.get(connection);
+    if (mark != null && call.arrivedAt() - mark.setAt() <= 0) {
+      return done >= mark.step();
     }
+    add(new Step(0, connection::wake));
+    marks.put(connection, new Mark(loop.now(), done + steps.size()));
+    return false;
   }
 
   private void add(Step step) {
@@ -80,6 +109,10 @@ public final class FanOut {
 
   private void runNext() {
     Step step = steps.remove();
+    done++;
+    if (steps.isEmpty() && !marks.isEmpty()) {
+      marks.clear();
+    }
     accounts.add(Account.MESSAGES, -step.bytes());
     try {
       step.action().run();

@@ -84,10 +84,6 @@ public final class PubSub implements StoreEvents.Listener {
     return counter;
   }
 
-  FanOut fanOut() {
-    return fanOut;
-  }
-
   ChangeHistory history() {
     return history;
   }
@@ -179,7 +175,7 @@ public final class PubSub implements StoreEvents.Listener {
   }
 
   private void publishAll(SlotEvents events) {
-    if (bytes() == 0 && fanOut.isIdle()) {
+    if (bytes() == 0) {
       return;
     }
     Optional<EventClasses> classes =

@@ -83,23 +83,15 @@ public final class PubSubCommands {
   // ---------------------------------------------------------------- channels
 
   private static CommandSpec subscription(String name, Topic.Kind kind, String summary) {
-    return CommandSpec.exclusive(
-            name, -2, summary, call -> change(call, () -> subscribe(call, name, kind)))
+    return CommandSpec.exclusive(name, -2, summary, call -> subscribe(call, name, kind))
         .with(Trait.FOR_SUBSCRIBERS, Trait.SUBSCRIBES);
   }
 
   private static CommandSpec end(String name, Topic.Kind kind) {
     return CommandSpec.exclusive(
-            name,
-            -1,
-            "[name...]: ends subscriptions",
-            call -> change(call, () -> unsubscribe(call, name, kind)))
+            name, -1, "[name...]: ends subscriptions", call -> unsubscribe(call, name, kind))
         .with(Trait.FOR_SUBSCRIBERS, Trait.SUBSCRIBES)
         .on(Channels.NONE);
-  }
-
-  private static void change(Call call, Runnable change) {
-    call.connection().subscriptions().change(call, change);
   }
 
   /** Answers once for each name. */

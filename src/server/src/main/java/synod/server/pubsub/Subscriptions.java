@@ -128,11 +128,6 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   }
 
   @Override
-  public void change(Call call, Runnable change) {
-    pubSub.fanOut().afterMessages(() -> call.run(connection.isOpen() ? change : () -> {}));
-  }
-
-  @Override
   public void subscribe(Topic topic) {
     if (topics.add(topic)) {
       counts[topic.kind().code()]++;

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -19,6 +21,8 @@ import synod.tools.sim.world.SimulatedLoop;
 
 /** All messages of one command are queued before the subscriber can read any. */
 final class MessageBurstTest extends SimulatedFixture {
+  private static final int BURST = 2_000;
+
   @Override
   public ServerSettings.Limits limits() {
     return ExampleSettings.limits(64, 1024, MIB / 4, MIB, 64, 64);
@@ -47,24 +51,55 @@ final class MessageBurstTest extends SimulatedFixture {
     assertEquals(messages, received);
   }
 
-  /** The loop is slow, so that the messages still wait for their subscribers. */
-  @Test
-  void aChangeOfSubscriptionsKeepsItsPlaceBehindABurst() {
-    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(100_000, 0));
-    int count = 1_000;
-    String burst = "for i = 1, " + count + " do redis.call('publish', 'a', i) end";
-    RedisConnection publisher = network().connect(machine, Line.FAST);
-    RedisConnection early = network().connect(machine, Line.FAST);
-    List<String> seen = new ArrayList<>();
-    early.onMessage(reply -> seen.add(Replies.show(reply)));
-    early.send("SUBSCRIBE", "a");
+  /** Runs the action when a burst is applied, and a slow loop has not handed it over yet. */
+  private void duringABurst(Runnable action) {
     pass(100);
-
-    publisher.send(List.of("EVAL", burst, "0"), reply -> early.send("UNSUBSCRIBE"));
+    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(100_000, 0));
+    String burst = "for i = 1, " + BURST + " do redis.call('publish', 'a', i) end";
+    network().connect(machine, Line.FAST).send(List.of("EVAL", burst, "0"), reply -> action.run());
     pass(5_000);
+  }
 
-    assertEquals(count + 2, seen.size());
-    assertTrue(seen.get(count + 1).contains("unsubscribe"));
+  private RedisConnection listener(List<String> seen) {
+    RedisConnection client = network().connect(machine, Line.FAST);
+    client.onMessage(reply -> seen.add(Replies.show(reply)));
+    return client;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNSUBSCRIBE, unsubscribe", "PING, pong", "QUIT, OK"})
+  void aReplyFollowsTheMessagesThatWereAcknowledgedBeforeItsRequest(String request, String reply) {
+    List<String> seen = new ArrayList<>();
+    RedisConnection subscriber = listener(seen);
+    subscriber.send("SUBSCRIBE", "a");
+
+    duringABurst(() -> subscriber.send(request));
+
+    assertEquals(BURST + 2, seen.size());
+    assertTrue(seen.get(BURST + 1).contains(reply), seen.get(BURST + 1));
+  }
+
+  @Test
+  void aSubscriptionBehindABurstGetsNoneOfItAndMeetsTheRightsOfItsTime() {
+    ask("ACL", "SETUSER", "app", "on", "nopass", "+@all", "allchannels");
+    listener(new ArrayList<>()).send("SUBSCRIBE", "a");
+    List<String> late = new ArrayList<>();
+    List<String> revoked = new ArrayList<>();
+    RedisConnection allowed = listener(late);
+    RedisConnection app = listener(revoked);
+    RedisConnection admin = listener(new ArrayList<>());
+    app.send("AUTH", "app", "any");
+
+    duringABurst(
+        () -> {
+          allowed.send("SUBSCRIBE", "a");
+          app.send("SUBSCRIBE", "b");
+          admin.send("ACL", "SETUSER", "app", "resetchannels");
+        });
+
+    assertEquals(1, late.size());
+    assertEquals(":0", ask("PUBLISH", "b", "secret"));
+    assertTrue(revoked.get(1).contains("NOPERM"), revoked::toString);
   }
 
   @Test
