@@ -50,9 +50,8 @@ import synod.store.log.Outcome.NotDone;
  * session.
  *
  * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
- * continues until the log has settled and saved the outcome. While a replica applies a long slot,
- * or the commands move over a slow link or disk, timeouts are {@link #BUSY_FACTOR} times as long:
- * the outcomes are late, and not in doubt.
+ * continues until the log has settled and saved the outcome. {@link Deadlines} stretches the
+ * timeouts while the outcomes are only late.
  *
  * <p><b>Reads.</b> If no read index arrives for a read, the gateway sends an empty command in its
  * place and answers the read once that command is applied. It does the same for a read that touches
@@ -84,14 +83,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   /** The outcome of a command or read that was not sent before its replica stopped. */
   public static final Outcome STOPPED = NotDone.of(Cause.STOPPING);
 
-  private static final int MAX_DOUBLINGS = 3;
   private static final int READ_BYTES = 256;
-  private static final int BUSY_FACTOR = 10;
-
-  /**
-   * At a replica that is no longer a member, a command times out after this many retry intervals.
-   */
-  private static final int LAST_RETRIES = 2;
 
   private final Settings settings;
   private final PendingCommands commands;
@@ -101,30 +93,14 @@ public final class Gateway implements Role<Message.ToGateway> {
   private final Capacities capacities;
   private final CongestionWindow window = new CongestionWindow();
   private final Inquiry inquiry;
+  private final Deadlines deadlines;
+  private final RetryTimer retry;
   private final Host host;
   private boolean wasWakingUp;
   private boolean isPaused;
   private Ballot leader = Ballot.NONE;
   private long applied;
   private long now;
-
-  /** The time that does not count towards timeouts, because the outcomes were only late. */
-  private long graceMs;
-
-  /** Until when the leader's last receipt vouches that the commands are moving. */
-  private long movingUntil = Long.MIN_VALUE;
-
-  /** The time of the last answer to a command, or the current time while no command is pending. */
-  private long lastAnswer;
-
-  /**
-   * The time of the last read index. It is separate from {@link #lastAnswer}, because otherwise a
-   * lost command would never be retried as long as reads are answered.
-   */
-  private long lastReadIndex;
-
-  /** How often in a row the gateway has asked in vain. */
-  private int retries;
 
   /** Earliest time of the next announcement; {@code Long.MAX_VALUE} while one is in flight. */
   private long nextAnnouncement = Long.MIN_VALUE;
@@ -181,6 +157,8 @@ public final class Gateway implements Role<Message.ToGateway> {
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
     this.reads = new PendingReads(settings.session());
     this.inquiry = new Inquiry(PendingReads.firstId(settings.session()));
+    this.deadlines = new Deadlines(settings.timing());
+    this.retry = new RetryTimer(settings.timing().retryMs());
     this.view = view;
     this.members = new MemberChange(view);
   }
@@ -365,7 +343,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (message instanceof Message.Applied slot) {
       applied(slot, out);
     } else if (message instanceof Message.ReadIndex index) {
-      lastReadIndex = reads.index(index, applied) ? now : lastReadIndex;
+      if (reads.index(index, applied)) {
+        retry.restartForReads(now);
+      }
     } else if (message instanceof Message.Receipt receipt) {
       received(receipt, out);
     } else if (message instanceof Message.DiskIs disk) {
@@ -394,8 +374,8 @@ public final class Gateway implements Role<Message.ToGateway> {
       if (result.wasDeferred()) {
         isDeferred = true;
       } else if (commands.answer(result)) {
-        lastAnswer = now;
-        retries = 0;
+        retry.restartForCommands(now);
+        retry.resetBackoff();
       }
     }
     reads.applied(applied);
@@ -421,8 +401,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (hasLostCommands()) {
       sendAgain(out);
     } else {
-      retries = 0;
-      movingUntil = receipt.isMoving() ? now + 2 * settings.timing().retryMs() : movingUntil;
+      retry.resetBackoff();
+      if (receipt.isMoving()) {
+        deadlines.commandsMove(now);
+      }
     }
   }
 
@@ -435,8 +417,8 @@ public final class Gateway implements Role<Message.ToGateway> {
    * leader, the gateway asks at once.
    */
   private void leaderChanged(Ballot ballot, Outbox out) {
-    boolean hasRetried = retries > 0;
-    retries = 0;
+    boolean hasRetried = retry.hasBackedOff();
+    retry.resetBackoff();
     if (!ballot.equals(leader)) {
       leader = ballot;
       sendAgain(out);
@@ -449,9 +431,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void notLeading(Message.NotLeading refusal, Outbox out) {
     if (refusal.promised().compareTo(leader) >= 0) {
       leader = isMember(out) ? leader : refusal.promised();
-      long due = now - settings.timing().retryMs();
-      restartTimers(Math.min(Math.min(lastAnswer, lastReadIndex), due));
-      retries = 0;
+      retry.expire(now);
     }
   }
 
@@ -460,7 +440,7 @@ public final class Gateway implements Role<Message.ToGateway> {
   @Override
   public void tick(long time, Outbox out) {
     if (areOutcomesLate()) {
-      graceMs += (time - now) - (time - now) / BUSY_FACTOR;
+      deadlines.stretch(time - now);
     }
     now = time;
     members.tick(now, leader, out);
@@ -470,20 +450,21 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);
     }
-    if (host.busyReplicas().isInGracePeriod(leader.replica())) {
-      lastReadIndex = now;
+    if (host.busyReplicas().isInGracePeriod(leader.replica()) || !reads.isAsking()) {
+      retry.restartForReads(now);
     }
-    lastAnswer = commands.isEmpty() ? now : lastAnswer;
-    lastReadIndex = reads.isAsking() ? lastReadIndex : now;
+    if (commands.isEmpty()) {
+      retry.restartForCommands(now);
+    }
     if (commands.isEmpty() && !reads.isAsking()) {
-      retries = 0;
-    } else if (isOverdue(lastAnswer) || isOverdue(lastReadIndex)) {
-      if (isOverdue(lastReadIndex) && !leader.equals(Ballot.NONE)) {
+      retry.resetBackoff();
+    } else if (retry.isDue(now)) {
+      if (retry.isDueForReads(now) && !leader.equals(Ballot.NONE)) {
         // The leader may be reachable although its answers are lost, so confirm the reads by a
         // slot.
         reads.stopAsking();
       }
-      retries = Math.min(retries + 1, MAX_DOUBLINGS);
+      retry.backOff();
       if (isMember(out)) {
         askAgain(out);
       } else {
@@ -498,7 +479,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private boolean areOutcomesLate() {
     return host.busyReplicas().holdUpSlots()
-        || now < movingUntil
+        || deadlines.areCommandsMoving(now)
         || (!commands.isEmpty() && host.links().isSending(leader.replica()));
   }
 
@@ -533,29 +514,15 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
   }
 
-  /**
-   * Ends the requests that have timed out. The timeout is shorter if this replica is no longer a
-   * member.
-   */
+  /** Ends the requests that have timed out. */
   private void giveUp(boolean isMember) {
-    Settings.Timing timing = settings.timing();
-    long sooner = isMember ? 0 : Math.max(0, timing.timeoutMs() - LAST_RETRIES * timing.retryMs());
-    commands.giveUp(now - graceMs + sooner, !leader.equals(Ballot.NONE));
-    reads.giveUp(now - graceMs + sooner);
+    long passed = deadlines.passed(now, isMember);
+    commands.giveUp(passed, !leader.equals(Ballot.NONE));
+    reads.giveUp(passed);
   }
 
-  /** The deadline of a request that begins now. */
   private long deadline() {
-    return now - graceMs + settings.timing().timeoutMs();
-  }
-
-  private boolean isOverdue(long since) {
-    return now - since >= settings.timing().retryMs() << retries;
-  }
-
-  private void restartTimers(long time) {
-    lastAnswer = time;
-    lastReadIndex = time;
+    return deadlines.ofNewRequest(now);
   }
 
   private void addEmptyCommand(Consumer<Outcome> then) {
@@ -564,7 +531,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   /** Asks the leader for the unanswered commands, and repeats the reads. */
   private void askAgain(Outbox out) {
-    restartTimers(now);
+    retry.restart(now);
     reads.askAllAgain();
     if (commands.hasSent() && !leader.equals(Ballot.NONE)) {
       out.send(leader.replica(), inquiry.ask(commands.lastSent()));
@@ -574,7 +541,7 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private void sendAgain(Outbox out) {
     inquiry.end();
-    restartTimers(now);
+    retry.restart(now);
     if (commands.sendAllAgain()) {
       window.restart();
     }
