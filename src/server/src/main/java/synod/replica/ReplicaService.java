@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import synod.config.Settings;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
@@ -45,7 +44,6 @@ import synod.replica.platform.ReplicaStorage;
 import synod.replica.resources.DiskGuard;
 import synod.replica.resources.Growth;
 import synod.replica.resources.OldMemoryLimit;
-import synod.storage.Backups;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
@@ -58,10 +56,7 @@ import synod.store.log.Outcome.Cause;
 import synod.store.log.Outcome.NotDone;
 import synod.store.tables.StateSummary;
 
-/**
- * Answers the requests of the server. Commands and reads go to the gateway. The status comes from
- * the state, the log and the diagnostics, so a role that hangs does not delay it.
- */
+/** Answers the requests of the server. Commands and reads go to the gateway. */
 final class ReplicaService implements Replica, AutoCloseable {
   /**
    * How long a takeover may last before its outcome is reported as unknown. The elector answers in
@@ -87,7 +82,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final StoreReader reader;
   private final StateVerifier verifier;
   private final CutOffWatch cuts;
-  private final long startedAt;
+  private final StatusReport status;
+  private final StateCopies copies;
 
   ReplicaService(
       ReplicaParts parts,
@@ -97,7 +93,6 @@ final class ReplicaService implements Replica, AutoCloseable {
       Housekeeping timers,
       ReplicaHealth health) {
     this.parts = parts;
-    this.startedAt = parts.loop().nowMs();
     this.storage = parts.storage();
     this.machine = storage.machine();
     this.log = new AppliedLog(storage.journal(), machine);
@@ -117,6 +112,8 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.verifier =
         new StateVerifier(machine, parts.loop().worker("audit"), parts.platform().fatal());
     this.cuts = timers.cuts();
+    this.status = new StatusReport(parts, board, router, health);
+    this.copies = new StateCopies(parts);
     machine.follow(new ScriptLog());
     machine.follow(verifier);
   }
@@ -300,30 +297,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public Status status() {
-    StateSummary state = machine.summary();
-    return new Status(
-        self(),
-        board.leader(),
-        board.ballot(),
-        roles(),
-        board.promised(),
-        Math.max(board.chosen(), state.applied()),
-        state.applied(),
-        board.openSlots(),
-        state.chain(),
-        state.keys(),
-        state.wholeDigest(),
-        parts.settings().replicas().stream().map(this::peer).toList(),
-        storage.incarnation(),
-        parts.loop().nowMs() - startedAt,
-        board.commands(),
-        parts.settings().quorums(),
-        router.cutPeers(),
-        board.clock(),
-        parts.checks().clockRate(),
-        health.resources(),
-        router.refusedPeers(),
-        parts.checks().status());
+    return status.now();
   }
 
   @Override
@@ -334,32 +308,6 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public List<ReplicaId> minMemory() {
     return machine.capacities().minMemory();
-  }
-
-  /**
-   * Returns the status of the roles. It marks the acceptor of a diverged replica, because that role
-   * does not know that its messages are filtered out.
-   */
-  private List<Status.Role> roles() {
-    return board.roles().stream()
-        .map(
-            role ->
-                role.name() == RoleName.ACCEPTOR && parts.checks().isDiverged()
-                    ? new Status.Role(role.name(), "diverged", role.restarts())
-                    : role)
-        .toList();
-  }
-
-  private Status.Peer peer(Settings.Member member) {
-    ReplicaId id = member.id();
-    Epoch.Announced at = members().member(id).map(this::announced).orElse(member.announced());
-    return new Status.Peer(
-        id,
-        at.host(),
-        at.clientPort(),
-        board.reaches(id),
-        board.member(id),
-        board.reaches(id) && router.blocksToken(id));
   }
 
   @Override
@@ -426,35 +374,17 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void snapshot(Consumer<CopyResult> then) {
-    withBackups(archive -> archive.snapshot(result -> then.accept(copied(result))), then);
+    copies.snapshot(then);
   }
 
   @Override
   public void backup(Path to, Consumer<CopyResult> then) {
-    withBackups(archive -> archive.backup(to, result -> then.accept(copied(result))), then);
+    copies.backup(to, then);
   }
 
   @Override
   public Optional<BackupSource> backupSource() {
     return storage.disk().backups().map(BackupSource::new);
-  }
-
-  private void withBackups(Consumer<Backups> use, Consumer<CopyResult> then) {
-    if (parts.checks().isDiverged()) {
-      then.accept(new CopyResult.Refused("the state of this replica is wrong: ask another one"));
-      return;
-    }
-    storage
-        .disk()
-        .backups()
-        .ifPresentOrElse(
-            use, () -> then.accept(new CopyResult.Refused("this replica has no disk of its own")));
-  }
-
-  private static CopyResult copied(Backups.Result result) {
-    return result instanceof Backups.Result.Done done
-        ? new CopyResult.Done(done.state())
-        : new CopyResult.Refused(((Backups.Result.Refused) result).why());
   }
 
   // ---------------------------------------------------------------- members

@@ -26,7 +26,8 @@ final class StateCopies {
       then.accept(new CopyResult.Refused("the state of this replica is wrong: ask another one"));
       return;
     }
-    parts.storage()
+    parts
+        .storage()
         .disk()
         .backups()
         .ifPresentOrElse(

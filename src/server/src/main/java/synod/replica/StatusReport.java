@@ -71,7 +71,13 @@ final class StatusReport {
 
   private Status.Peer peer(Settings.Member member) {
     ReplicaId id = member.id();
-    Epoch.Announced at = parts.membership().epoch().member(id).map(parts.membership().configured()::announced).orElse(member.announced());
+    Epoch.Announced at =
+        parts
+            .membership()
+            .epoch()
+            .member(id)
+            .map(parts.membership().configured()::announced)
+            .orElse(member.announced());
     return new Status.Peer(
         id,
         at.host(),
