@@ -2,6 +2,7 @@ package synod.gateway;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the work of the writes in flight, in script steps, to what the replicas apply in a short
@@ -18,14 +19,23 @@ final class WorkWindow {
   static final long QUEUE_MS = 150;
 
   private final Deque<Flight> flights = new ArrayDeque<>();
+  private final LongSupplier workedMs;
   private long limit = MIN_STEPS;
   private long inFlight;
 
-  /** The shortest latency. Only while the limit is at its minimum can it rise. */
+  /**
+   * The shortest latency without the work of all gateways, which first the leader and then its
+   * followers do. Only while the limit is at its minimum can it rise.
+   */
   private long roundTripMs;
 
   /** {@code upToIt}: its steps, and those that were in flight before it. */
-  private record Flight(long number, long steps, long upToIt, long sentAt) {}
+  private record Flight(long number, long steps, long upToIt, long sentAt, long workedBefore) {}
+
+  /** {@code workedMs} tells the processor time of the thread that applies the log here. */
+  WorkWindow(LongSupplier workedMs) {
+    this.workedMs = workedMs;
+  }
 
   long limit() {
     return limit;
@@ -37,7 +47,7 @@ final class WorkWindow {
 
   void sent(long number, long steps, long now) {
     inFlight += steps;
-    flights.add(new Flight(number, steps, inFlight, now));
+    flights.add(new Flight(number, steps, inFlight, now, workedMs.getAsLong()));
   }
 
   /** Ends the writes up to this number. The limit at most doubles in a round trip. */
@@ -46,8 +56,11 @@ final class WorkWindow {
       Flight flight = flights.remove();
       inFlight -= flight.steps();
       long took = now - flight.sentAt();
+      long idle = Math.max(0, took - 2 * (workedMs.getAsLong() - flight.workedBefore()));
       roundTripMs =
-          Math.min(took, limit == MIN_STEPS ? WriteBudget.MAX_ROUND_TRIP_MS : roundTripMs);
+          limit == MIN_STEPS
+              ? Math.min(idle, WriteBudget.MAX_ROUND_TRIP_MS)
+              : Math.min(took, roundTripMs);
       long target = roundTripMs + QUEUE_MS;
       long fitting = flight.upToIt() * target / Math.max(target / 2, took);
       // The first writes of a slot have waited for the later ones too, so they lower it gradually.

@@ -49,7 +49,7 @@ public final class WriteBudget {
   private static final int WEIGHT_OF_DEPARTED = 16;
 
   private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS, MAX_ROUND_TRIP_MS);
-  private final WorkWindow window = new WorkWindow();
+  private final WorkWindow window;
   private final WaitingWrites<Share> waiting = new WaitingWrites<>();
   private final LongSupplier clock;
 
@@ -79,8 +79,9 @@ public final class WriteBudget {
   private boolean isStalled;
   private boolean lacksQuorum;
 
-  /** {@code clock} tells the elapsed time in ms. */
-  public WriteBudget(LongSupplier clock) {
+  /** {@code clock} tells the elapsed time, and {@code worked} the loop's processor time, in ms. */
+  public WriteBudget(LongSupplier clock, LongSupplier worked) {
+    this.window = new WorkWindow(worked);
     this.clock = clock;
   }
 

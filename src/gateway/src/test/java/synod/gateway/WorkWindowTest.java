@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkWindowTest {
   private static final long STEPS = 30_000;
 
-  private final WorkWindow window = new WorkWindow();
+  private long worked;
+  private final WorkWindow window = new WorkWindow(() -> worked);
   private long number;
   private long now;
 
@@ -21,6 +22,7 @@ class WorkWindowTest {
     }
     long work = window.inFlight() / stepsPerMs;
     now += roundTripMs + work;
+    worked += work;
     window.delivered(number, now);
     assertEquals(0, window.inFlight());
     return work;

@@ -19,7 +19,7 @@ class WriteBudgetTest {
   private static final Outcome DONE = new Outcome.Done(Answers.OK);
 
   private long now;
-  private final WriteBudget budget = new WriteBudget(() -> now);
+  private final WriteBudget budget = new WriteBudget(() -> now, () -> 0);
   private final Deque<Write> log = new ArrayDeque<>();
 
   /** The woken connections. They go on in a later step of the event loop. */

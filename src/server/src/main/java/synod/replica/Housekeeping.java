@@ -71,7 +71,7 @@ final class Housekeeping {
     this.cuts = new CutOffWatch(parts, board, router);
     this.busy = router.busyReplicas();
     this.flow = router.flow();
-    this.writes = new WriteBudget(parts.loop()::nowMs);
+    this.writes = new WriteBudget(parts.loop()::nowMs, () -> parts.loop().cpuTime() / 1_000_000);
     this.followed = parts.membership().epoch();
     long now = parts.loop().nowMs();
     Settings.Liveness liveness = parts.settings().liveness();
