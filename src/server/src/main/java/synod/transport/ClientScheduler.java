@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the event loop between the protocol and the clients, and among the clients (rule 46). All
@@ -42,7 +43,7 @@ public final class ClientScheduler {
   static final long NEW_NANOS = SECONDS.toNanos(1);
 
   /** While the newest go first, one in so many slices goes to the oldest, so none starves. */
-  private static final int OLDEST_EVERY = 8;
+  private static final int OLDEST_EVERY = 16;
 
   private final Executor nextPass;
   private final LongSupplier clock;
@@ -65,7 +66,7 @@ public final class ClientScheduler {
 
   private long sliceEnd;
   private long yieldedAt;
-  private boolean isInSlice;
+  private @Nullable Job running;
   private boolean isPassPlanned;
   private boolean servesNewestFirst;
 
@@ -104,7 +105,7 @@ public final class ClientScheduler {
 
   /** Whether the running slice should end. A slice does one step before it asks. */
   public boolean isSliceOver() {
-    return isInSlice && now() >= sliceEnd;
+    return running != null && now() >= sliceEnd;
   }
 
   /** Under overload, the oldest work is that of clients which are about to give up. */
@@ -169,7 +170,7 @@ public final class ClientScheduler {
 
     /** Runs other work of this job as a slice, unless that would have to wait. */
     public boolean tryToRun(Runnable work) {
-      boolean mayRun = waiting == 0 && !isInSlice && left > 0;
+      boolean mayRun = waiting == 0 && running == null && left > 0;
       if (mayRun) {
         run(this, work, MIN_PASS);
       }
@@ -188,7 +189,10 @@ public final class ClientScheduler {
     Lane ofHeavy = job.isShared ? shared : job.isSubscriber ? subscribers : busy;
     Lane lane = isLight ? light : ofHeavy;
     boolean isDelayed = lane == busy && !servesNewestFirst;
-    job.due = now + (isDelayed ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0);
+    // A job that goes on with its backlog is not new. Its client will give up as soon as others.
+    boolean keepsPlace = lane == busy && servesNewestFirst && job.equals(running);
+    long delay = isDelayed ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0;
+    job.due = keepsPlace ? job.due : now + delay;
     job.number = arrivals++;
     job.isWaiting = true;
     lane.used = Math.max(lane.used, laneTime);
@@ -221,6 +225,7 @@ public final class ClientScheduler {
     Lane lane = leastServed();
     boolean takesNewest = lane == busy && servesNewestFirst && ++picks % OLDEST_EVERY != 0;
     Job job = Objects.requireNonNull(takesNewest ? lane.jobs.pollLast() : lane.jobs.pollFirst());
+    job.due = takesNewest ? job.due : now(); // or the oldest would keep this share to itself
     job.isWaiting = false;
     long length = Math.max(lane.minSlice, MIN_PASS / waiting);
     waiting--;
@@ -242,11 +247,11 @@ public final class ClientScheduler {
   private void run(Job job, Runnable work, long length) {
     long began = now();
     sliceEnd = began + length;
-    isInSlice = true;
+    running = job;
     try {
       work.run();
     } finally {
-      isInSlice = false;
+      running = null;
     }
     // A pause of the process must not count as the work of one job.
     long took = Math.min(now() - began, MAX_PASS);

@@ -174,6 +174,7 @@ final class ClientSchedulerTest {
     Client oldest = all.stream().filter(client -> client.commands > 0).findFirst().orElseThrow();
 
     pass();
+    pass();
 
     assertEquals(0, all.get(99).commands);
     assertEquals(0, oldest.commands);

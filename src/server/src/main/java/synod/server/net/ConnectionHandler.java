@@ -488,6 +488,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void sweep(long now) {
     departure.sweep();
+    if (job.isWaiting() && departure.isOver()) {
+      job.runNow(); // behind all newer jobs, it would keep its place among the connections
+    }
     boolean waitsForMessages = pushes.isListening() || client.invalidations().isPresent();
     long idleLimit = shared.connections().idleLimit().toNanos();
     Optional<Timeout> timeout = timeouts.expired(now, idleLimit, waitsForMessages);

@@ -35,6 +35,11 @@ final class ConnectionReader {
   private final Deque<ByteBuf> backlog = new ArrayDeque<>(0);
   private long backlogBytes;
 
+  /** When the first bytes of each chunk in the backlog were read. */
+  private final Deque<Long> readTimes = new ArrayDeque<>(0);
+
+  private long parsedInputReadAt;
+
   /** The decoder has got input, and has not been asked for a request since. */
   private boolean isFresh;
 
@@ -47,6 +52,7 @@ final class ConnectionReader {
   ConnectionReader(ConnectionHandler connection, ConnectionHandler.Shared shared) {
     this.connection = connection;
     this.shared = shared;
+    this.parsedInputReadAt = connection.readAt();
     this.memory = connection.client().memory();
     this.reader = new RequestReader(shared.requestLimits().get(), memory, shared.events().loop());
     this.decoder = new RequestDecoder(reader);
@@ -86,6 +92,11 @@ final class ConnectionReader {
     return !backlog.isEmpty();
   }
 
+  /** When the input that is parsed now began to arrive. It may have waited in the backlog. */
+  long parsedInputReadAt() {
+    return parsedInputReadAt;
+  }
+
   /** Whether input has arrived that may hold further requests. */
   boolean hasUnparsed() {
     return hasBacklog() || waitsForMemory() || isFresh;
@@ -94,12 +105,14 @@ final class ConnectionReader {
   /** Takes ownership of the buffer. {@code isWanted}: the decoder is ready for more input. */
   void add(ByteBuf bytes, boolean isWanted) {
     if (isWanted && backlog.isEmpty()) {
+      parsedInputReadAt = connection.readAt();
       append(bytes);
       return;
     }
     if (backlog.isEmpty()
         || backlog.getLast().writerIndex() + bytes.readableBytes() > CHUNK_BYTES) {
       backlog.add(Unpooled.buffer(0));
+      readTimes.add(connection.readAt());
     }
     ByteBuf last = backlog.getLast();
     backlogBytes -= last.capacity();
@@ -109,6 +122,7 @@ final class ConnectionReader {
 
   void advance() {
     backlogBytes -= backlog.element().capacity();
+    parsedInputReadAt = readTimes.remove();
     append(backlog.remove());
   }
 
@@ -151,6 +165,7 @@ final class ConnectionReader {
     last = null;
     isFresh = false;
     backlog.clear();
+    readTimes.clear();
     backlogBytes = 0;
     decoder.clear();
     trim();

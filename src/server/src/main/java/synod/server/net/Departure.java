@@ -61,13 +61,15 @@ final class Departure {
     this.overload = shared.overload();
   }
 
-  /** No further input comes from the client. */
+  /** No further input comes from the client. A later reset calls it again. */
   void begin() {
     if (leaver == null) {
-      leaver = overload.leaves(requests.oldest().map(Call::arrivedAt).orElse(connection.readAt()));
+      long readAt = input.parsedInputReadAt();
+      long oldest = requests.oldest().map(Call::arrivedAt).orElse(readAt);
+      leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
       finishedBefore = requests.finished();
-      report(leaver); // by the next sweep, the request that it has waited for may have run
     }
+    report(leaver); // by the next sweep, the request that it has waited for may have run
     if (!input.hasEnded()) {
       input.endAfter(Reply.NOTHING);
     }
@@ -113,6 +115,11 @@ final class Departure {
     }
   }
 
+  /** Whether only the end of the connection is left, for which no overload should delay it. */
+  boolean isOver() {
+    return leaver != null && overload.isLasting() && !hasQueuedWork();
+  }
+
   /**
    * Tells the overload of requests that nobody waits for. A client that has closed only its side
    * may still read, as {@code nc -N} does, so a pipeline counts only if it takes no reply.
@@ -153,7 +160,7 @@ final class Departure {
     return connection.isOpen()
         && (requests.waitsForCapacity()
             || (requests.takesAnother() && input.hasUnparsed())
-            || (requests.hasReadToRun() && connection.takesReplies()));
+            || requests.hasReadToRun());
   }
 
   /** Applies the rule to a started request that has blocked, and is about to be answered. */

@@ -25,7 +25,7 @@ public final class Overload {
   static final long LEAVING_NANOS = SECONDS.toNanos(3);
 
   /** The first abandoned request must be so old. A shorter burst is served in full. */
-  static final long BURST_NANOS = SECONDS.toNanos(5);
+  static final long BURST_NANOS = MILLISECONDS.toNanos(5_500);
 
   /** One sweep must find so many clients. Fewer may be bulk loads that read no replies. */
   static final int MIN_CLIENTS = 3;

@@ -33,8 +33,8 @@ final class OverloadTest {
   }
 
   @Test
-  void itBeginsWhenClientsHaveTimedOutForThreeSeconds() {
-    leaveFor(3_000, 10, 2_000);
+  void itBeginsWhenClientsHaveTimedOutForLongerThanABurst() {
+    leaveFor(3_500, 10, 2_000);
     assertFalse(overload.isLasting());
 
     leaveFor(500, 10, 2_000);
@@ -48,7 +48,7 @@ final class OverloadTest {
     assertFalse(overload.isLasting());
 
     List<Overload.Leaver> queued = new ArrayList<>();
-    for (int sweep = 0; sweep < 22; sweep++) {
+    for (int sweep = 0; sweep < 24; sweep++) {
       queued.add(overload.leaves(now));
       queued.forEach(Overload.Leaver::isQueued);
       leaveFor(500, 0, 0);
@@ -98,13 +98,13 @@ final class OverloadTest {
   }
 
   @Test
-  void aClientThatHasNotWaitedKeepsItsRequestsForFiveSeconds() {
+  void aClientThatHasNotWaitedKeepsItsRequestsForSeconds() {
     leaveFor(4_000, 10, 2_000);
     Overload.Leaver client = overload.leaves(ago(100));
 
     assertTrue(overload.leaves(ago(300)).isShed());
     assertFalse(client.isShed());
-    leaveFor(5_000, 10, 2_000);
+    leaveFor(5_500, 10, 2_000);
     assertTrue(client.isShed());
   }
 }
