@@ -36,7 +36,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
   private final Wire wire;
   private final SimulatedProcess process;
   private final ChannelConfig config = new DefaultChannelConfig(this);
-  private final CountingAllocator buffers = new CountingAllocator();
+  private final CountingAllocator buffers;
   private boolean isOpen = true;
   private boolean isReadPlanned;
   private boolean waitsForWindow;
@@ -47,6 +47,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
     super(null, new Id());
     this.wire = wire;
     this.process = process;
+    this.buffers = new CountingAllocator(process.loop());
     config.setAllocator(buffers);
   }
 
@@ -138,12 +139,6 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
       waitsForWindow = false;
       process.loop().inNextPass(((SocketUnsafe) unsafe())::writeFlushed);
     }
-  }
-
-  @Override
-  protected Object filterOutboundMessage(Object message) {
-    process.loop().sends(((ByteBuf) message).readableBytes());
-    return message;
   }
 
   @Override

@@ -26,7 +26,7 @@ final class Requests {
   /** From the first timeout on, a replica needs so long to know that the overload lasts. */
   private static final long DETECTION = 7 * SECOND;
 
-  private static final long MEASURED = 6 * SECOND;
+  private static final long MEASURED = 8 * SECOND;
 
   private static final long RECOVERY = 3 * SECOND;
   private static final int VALUE_BYTES = 2_000;
@@ -70,7 +70,7 @@ final class Requests {
     clients.offer(LIGHT_LOAD * capacity(), SECOND);
     double load = random.nextDouble(1.5, 4);
     clients.offer(load * capacity(), random.nextLong(SECOND, 3 * SECOND));
-    bed.pass((long) (4 * load * SECOND));
+    bed.pass((long) (6 * load * SECOND));
     String count = Replies.text(ask("GET", "count"));
     Invariant.check(
         Long.parseLong(count) == clients.sent(),

@@ -31,7 +31,7 @@ final class ReplicaConfiguration {
   /** Longer than any suspect timeout, as that of a server is. */
   private static final long RARE_HEARTBEAT = 2_000;
 
-  /** Few enough for any limit of open files. */
+  /** Few enough for any limit of open files. Only an overload needs more. */
   private static final int CONNECTIONS = 250;
 
   private final WorldSettings world;
@@ -172,7 +172,7 @@ final class ReplicaConfiguration {
             ? new LiveSettings.Memory(WorldLimits.memoryOf(world, self), false)
             : usual.maxMemory(),
         usual.commands(),
-        CONNECTIONS,
+        world.is(Knob.OVERLOAD) ? usual.maxConnections() : CONNECTIONS,
         usual.idleTimeout(),
         usual.slowerThan(),
         usual.ownLatencyThreshold(),

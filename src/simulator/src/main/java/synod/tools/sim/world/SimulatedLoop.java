@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import synod.transport.EventLoop;
@@ -43,6 +44,9 @@ public final class SimulatedLoop implements EventLoop {
 
   /** By how many microseconds the running task is ahead of the world. */
   private long lead;
+
+  private IntSupplier output = () -> 0;
+  private int chargedBytes;
 
   private List<String> hungWorkers = List.of();
 
@@ -192,9 +196,17 @@ public final class SimulatedLoop implements EventLoop {
     speed = next;
   }
 
-  /** The running task has encoded so many bytes for a client. */
-  public void sends(int bytes) {
-    charge(bytes * speed.sentByte());
+  /** The running task begins to fill a buffer for a client. {@code size} tells its bytes. */
+  public void encodes(IntSupplier size) {
+    chargeForOutput();
+    output = size;
+    chargedBytes = 0;
+  }
+
+  private void chargeForOutput() {
+    int bytes = speed.sentByte() == 0 ? 0 : output.getAsInt();
+    charge(Math.max(0, bytes - chargedBytes) * speed.sentByte());
+    chargedBytes = bytes;
   }
 
   /** The running task computes for so many ns. The process stands still once the task has ended. */
@@ -255,6 +267,7 @@ public final class SimulatedLoop implements EventLoop {
 
   @Override
   public long now() {
+    chargeForOutput();
     charge(speed.call());
     return clock.now();
   }
