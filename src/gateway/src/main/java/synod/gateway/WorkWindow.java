@@ -45,6 +45,11 @@ final class WorkWindow {
     return inFlight;
   }
 
+  /** For how long the oldest write has been in flight. */
+  long oldestMs(long now) {
+    return flights.isEmpty() ? 0 : now - flights.element().sentAt();
+  }
+
   void sent(long number, long steps, long now) {
     inFlight += steps;
     flights.add(new Flight(number, steps, inFlight, now, workedMs.getAsLong()));

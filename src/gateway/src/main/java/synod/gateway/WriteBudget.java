@@ -44,6 +44,7 @@ public final class WriteBudget {
   private static final int STEPS_PER_BYTE = 16;
 
   private static final int BUDGETS_OF_OVERDRAFT = 2;
+  private static final long MAX_FOLLOWED_MS = 500;
 
   /** A client that still waits gets so many times the share of one that has left. */
   private static final int WEIGHT_OF_DEPARTED = 16;
@@ -136,6 +137,16 @@ public final class WriteBudget {
         place = waiting.add(this, weight * (wanted + steps / STEPS_PER_BYTE), behindSince);
       }
       return false;
+    }
+
+    /**
+     * Returns whether a script may go on with the short write before it. That write may have taken
+     * a lock, which would expire while the script waits. The answer is no once work piles up.
+     */
+    public boolean admitsFollower(long steps) {
+      boolean may = !isOverloaded && window.oldestMs(clock.getAsLong()) < MAX_FOLLOWED_MS;
+      admittedSteps += may ? steps : 0;
+      return may;
     }
 
     /** A grant holds for the write that has asked, and its credit for short writes behind that. */

@@ -74,6 +74,9 @@ final class Admission {
   /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
   private @Nullable Long queuedSince;
 
+  /** The last write did not have to ask at {@link Gate#THROUGHPUT}. */
+  private boolean followsShortWrite;
+
   private WriteBudget.@Nullable Share share;
   private @Nullable Gate closed;
 
@@ -169,14 +172,18 @@ final class Admission {
       return true;
     }
     long steps = demand.effort() == Effort.PLAIN ? 0 : longCommands.likelyWork(demand);
-    if (steps == 0 && bytes + demand.bytes() <= SMALL_REQUEST) {
+    boolean isSmall = bytes + demand.bytes() <= SMALL_REQUEST;
+    if (steps == 0 && isSmall) {
       withdraw();
+      followsShortWrite = true;
       return true;
     }
     if (share == null) {
       share = shared.writeBudget().newShare(call.connection()::wake, call.connection()::hasEnded);
     }
-    return share.admits(demand.bytes(), steps);
+    boolean mayFollow = followsShortWrite && writes > 0 && isSmall;
+    followsShortWrite = false;
+    return (mayFollow && share.admitsFollower(steps)) || share.admits(demand.bytes(), steps);
   }
 
   /** All requests that have arrived have started. */

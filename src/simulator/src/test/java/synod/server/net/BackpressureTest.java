@@ -2,9 +2,11 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.server.RawClient.frame;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.heap.Account;
 import synod.server.ExampleSettings;
@@ -48,6 +50,27 @@ final class BackpressureTest extends SimulatedFixture {
 
     long buffered = replica.accounts().used(Account.INPUT);
     assertTrue(buffered < MIB / 2, buffered + " bytes");
+  }
+
+  /** Each slot takes longer than the locks last. */
+  @Test
+  void aScriptSeesTheLockThatItsPipelineHasJustTaken() {
+    startAnew(worldSettings().with(Knob.SYNC, 100_000));
+    String script =
+        "for i = 1, 30000 do end redis.call('incr', 'n') return redis.call('get', KEYS[1])";
+    List<TestClient> clients = Stream.generate(this::connect).limit(20).toList();
+    ask("EVAL", script, "1", "none");
+
+    machine.pause(200_000);
+    for (int i = 0; i < clients.size(); i++) {
+      String lock = "lock" + i;
+      clients
+          .get(i)
+          .send(frame("SET", lock, "mine", "PX", "50") + frame("EVAL", script, "1", lock));
+    }
+    machine.pause(0);
+
+    clients.forEach(client -> assertEquals("+OK mine", client.reply() + " " + client.reply()));
   }
 
   /** The backlog stands for ten seconds, and one client after the other closes its side. */
