@@ -18,6 +18,9 @@ final class WorkWindow {
   /** The time that work may wait in queues. A replica applies it without serving its timers. */
   static final long QUEUE_MS = 150;
 
+  private static final int PILE = 64;
+  private static final long PILE_MS = 500;
+
   private final Deque<Flight> flights = new ArrayDeque<>();
   private final LongSupplier workedMs;
   private long limit = MIN_STEPS;
@@ -45,9 +48,9 @@ final class WorkWindow {
     return inFlight;
   }
 
-  /** For how long the oldest write has been in flight. */
-  long oldestMs(long now) {
-    return flights.isEmpty() ? 0 : now - flights.element().sentAt();
+  /** Whether many writes are in flight, and the oldest has been for long. */
+  boolean isPiledUp(long now) {
+    return flights.size() >= PILE && now - flights.element().sentAt() >= PILE_MS;
   }
 
   void sent(long number, long steps, long now) {

@@ -44,7 +44,6 @@ public final class WriteBudget {
   private static final int STEPS_PER_BYTE = 16;
 
   private static final int BUDGETS_OF_OVERDRAFT = 2;
-  private static final long MAX_FOLLOWED_MS = 500;
 
   /** A client that still waits gets so many times the share of one that has left. */
   private static final int WEIGHT_OF_DEPARTED = 16;
@@ -144,7 +143,7 @@ public final class WriteBudget {
      * a lock, which would expire while the script waits. The answer is no once work piles up.
      */
     public boolean admitsFollower(long steps) {
-      boolean may = !isOverloaded && window.oldestMs(clock.getAsLong()) < MAX_FOLLOWED_MS;
+      boolean may = !isOverloaded && !window.isPiledUp(clock.getAsLong());
       admittedSteps += may ? steps : 0;
       return may;
     }

@@ -22,6 +22,9 @@ import synod.transport.ClientScheduler;
  * </pre>
  */
 final class RequestQueue {
+  /** So many writes start in one slice. That costs little, and lets them share a slot. */
+  private static final int SHORT_PIPELINE = 16;
+
   private final ConnectionReader source;
   private final Admission admission;
   private final CommandTable commands;
@@ -53,14 +56,14 @@ final class RequestQueue {
 
   /** Starts the requests that may start now: one at least, and more until the slice is over. */
   void start() {
-    boolean hasStarted = false;
+    int count = 0;
+    boolean mayStop = false;
     isInterrupted = false;
     for (Call call = peek(); call != null; call = peek()) {
-      if (hasStarted && scheduler.isSliceOver()) {
+      if (mayStop && scheduler.isSliceOver()) {
         isInterrupted = true;
         break;
       }
-      hasStarted = true;
       Demand next = demand == null ? Demand.of(call, commands) : demand;
       demand = next;
       Ticket ticket = admission.admit(call, next);
@@ -76,6 +79,7 @@ final class RequestQueue {
         executor.execute(call);
       }
       countReply(call);
+      mayStop = ++count >= SHORT_PIPELINE || next.order() != Demand.Order.WRITE;
     }
     if (waiting == null && !source.hasBacklog()) {
       admission.hasCaughtUp();
