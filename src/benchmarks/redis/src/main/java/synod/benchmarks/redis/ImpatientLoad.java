@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class ImpatientLoad implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  /** A generator that has fallen behind must still read replies and close connections. */
+  private static final int MAX_AT_ONCE = 64;
+
   private final InetSocketAddress server;
   private final byte[] request;
   private final Selector selector = Selector.open();
@@ -58,12 +61,17 @@ final class ImpatientLoad implements AutoCloseable {
   void offer(double perSecond, Duration time) throws IOException {
     long began = System.nanoTime();
     for (long sent = 0; System.nanoTime() - began < time.toNanos(); ) {
-      for (; sent < (System.nanoTime() - began) / 1e9 * perSecond; sent++) {
+      double due = (System.nanoTime() - began) / 1e9 * perSecond;
+      for (double end = Math.min(due, sent + MAX_AT_ONCE); sent < end; sent++) {
         Request next = new Request(link());
         all.add(next);
         next.link.send(next);
       }
-      selector.select(key -> ((Link) key.attachment()).serve(), 2);
+      if (sent < due) {
+        selector.selectNow(key -> ((Link) key.attachment()).serve());
+      } else {
+        selector.select(key -> ((Link) key.attachment()).serve(), 2);
+      }
       closeOverdue();
     }
   }
@@ -126,6 +134,9 @@ final class ImpatientLoad implements AutoCloseable {
     Link() throws IOException {
       channel.configureBlocking(false);
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      // Ports that are still in use make each search for a free one slow, so Linux's other loopback
+      // addresses share the connections.
+      channel.bind(new InetSocketAddress("127.0.1." + (1 + all.size() % 250), 0));
       channel.connect(server);
       key = channel.register(selector, SelectionKey.OP_CONNECT, this);
     }
