@@ -62,7 +62,7 @@ final class ImpatientLoad implements AutoCloseable {
     long began = System.nanoTime();
     for (long sent = 0; System.nanoTime() - began < time.toNanos(); ) {
       double due = (System.nanoTime() - began) / 1e9 * perSecond;
-      for (double end = Math.min(due, sent + MAX_AT_ONCE); sent < end; sent++) {
+      for (double end = Math.min(due, (double) sent + MAX_AT_ONCE); sent < end; sent++) {
         Request next = new Request(link());
         all.add(next);
         next.link.send(next);
