@@ -6,11 +6,28 @@ import java.util.Map;
 
 /** Draws the result of the {@link OverloadBenchmark} as SVG. */
 final class OverloadPicture {
-  private static final List<String> COLOURS = List.of("#b45309", "#1d4ed8", "#15803d", "#7e22ce");
+  private static final List<String> COLOURS = List.of("#d97706", "#3b82f6", "#16a34a", "#a855f7");
   private static final int LEFT = 70;
   private static final int BOTTOM = 260;
   private static final int PIXELS_PER_LOAD = 100;
   private static final int PIXELS_PER_SHARE = 200;
+
+  private static final String HEAD =
+      """
+      <svg xmlns="http://www.w3.org/2000/svg" role="img" width="680" height="310">
+      <title>Answers in time against the offered load</title>
+      <style>
+      .paper { fill: #ffffff }
+      text { font: 13px Arial, sans-serif; fill: #222222 }
+      .grid { stroke: #dddddd }
+      @media (prefers-color-scheme: dark) {
+        .paper { fill: #15181b }
+        text { fill: #e4e7ea }
+        .grid { stroke: #2c3339 }
+      }
+      </style>
+      <rect class="paper" width="680" height="310"/>
+      """;
 
   private final StringBuilder svg = new StringBuilder();
 
@@ -19,9 +36,7 @@ final class OverloadPicture {
   /** Each curve has a share of the capacity for each load. */
   static String draw(List<Double> loads, Map<String, List<Double>> curves) {
     OverloadPicture picture = new OverloadPicture();
-    picture.add("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 680 310'");
-    picture.add(" font-family='sans-serif' font-size='13'>");
-    picture.add("<rect width='680' height='310' fill='white'/>");
+    picture.svg.append(HEAD);
     picture.axes(loads);
     int index = 0;
     for (Map.Entry<String, List<Double>> curve : curves.entrySet()) {
@@ -33,7 +48,7 @@ final class OverloadPicture {
   private void axes(List<Double> loads) {
     double right = x(loads.get(loads.size() - 1));
     for (double share : List.of(0.0, 0.25, 0.5, 0.75, 1.0)) {
-      add("<path d='M%d %.0fH%.0f' stroke='#ddd'/>", LEFT, y(share), right);
+      add("<path d='M%d %.0fH%.0f' class='grid'/>", LEFT, y(share), right);
       add("<text x='%d' y='%.0f' text-anchor='end'>%.2f</text>", LEFT - 8, y(share) + 4, share);
     }
     for (double load : loads) {
@@ -54,7 +69,8 @@ final class OverloadPicture {
     }
     add("<polyline points='%s' fill='none' stroke='%s' stroke-width='2'/>", points, colour);
     String label = name.replace("&", "&amp;").replace("<", "&lt;");
-    add("<text x='490' y='%d' fill='%s'>%s</text>", 64 + 20 * index, colour, label);
+    add("<circle cx='495' cy='%d' r='5' fill='%s'/>", 60 + 20 * index, colour);
+    add("<text x='506' y='%d'>%s</text>", 64 + 20 * index, label);
   }
 
   private static double x(double load) {
