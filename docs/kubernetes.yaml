@@ -1,4 +1,4 @@
-# Five replicas of Synod, in any namespace: operate/kubernetes.md has the commands around this file.
+# Five replicas of Synod, in any namespace: see operate/containers.md#without-helm.
 # Adapt the name of the image, the size of the volumes, and the memory.
 # src/dist/manifest.sh makes this file from the Helm chart.
 ---

@@ -1,4 +1,4 @@
-# One replica of Synod in the place of a Redis: see operate/compose.md.
+# One replica of Synod in the place of a Redis: see operate/containers.md#docker-compose.
 services:
   redis:
     image: synod:0.7.0

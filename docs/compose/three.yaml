@@ -1,4 +1,4 @@
-# Three replicas of Synod on one machine: see operate/compose.md.
+# Three replicas of Synod on one machine: see operate/containers.md#docker-compose.
 name: synod
 
 x-replica: &replica

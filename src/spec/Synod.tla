@@ -4,7 +4,7 @@
 (* acceptor and a learner over one journal.  An action is what a role does *)
 (* in one step (`receive` or `tick`): it writes to the journal, and what   *)
 (* it wants to say waits in the outbox until a sync, which is a step of    *)
-(* its own.  docs/internals/specification.md says what is left out.        *)
+(* its own.  docs/internals/verification.md#the-specification says what is left out.        *)
 (*                                                                         *)
 (* Messages are never taken away: so each may be lost (nobody takes it),   *)
 (* doubled and reordered.  Nobody counts in a variable what he has         *)

@@ -1,4 +1,4 @@
-# docs/operate/kubernetes.md has the commands around these values.
+# docs/operate/containers.md#kubernetes has the commands around these values.
 
 image:
   # Where you have pushed synod-VERSION-image.tar.

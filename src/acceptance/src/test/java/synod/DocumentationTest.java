@@ -1,5 +1,6 @@
 package synod;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -38,6 +39,14 @@ class DocumentationTest {
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern RUN = Pattern.compile("mvn [^`\n]*?-Dit\\.test=(\\w+)[^`\n]*");
+
+  private static final Pattern NAMED_PAGE =
+      Pattern.compile(
+          "\\b(?:docs/|(?=(?:use|operate|reference|internals)/))"
+              + "(?<page>[\\w/-]+\\.md)(?:#(?<heading>[\\w-]+))?");
+
+  /** The files of earlier releases, and the libraries that tests install. */
+  private static final Pattern NOT_OURS = Pattern.compile("/(released|node_modules)/");
 
   /** What other programs call their own. */
   private static final Set<String> FOREIGN =
@@ -97,6 +106,14 @@ class DocumentationTest {
     }
   }
 
+  private static byte[] bytes(Path file) {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   @Test
   void namesOnlyWhatTheCodeHas() {
     Set<String> unknown = new TreeSet<>();
@@ -137,6 +154,25 @@ class DocumentationTest {
   @Test
   void linksLeadToFilesAndHeadings() {
     assertEquals(Set.of(), brokenLinks(pages()));
+  }
+
+  /** Messages, comments, scripts and the chart send their readers to the manual. */
+  @Test
+  void sourcesNameOnlyPagesAndHeadingsThatExist() {
+    List<Path> files = new ArrayList<>(List.of(Path.of("pom.xml"), Path.of("run-cluster.sh")));
+    Stream.of(".ci", "conf", "docs", "src").map(DocumentationTest::below).forEach(files::addAll);
+    files.removeIf(file -> NOT_OURS.matcher(file.toString().replace('\\', '/')).find());
+    Set<String> missing = new TreeSet<>();
+    for (Path file : files) {
+      Matcher named = NAMED_PAGE.matcher(new String(bytes(file), ISO_8859_1));
+      while (named.find()) {
+        Path page = Path.of("docs", named.group("page"));
+        if (!Files.exists(page) || !hasHeading(page, named.group("heading"))) {
+          missing.add(file + ": " + named.group());
+        }
+      }
+    }
+    assertEquals(Set.of(), missing);
   }
 
   @Test

@@ -6,11 +6,11 @@ mkdir target
 ln -s /shared/image target/dist
 
 replicas 1=127.0.0.1 >conf/synod.conf
-typed {{kubernetes.md#the-image: docker load .. docker run}}
+typed {{containers.md#the-image: docker load .. docker run}}
 await redis-cli -e -p 7001 set greeting hello 2>/dev/null
-typed {{kubernetes.md#the-image: docker exec}}
+typed {{containers.md#the-image: docker exec}}
 redis-cli -p 7001 set greeting mistake
-typed {{kubernetes.md#the-image: docker stop .. docker start}}
+typed {{containers.md#the-image: docker stop .. docker start}}
 await redis-cli -e -p 7001 synod ready 2>/dev/null
 same hello "$(redis-cli -p 7001 get greeting)"
 docker stop synod-1
@@ -20,10 +20,10 @@ done
 
 pods='1 2'
 for n in $pods; do machine 10.0.0.$n; done
-with=NAMESPACE=shop typed {{kubernetes.md#without-helm}}
-typed {{kubernetes.md#clients: get secret}}
+with=NAMESPACE=shop typed {{containers.md#without-helm}}
+typed {{containers.md#clients: get secret}}
 password=$(cat $said)
-(cd certificates && typed {{kubernetes.md#clients: redis-cli}} <<<"$password")
+(cd certificates && typed {{containers.md#clients: redis-cli}} <<<"$password")
 says OK
 
 # The container 'metrics', with its arguments.
@@ -37,16 +37,16 @@ await has_snapshot $volumes/synod-1-backups
 hands_over() { [[ $(kubectl exec synod-$1 -- sh -c "$(block - 2)") == *"replica $2 leads"* ]]; }
 await eval 'hands_over 2 1 || hands_over 1 2'
 
-typed {{kubernetes.md#upgrade-and-roll-back: backup}} {{kubernetes.md#upgrade-and-roll-back: finish}}
-typed {{kubernetes.md#backup-and-restore: backup .. cat}}
+typed {{containers.md#upgrade-and-roll-back: backup}} {{containers.md#upgrade-and-roll-back: finish}}
+typed {{containers.md#backup-and-restore: backup .. cat}}
 kubectl exec synod-1 -- synod exec 'put greeting mistake'
-typed {{kubernetes.md#backup-and-restore: HOLD=true .. for n}}
+typed {{containers.md#backup-and-restore: HOLD=true .. for n}}
 says 'synod-2 is done'
 for probe in startup liveness; do await bash -c ': </dev/tcp/10.0.0.1/7001'; done
 await bash -c ': </dev/tcp/10.0.0.2/7001'
-typed {{kubernetes.md#backup-and-restore: HOLD- .. delete}}
+typed {{containers.md#backup-and-restore: HOLD- .. delete}}
 kubectl wait pods -l $selector --for=condition=Ready
 same hello "$(kubectl exec synod-2 -- synod exec 'get greeting' 2>/dev/null)"
 
-with='NAMESPACE=shop,6 7=6' typed {{kubernetes.md#changes-without-helm: configmap .. create secret}}
+with='NAMESPACE=shop,6 7=6' typed {{containers.md#changes-without-helm: configmap .. create secret}}
 test -e $volumes/certificates/replica-6.key

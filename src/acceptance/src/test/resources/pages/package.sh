@@ -40,7 +40,7 @@ install_old
 replicas 1=127.0.0.1 >/etc/synod/synod.conf
 refused 3 'SYNOD_BOOTSTRAP=false synod replica 1'
 says 'replica 1 would begin a new cluster alone'
-with=N=1 typed {{operating.md#set-up-the-machines: `bootstrap}}
+with=N=1 typed {{installing.md#set-up-the-machines: `bootstrap}}
 says 'replica 1 begins a new cluster in /var/lib/synod/data/1'
 typed 'synod clean'
 test -h /var/lib/synod/logs -a ! -e /var/lib/synod/data
@@ -53,15 +53,15 @@ for n in 1 2; do
   root=$(root_of host$n)
   replicas 1=10.0.0.1 2=10.0.0.2 >"$root/etc/synod/synod.conf"
   env | grep -e ^JAVA_TOOL_OPTIONS -e ^SYNOD_JAVA_OPTS -e ^SYNOD_NO_ARCHIVE >>"$root/etc/default/synod"
-  at=10.0.0.$n typed {{operating.md#set-up-the-machines: tls.certificates}}
+  at=10.0.0.$n typed {{installing.md#set-up-the-machines: tls.certificates}}
 done
 echo 'backup.directory = /var/backups/synod' >>/etc/synod/synod.conf
 echo 'metrics.directory = /var/lib/prometheus/node-exporter' >>/etc/synod/synod.conf
-typed {{operating.md#set-up-the-machines: synod certificates}}
+typed {{installing.md#set-up-the-machines: synod certificates}}
 for n in 1 2; do
   scp certificates/{ca.pem,replica-$n.*} host$n:
   at=10.0.0.$n with=N=$n,PASSWORD=first typed \
-    {{operating.md#set-up-the-machines: install -D .. export}}
+    {{installing.md#set-up-the-machines: install -D .. export}}
 done
 vote 10.0.0.{1,2}
 synod exec 'put greeting hello'
@@ -76,27 +76,27 @@ install_old
 says 'policy-rc.d returned 101'
 rm /usr/sbin/policy-rc.d
 before=$(cat /run/units/1)
-typed {{installing.md#upgrade}}
+typed {{upgrading.md#upgrade: backup .. apt}}
 test "$before" != "$(cat /run/units/1)"
 vote 10.0.0.{1,2}
-typed {{installing.md#upgrade: `status}}
+typed {{upgrading.md#upgrade: `status}}
 
 synod exec 'put greeting mistake'
 scp /var/backups/synod/before-upgrade host2:/var/backups/synod
-for n in 1 2; do at=10.0.0.$n with=N=$n typed {{installing.md#restore: stop .. chown}}; done
+for n in 1 2; do at=10.0.0.$n with=N=$n typed {{backup.md#restore: chown .. mv}}; done
 refused 2 'SYNOD_DATA=/var/lib/synod synod restore /var/backups/synod/before-upgrade 1'
 says 'leave out SYNOD_DATA'
-with=FILE=before-upgrade typed {{installing.md#restore: FILE 1}}
+with=FILE=before-upgrade typed {{backup.md#restore: FILE 1}}
 says "'systemctl start synod@N' starts on it"
-at=10.0.0.2 with=FILE=before-upgrade,N=2,ID=$(cluster_id) typed {{installing.md#restore: --cluster-id}}
-for n in 1 2; do at=10.0.0.$n with=N=$n typed {{installing.md#restore: systemctl start}}; done
+at=10.0.0.2 with=FILE=before-upgrade,N=2,ID=$(cluster_id) typed {{backup.md#restore: --cluster-id}}
+for n in 1 2; do at=10.0.0.$n with=N=$n typed {{backup.md#restore: systemctl start}}; done
 vote 10.0.0.{1,2}
 same hello "$(greeting)"
 
-ssh host2 systemctl stop synod@2
-typed {{recovery.md#with-the-debian-package: stop .. recovered host2}}
-at=10.0.0.2 typed {{recovery.md#with-the-debian-package: chown #2 .. systemctl start}}
-systemctl start synod@1
+for n in 1 2; do ssh host$n systemctl stop synod@$n; done
+typed {{recovery.md#on-several-machines: scp .. recovered host2}}
+at=10.0.0.2 typed {{recovery.md#on-several-machines: chown #2 .. --from}}
+for n in 1 2; do ssh host$n systemctl start synod@$n; done
 vote 10.0.0.{1,2}
 same hello "$(greeting)"
 

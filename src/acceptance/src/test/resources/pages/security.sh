@@ -7,16 +7,16 @@ folder=synod
 # start ID PASSWORD
 start() {
   SYNOD_REQUIREPASS=$2 at=10.0.0.$1 with=N=$1 \
-    background {{operating.md#without-the-debian-package: replica N}}
+    background {{installing.md#without-the-debian-package: replica N}}
 }
 
 {
   echo 'cluster = shop'
   replicas 1=10.0.0.1 2=10.0.0.2 3=10.0.0.3 4=10.0.0.4 5=10.0.0.5
-  echo 'tls.certificates = certificates'
 } >conf/synod.conf
-typed {{operating.md#without-the-debian-package: certificates}}
-export SYNOD_PASSWORD=$(head -c 24 /dev/urandom | base64)
+with=PASSWORD=$(head -c 24 /dev/urandom | base64) typed \
+  {{installing.md#without-the-debian-package: tls.certificates .. SYNOD_PASSWORD}}
+unset SYNOD_REQUIREPASS
 for n in 1 2 3 4 5; do
   ssh 10.0.0.$n mkdir -p synod/conf/certificates
   scp conf/synod.conf 10.0.0.$n:synod/conf/
@@ -24,7 +24,7 @@ for n in 1 2 3 4 5; do
 done
 for n in 1 2 3 4 5; do start $n "$SYNOD_PASSWORD"; done
 vote 10.0.0.{1..5}
-await ./run-cluster.sh status
+await synod status
 
 # One user for the operator, one for an application. Nobody else gets in.
 export REDISCLI_AUTH=$SYNOD_PASSWORD
@@ -45,12 +45,12 @@ typed '$shop GET other'
 says NOPERM
 typed '$shop SYNOD CRASH elector'
 says NOPERM
-same yes "$(SYNOD_USER=admin ./run-cluster.sh exec 'get shop:open')"
-typed "SYNOD_USER=admin ./run-cluster.sh exec 'load mix 4 5'"
+same yes "$(SYNOD_USER=admin synod exec 'get shop:open')"
+typed "SYNOD_USER=admin synod exec 'load mix 4 5'"
 
 admin="$redis --user admin"
-with=PASSWORD=second into "$admin" {{SECURITY.md#the-first-password: GENPASS .. SETUSER}} \
-  {{SECURITY.md#a-user-for-an-application}} {{SECURITY.md#users-for-people}}
+with=PASSWORD=second into "$admin" {{security.md#the-first-password: GENPASS .. SETUSER}} \
+  {{security.md#a-user-for-an-application}} {{security.md#users-for-people}}
 same 6 "$(grep -cx OK $said)"
 same yes "$(REDISCLI_AUTH=second $redis --user viewer GET shop:open)"
 
@@ -63,14 +63,14 @@ ssh 10.0.0.5 'cd synod; echo "clients.rescue = \"help\"" >>conf/synod.conf'
 start 5 first
 vote 10.0.0.5
 folder=synod/conf/certificates
-at=10.0.0.5 with=HOST=10.0.0.5,PASSWORD=third typed {{SECURITY.md#all-passwords-are-lost}} <<<help
+at=10.0.0.5 with=HOST=10.0.0.5,PASSWORD=third typed {{security.md#all-passwords-are-lost}} <<<help
 says OK
-at=10.0.0.1 with=HOST=10.0.0.2 typed {{operating.md#set-up-the-machines: redis-cli}} <<<third
+at=10.0.0.1 with=HOST=10.0.0.2 typed {{installing.md#set-up-the-machines: redis-cli}} <<<third
 same 1 "$($admin -a "$SYNOD_PASSWORD" --no-auth-warning GET a)"
 
 admin="$admin -a $SYNOD_PASSWORD --no-auth-warning"
 $admin ACL SETUSER app on '>p@ssword' '~*' +@all
 unset SYNOD_PASSWORD
-with=localhost=10.0.0.3 typed {{addresses.md#urls}}
-typed "SYNOD_CONF=none SYNOD_TLS=conf/certificates ./run-cluster.sh exec 'put a 2'"
+with=localhost=10.0.0.3 typed {{installing.md#urls}}
+typed "SYNOD_CONF=none SYNOD_TLS=conf/certificates synod exec 'put a 2'"
 same 2 "$($admin -n 2 GET a)"

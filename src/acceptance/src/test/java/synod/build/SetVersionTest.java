@@ -45,7 +45,8 @@ class SetVersionTest {
   void aLibraryOfTheSameVersionAndTheChangelogStay() throws IOException, InterruptedException {
     String library = "<artifactId>other</artifactId>\n<version>" + VERSION + "</version>\n";
     Path pom = Files.writeString(copy.resolve("src/base/pom.xml"), library);
-    Path changelog = Files.writeString(copy.resolve("docs/changelog.md"), "synod-" + VERSION);
+    Path changelog =
+        Files.writeString(copy.resolve("docs/reference/changelog.md"), "synod-" + VERSION);
 
     inCopy("src/dist/set-version.sh 98.7.6");
 

@@ -11,7 +11,7 @@ import synod.client.SynodClient;
 import synod.testing.SynodExtension;
 import synod.testing.TestStore;
 
-/** The example of docs/use/testing.md. */
+/** The example of docs/use/java-client.md. */
 @ExtendWith(SynodExtension.class)
 class ReportTest {
   private static final Duration LEASE = Duration.ofMinutes(5);

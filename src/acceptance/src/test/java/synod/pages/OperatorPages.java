@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import synod.pages.Page.Command;
 
 /**
- * The commands of {@code docs/operate} and {@code docs/SECURITY.md}. A test refers to them in
+ * The commands of {@code docs/operate} and of the page on old versions. A test refers to them in
  * double braces:
  *
  * <pre>
@@ -38,7 +38,7 @@ public final class OperatorPages {
 
   public OperatorPages() {
     List<Path> pages = new ArrayList<>(files(HOME.resolve("docs/operate")));
-    pages.add(HOME.resolve("docs/SECURITY.md"));
+    pages.add(HOME.resolve("docs/reference/old-versions.md"));
     pages.forEach(page -> all.addAll(Page.commands(page.getFileName().toString(), read(page))));
   }
 

@@ -15,7 +15,7 @@ class OperatorPagesTest {
   private static final Map<String, String> NOT_TYPED =
       Map.ofEntries(
           Map.entry("mvn ", "FirstStepsIT starts Synod so; other tests call the scripts of dist"),
-          Map.entry("./run-cluster.sh bench", "it takes both processors for two minutes"),
+          Map.entry("synod bench", "it takes both processors for two minutes"),
           Map.entry("./run-cluster.sh migrate --to FILE", "MigrateIT runs it with its own files"),
           Map.entry("redis_exporter ", "a program of others, which Debian names differently"),
           Map.entry("journalctl ", "needs a running systemd"),
@@ -58,7 +58,7 @@ class OperatorPagesTest {
   }
 
   private static String plain(Command command) {
-    return command.text().replaceAll("(\\./)?run-cluster\\.sh|bin/synod", "synod") + " ";
+    return command.text().replaceAll("\\./run-cluster\\.sh", "synod") + " ";
   }
 
   @Test

@@ -103,13 +103,13 @@ public final class ReleasedCluster {
     return execute(exitCode, line);
   }
 
-  /** Runs a line as a user types it in the checkout. */
+  /** Runs a line as a user types it in the checkout, where the launcher is also {@code synod}. */
   public String type(String line) throws IOException, InterruptedException {
     Path script = directory.resolve("run-cluster.sh");
     if (!Files.exists(script)) {
       Files.createSymbolicLink(script, HOME.resolve("run-cluster.sh"));
     }
-    return execute(0, List.of("sh", "-c", line));
+    return execute(0, List.of("sh", "-c", "synod() { ./run-cluster.sh \"$@\"; }; " + line));
   }
 
   private String execute(int exitCode, List<String> line) throws IOException, InterruptedException {

@@ -66,11 +66,13 @@ replicas() {
   echo ']'
 }
 
-# Lets the unpacked archive stand for a checkout. All of them share the class-data archives.
-like_a_checkout() {
-  mkdir -p /shared/archives "$1/run/archives"
-  mount --bind /shared/archives "$1/run/archives"
-  ln -s bin/synod "$1/run-cluster.sh"
+# All machines share the class-data archives of these run directories.
+share_archives() {
+  local run
+  for run; do
+    mkdir -p /shared/archives "$run/archives"
+    mount --bind /shared/archives "$run/archives"
+  done
 }
 
 # Unpacks the archive on these machines, as ~/synod, and enters the own one.
@@ -79,9 +81,10 @@ unpack() {
   for address; do
     home=$(root_of "$address")/root
     tar -C "$home" -xf /shared/dist/synod-*.tar.gz
-    like_a_checkout "$home"/synod-*
     (cd "$home" && ln -s synod-* synod)
+    share_archives "$home/synod/run" "${home%/root}/var/lib/synod"
   done
   cd ~/synod
-  [ -e run/archives/fits ] || ./run-cluster.sh archives >/dev/null 2>&1
+  export PATH=$PWD/bin:$PATH
+  [ -e run/archives/fits ] || synod archives >/dev/null 2>&1
 }

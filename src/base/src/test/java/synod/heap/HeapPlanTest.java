@@ -19,7 +19,7 @@ final class HeapPlanTest {
   /** What {@code -Xmx256m} leaves to objects: one survivor space is always empty. */
   private static final long SMALLEST = 249 * MIB;
 
-  private static final Path PAGE = Path.of("docs/internals/bounds.md");
+  private static final Path PAGE = Path.of("docs/internals/architecture.md");
 
   @Test
   void thePartsFitIntoEachHeapUpToTheDefaultLimitOfTheState() {

@@ -24,14 +24,14 @@ import synod.fixtures.FreePorts;
 import synod.fixtures.Tools;
 
 /**
- * Both recipes of {@code docs/use/one-address.md}, with the commands of that page and with {@code
+ * Both recipes of {@code docs/use/clients.md}, with the commands of that page and with {@code
  * docs/haproxy.cfg}. Each fault lasts until all programs have gone on, so no duration is asserted.
  */
 @Tag("full")
 @Tag("libraries")
 final class OneAddressIT {
   private static final Path DOCS = Programs.HOME.resolve("docs");
-  private static final String PAGE = "use/one-address.md";
+  private static final String PAGE = "use/clients.md";
   private static final String HAPROXY = "/usr/sbin/haproxy";
   private static final String PASSWORD = "secret";
   private static final List<Integer> VOTERS = List.of(1, 2, 3);

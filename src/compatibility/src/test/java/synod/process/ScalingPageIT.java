@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import synod.fixtures.Tools;
 
-/** Runs the programs of {@code docs/use/scaling.md} against two clusters of one replica each. */
+/**
+ * Runs the programs of {@code src/compatibility/scaling.md} against two clusters of one replica
+ * each.
+ */
 @Tag("full")
 @Tag("libraries")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -105,7 +108,7 @@ final class ScalingPageIT {
   private String example(String text) throws IOException {
     String block =
         BLOCK
-            .matcher(Files.readString(Programs.HOME.resolve("docs/use/scaling.md")))
+            .matcher(Files.readString(Programs.HOME.resolve("src/compatibility/scaling.md")))
             .results()
             .map(found -> found.group(1))
             .filter(code -> code.contains(text))

@@ -88,10 +88,10 @@ class SingletonIT {
   }
 
   private static String configuration(TestStore store, int port, int seed) throws IOException {
-    String page = Files.readString(Path.of("docs/use/pekko.md"));
+    String page = Files.readString(Path.of("docs/use/akka.md"));
     return String.join(
         "\n",
-        page.split("```hocon", 2)[1].split("```", 2)[0],
+        page.substring(page.indexOf("## Pekko")).split("```hocon", 2)[1].split("```", 2)[0],
         SHORT_WAITS,
         "synod.pekko-lease.replicas = \"" + String.join(",", store.addresses()) + "\"",
         "synod.pekko-lease.heartbeat-timeout = " + LEASE.toMillis(),

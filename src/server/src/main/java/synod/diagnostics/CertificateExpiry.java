@@ -29,7 +29,7 @@ public final class CertificateExpiry {
         + (end.isAfter(now)
             ? "expires on " + end
             : "has expired on " + end + ", so new connections fail")
-        + ": renew it (docs/SECURITY.md#certificates)";
+        + ": renew it (docs/operate/security.md#certificates)";
   }
 
   /** Warns once a day, and at the expiry. */

@@ -8,7 +8,7 @@ import synod.store.KvStateMachine;
  * expired keys and some elements of deleted keys. A full store refuses writes, so without these
  * slots it would stay full for hours after {@code DEL} of a long queue.
  *
- * <p>{@code docs/internals/bounds.md} lists all deferred work.
+ * <p>{@code docs/internals/architecture.md#deferred-work} lists all deferred work.
  *
  * <p>Only the thread of the timer uses it.
  */

@@ -29,7 +29,7 @@
  *   DATA/reserve                space that is released when the disk is full
  * </pre>
  *
- * <p>{@code docs/operate/data-directory.md} tells the operator how to handle damage.
+ * <p>{@code docs/operate/recovery.md#the-data-directory} tells the operator how to handle damage.
  */
 @NullMarked
 package synod.storage;

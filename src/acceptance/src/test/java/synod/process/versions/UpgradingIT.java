@@ -17,7 +17,8 @@ import synod.pages.OperatorPages;
 import synod.process.ReleasedCluster;
 
 /**
- * Types the commands of {@code docs/operate/upgrading.md}, on what earlier versions have stored.
+ * Types the commands of {@code docs/operate/upgrading.md} and {@code
+ * docs/reference/old-versions.md}, on what earlier versions have stored.
  */
 @Tag("full")
 @Tag("disks")
@@ -29,7 +30,7 @@ class UpgradingIT {
 
   @BeforeEach
   void begin() throws IOException {
-    for (String place : List.of("tmp", "var/backups", "var/lib/synod")) {
+    for (String place : List.of("tmp", "var/backups/synod", "var/lib/synod")) {
       Files.createDirectories(directory.resolve(place));
     }
     cluster = new ReleasedCluster(directory);
@@ -66,11 +67,13 @@ class UpgradingIT {
   void fromCommitD908e0a() throws Exception {
     cluster.unpackD908e0a();
 
-    type("{{upgrading.md#from-commit-d908e0a: stop .. start}}");
-    type("{{upgrading.md#from-version-030-020-or-010}}");
+    type("{{old-versions.md#from-commit-d908e0a: stop .. start}}");
+    type("{{upgrading.md#upgrade: backup}}");
+    type("{{upgrading.md#without-the-debian-package}}");
+    type("{{upgrading.md#upgrade: exec upgrade .. finish}}");
     assertServes(2, 207);
 
-    type("{{upgrading.md#from-commit-d908e0a: stop #2 .. for id}}");
+    type("{{old-versions.md#from-commit-d908e0a: stop #2 .. for id}}");
     assertTrue(Files.exists(cluster.run().resolve("data/1/journal/CURRENT")));
   }
 
@@ -78,9 +81,9 @@ class UpgradingIT {
   void fromCommitD908e0aOnSeveralMachines() throws Exception {
     cluster.unpackD908e0a();
 
-    type("{{upgrading.md#on-several-machines: mkdir .. scp}}");
+    type("{{old-versions.md#on-several-machines: mkdir .. scp}}");
     cluster.type("cp -r run/data/1 run/data/3 tmp/old");
-    String said = type("{{upgrading.md#on-several-machines: migrate .. restore}}");
+    String said = type("{{old-versions.md#on-several-machines: migrate .. restore}}");
 
     assertTrue(said.contains("207 keys"), said);
     assertTrue(Files.exists(directory.resolve("var/lib/synod/identity")));
@@ -91,7 +94,7 @@ class UpgradingIT {
     cluster.unpack9c92186();
     cluster.launch(0, "start");
 
-    type("{{upgrading.md#from-commit-9c92186}}");
+    type("{{old-versions.md#from-commit-9c92186}}");
 
     assertServes(1, 210);
   }

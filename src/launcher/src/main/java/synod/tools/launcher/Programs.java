@@ -125,7 +125,7 @@ record Programs(Installation installation) {
         throw new Refused(
             Refused.WRONG_USE,
             "SYNOD_DATA is one replica's directory: see 'On several machines' in"
-                + " docs/operate/upgrading.md");
+                + " docs/reference/old-versions.md");
       }
     }
     Path libraries = installation.home().resolve("target").resolve("migrate");

@@ -94,10 +94,7 @@ final class BackupWriter {
       Optional<Folder> seen = look();
       return seen.isPresent() && decide(seen.get(), isLast) && write(seen.get(), isLast);
     } catch (AccessDeniedException e) {
-      fail(
-          "permission denied for "
-              + e.getFile()
-              + " (docs/operate/backup-directory.md#permissions)");
+      fail("permission denied for " + e.getFile() + " (docs/operate/backup.md#permissions)");
       return false;
     } catch (IOException | MalformedException e) {
       fail(DurableFiles.reason(e));

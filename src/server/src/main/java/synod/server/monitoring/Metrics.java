@@ -36,9 +36,9 @@ import synod.server.call.ServerStats;
 import synod.transport.Clock;
 
 /**
- * The metrics of one replica. {@link #ALL} is the one table of them: {@code
- * docs/operate/monitoring.md} repeats it. They are read from counters that exist anyway, only when
- * somebody asks, and without waiting for a role or a disk.
+ * The metrics of one replica. {@link #ALL} is the one table of them: {@code docs/reference/info.md}
+ * repeats it. They are read from counters that exist anyway, only when somebody asks, and without
+ * waiting for a role or a disk.
  */
 public final class Metrics {
   /** The histogram of commands begins at 0.5 ms and ends at 4 s. */

@@ -61,7 +61,7 @@ public record OpenFile(Path path, @Nullable Object key) {
               + (found == Found.MISSING ? " was moved or deleted" : " was replaced")
               + " while the replica ran. All that it has acknowledged is in the files that it had"
               + " open: put that data directory back, or see 'Replace the directory' in"
-              + " docs/operate/data-directory.md");
+              + " docs/operate/recovery.md#the-data-directory");
     }
   }
 }

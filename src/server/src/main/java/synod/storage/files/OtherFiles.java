@@ -18,7 +18,7 @@ import synod.base.UserText;
  * when the disk is full.
  */
 public final class OtherFiles {
-  /** The content of a data directory, see docs/operate/data-directory.md. */
+  /** The content of a data directory, see docs/operate/recovery.md#the-data-directory. */
   private static final Set<String> OURS =
       Set.of(
           "identity",

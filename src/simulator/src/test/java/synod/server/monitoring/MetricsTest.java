@@ -25,7 +25,7 @@ import synod.transport.Clock;
 
 /** {@code SYNOD METRICS}, and the file with the same text. */
 final class MetricsTest extends SimulatedFixture {
-  private static final Path PAGE = Path.of("docs/operate/monitoring.md");
+  private static final Path PAGE = Path.of("docs/reference/info.md");
   private static final String LABELS = "{cluster_name=\"synod\",replica_id=\"2\"";
 
   @Override
@@ -141,7 +141,7 @@ final class MetricsTest extends SimulatedFixture {
             .collect(Collectors.joining());
 
     assertTrue(
-        Files.readString(PAGE).contains(table), "docs/operate/monitoring.md should have\n" + table);
+        Files.readString(PAGE).contains(table), "docs/reference/info.md should have\n" + table);
   }
 
   @Test

@@ -300,7 +300,7 @@ final class LeaderExplanation {
     if (tooManyRepair()) {
       advice.add(
           "restore a backup of the replica with the highest 'applied' in 'status': too many repair"
-              + " their state to elect a leader (docs/operate/data-directory.md)");
+              + " their state to elect a leader (docs/operate/recovery.md#an-empty-directory)");
     }
     if (!hasLeader && advice.isEmpty()) {
       advice.add("wait a second and retry; 'elect' starts an election by hand");

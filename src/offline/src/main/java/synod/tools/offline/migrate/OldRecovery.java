@@ -108,7 +108,7 @@ final class OldRecovery {
               Locale.ROOT,
               "%d directories count, and %d are needed to know every acknowledged write. If the"
                   + " others are on other machines, copy them here and name them all: see 'From"
-                  + " commit d908e0a' in docs/operate/upgrading.md",
+                  + " commit d908e0a' in docs/reference/old-versions.md",
               voters,
               quorum));
     }
