@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import synod.tools.launcher.Forked;
+import synod.tools.launcher.ForkedCommands;
 
 /**
  * One replica as a process of its own. Its output goes to a file, so that a test that fails can
@@ -64,7 +64,9 @@ public final class ReplicaProcess implements AutoCloseable {
   /** Has a data directory made of a backup, by a process that ends by itself. */
   public static ReplicaProcess restore(Path conf, int id, Path data, List<String> arguments) {
     List<String> main =
-        new ArrayList<>(List.of(Forked.class.getName(), Forked.RESTORE.name(), conf.toString()));
+        new ArrayList<>(
+            List.of(
+                ForkedCommands.class.getName(), ForkedCommands.RESTORE.name(), conf.toString()));
     main.addAll(arguments);
     return start(conf, id, data, command(conf, id, List.of("-Xmx192m"), main));
   }

@@ -8,7 +8,8 @@ import java.util.Map;
 
 /**
  * An event as one line: {@code name=value} for each field, with tabs between, and escapes as in
- * {@link Lines}. The first fields are {@code kind} and {@code severity}, the last is {@code text}.
+ * {@link TraceFormat}. The first fields are {@code kind} and {@code severity}, the last is {@code
+ * text}.
  */
 public final class EventLine {
   private static final String KIND = "kind";
@@ -23,7 +24,7 @@ public final class EventLine {
     words.add(SEVERITY + "=" + event.severity());
     event.fields().forEach((name, value) -> words.add(name + "=" + value));
     words.add(TEXT + "=" + event.text());
-    return Lines.line(words);
+    return TraceFormat.line(words);
   }
 
   /**
@@ -32,7 +33,7 @@ public final class EventLine {
    * @throws IllegalArgumentException with a message for a person if the line is no event
    */
   public static Fact.Happened parse(String line) {
-    return parse(Lines.fields(line));
+    return parse(TraceFormat.fields(line));
   }
 
   static Fact.Happened parse(List<String> words) {

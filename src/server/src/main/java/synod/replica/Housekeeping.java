@@ -42,7 +42,7 @@ final class Housekeeping {
   private final WriteBudget writes;
   private final Outages outages;
   private final IdleTicker ticker;
-  private final Cleanup cleanup;
+  private final CleanupDriver cleanup;
 
   /** The epoch whose members {@link #outages} monitors. */
   private Epoch followed;
@@ -85,7 +85,7 @@ final class Housekeeping {
     IdleTicker.Timer timer = IdleTicker.Timer.of(parts.loop());
     this.ticker =
         new IdleTicker(timer, IdleTicker.Pace.of(liveness), this::hasUnfinishedWork, this::tick);
-    this.cleanup = new Cleanup(timer, parts.storage().machine(), this::askForEmptySlot);
+    this.cleanup = new CleanupDriver(timer, parts.storage().machine(), this::askForEmptySlot);
     this.resourcesCheckedAt = now - RESOURCES_CHECK_MS;
     this.expiryCheckedAt = now - EXPIRY_CHECK_MS;
     this.learnedSyncedAt = now - LEARNED_SYNC_MS;

@@ -6,7 +6,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
-import synod.base.SortedOrder;
+import synod.base.StringSorter;
 
 /**
  * Runs a command with very many arguments {@linkplain Database#inParts in parts}. The effect gets
@@ -39,7 +39,7 @@ public final class Bulk {
     if (!areMany(count, database)) {
       return effect.applyAsLong(arguments);
     }
-    int[] order = SortedOrder.of(count, item -> arguments.get(item * width));
+    int[] order = StringSorter.of(count, item -> arguments.get(item * width));
     return database.inParts(
         count,
         PART,
@@ -62,7 +62,7 @@ public final class Bulk {
     int count = names.size();
     IntUnaryOperator order = IntUnaryOperator.identity();
     if (areMany(count, database)) {
-      int[] sorted = SortedOrder.of(count, names::get);
+      int[] sorted = StringSorter.of(count, names::get);
       order = index -> sorted[index];
     }
     IntUnaryOperator position = order;

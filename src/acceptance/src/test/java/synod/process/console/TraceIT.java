@@ -26,7 +26,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Lines;
+import synod.diagnostics.TraceFormat;
 import synod.process.Await;
 import synod.process.ConsoleRun;
 import synod.process.Processes;
@@ -71,7 +71,7 @@ class TraceIT {
     private void read() {
       try {
         while (true) {
-          entries.add(Lines.parse(connection.getBulkReply()));
+          entries.add(TraceFormat.parse(connection.getBulkReply()));
         }
       } catch (JedisConnectionException closed) {
         // The test has seen enough.

@@ -77,7 +77,7 @@ record Programs(Installation installation) {
       List<String> options = large();
       options.add(EXPLAINS_FULL_HEAP);
       options.add("-D" + Surroundings.HEAP + "=" + minHeapOfReplica());
-      int exitCode = run(options, Forked.RESTORE, configured(arguments));
+      int exitCode = run(options, ForkedCommands.RESTORE, configured(arguments));
       if (exitCode == 0) {
         new Clean(installation.run()).protect();
         System.out.println(installation.howToStart());
@@ -100,7 +100,7 @@ record Programs(Installation installation) {
     Closeable lock = installation.lockData();
     try (lock) {
       needNoReplica("");
-      int exitCode = run(large(), Forked.RECOVER, configured(arguments));
+      int exitCode = run(large(), ForkedCommands.RECOVER, configured(arguments));
       if (exitCode == 0 && !HelpTable.options("recover", arguments).flag("--dry-run")) {
         new Clean(installation.run()).protect();
       }
@@ -186,17 +186,17 @@ record Programs(Installation installation) {
 
   /** Writes the keys of a backup. */
   int export(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), Forked.EXPORT, arguments);
+    return run(large(EXPLAINS_FULL_HEAP), ForkedCommands.EXPORT, arguments);
   }
 
   /** Lists, verifies or searches a backup directory. */
   int backups(List<String> arguments) throws IOException {
-    return run(large(EXPLAINS_FULL_HEAP), Forked.BACKUPS, arguments);
+    return run(large(EXPLAINS_FULL_HEAP), ForkedCommands.BACKUPS, arguments);
   }
 
   /** The configuration may be one that cannot start yet, since its hosts need certificates. */
   int certificates(List<String> arguments) throws IOException {
-    return run(SMALL, Forked.CERTIFICATES, configured(arguments));
+    return run(SMALL, ForkedCommands.CERTIFICATES, configured(arguments));
   }
 
   /** No replica has the simulator's jar on its class path. */
@@ -254,9 +254,10 @@ record Programs(Installation installation) {
     return Stream.concat(Stream.of(first), arguments.stream()).toList();
   }
 
-  private int run(List<String> options, Forked command, List<String> arguments) throws IOException {
+  private int run(List<String> options, ForkedCommands command, List<String> arguments)
+      throws IOException {
     List<String> line = after(command.name(), arguments);
-    return run(options, installation.classPath(), Forked.class.getName(), line);
+    return run(options, installation.classPath(), ForkedCommands.class.getName(), line);
   }
 
   private int run(List<String> options, String classPath, String program, List<String> arguments)

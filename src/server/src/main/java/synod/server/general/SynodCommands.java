@@ -45,7 +45,7 @@ import synod.store.tables.StateSummary;
  *   SYNOD COSTS [count]          lines: client|command|key, microseconds, calls, failed calls, name
  *   SYNOD STALE GET key          value, slots behind, ms behind
  *   SYNOD EVENTS [FIELDS]        each event as a sentence, or as in {@link synod.diagnostics.EventLine}
- *   SYNOD TRACE [FIELDS]         lines, see {@link synod.diagnostics.Lines}
+ *   SYNOD TRACE [FIELDS]         lines, see {@link synod.diagnostics.TraceFormat}
  * </pre>
  */
 public final class SynodCommands {

@@ -12,8 +12,8 @@ import synod.commands.Reply;
 import synod.diagnostics.Entry;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Lines;
 import synod.diagnostics.Subscription;
+import synod.diagnostics.TraceFormat;
 import synod.replica.api.Diagnostics;
 import synod.server.call.Connection;
 import synod.server.call.Count;
@@ -100,8 +100,9 @@ public final class EventFeed<T> implements Feed {
         new Source<>(
             replica::trace,
             MAX_TRACE_ENTRIES,
-            entry -> push("trace", fields ? Lines.writeFields(entry) : Lines.write(entry)),
-            count -> push("trace", Lines.dropped(count)));
+            entry ->
+                push("trace", fields ? TraceFormat.writeFields(entry) : TraceFormat.write(entry)),
+            count -> push("trace", TraceFormat.dropped(count)));
     return new EventFeed<>(source, totalDropped, connection);
   }
 

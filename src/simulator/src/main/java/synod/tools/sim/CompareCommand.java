@@ -44,10 +44,10 @@ final class CompareCommand {
 
   private void run(PrintStream out) throws IOException {
     long end = (crashMs + backMs + 2_000) * 1_000;
-    Comparison.Scenario scenario =
-        new Comparison.Scenario(seed, crashMs * 1_000, Optional.of(backMs * 1_000), end);
-    Comparison back = Comparison.of(scenario);
-    Comparison never = Comparison.of(scenario.withoutReturn());
+    TwoPhaseComparison.Scenario scenario =
+        new TwoPhaseComparison.Scenario(seed, crashMs * 1_000, Optional.of(backMs * 1_000), end);
+    TwoPhaseComparison back = TwoPhaseComparison.of(scenario);
+    TwoPhaseComparison never = TwoPhaseComparison.of(scenario.withoutReturn());
     out.printf(
         Locale.ROOT,
         "seed %d: coordinator and leader die at %.1f ms, in mid-write; back after %d ms; end at %d ms%n%n",

@@ -9,8 +9,8 @@ import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 
 /**
- * Answers and locks in one run of a {@link Comparison}. All times are in microseconds. {@code
- * during} means: from the crash until the machine is back, or until the end of the run.
+ * Answers and locks in one run of a {@link TwoPhaseComparison}. All times are in microseconds.
+ * {@code during} means: from the crash until the machine is back, or until the end of the run.
  */
 final class ComparisonMetrics {
   private final long crash;
@@ -29,7 +29,7 @@ final class ComparisonMetrics {
     }
   }
 
-  ComparisonMetrics(List<Entry> entries, Comparison.Scenario scenario, long crash) {
+  ComparisonMetrics(List<Entry> entries, TwoPhaseComparison.Scenario scenario, long crash) {
     this.crash = crash;
     this.back = scenario.back(crash);
     this.end = scenario.end();

@@ -13,8 +13,8 @@ import synod.tools.svg.Point;
 import synod.tools.svg.Svg;
 
 /**
- * The pictures of a {@link Comparison}: an overview of both runs, with answers as bars and locked
- * keys as lines, and for each protocol a diagram of the write that the crash interrupts.
+ * The pictures of a {@link TwoPhaseComparison}: an overview of both runs, with answers as bars and
+ * locked keys as lines, and for each protocol a diagram of the write that the crash interrupts.
  */
 final class ComparisonPictures {
   private static final double LEFT = 124;
@@ -48,15 +48,15 @@ final class ComparisonPictures {
       """;
 
   private final Svg svg;
-  private final Comparison runs;
+  private final TwoPhaseComparison runs;
 
-  private ComparisonPictures(Comparison runs) {
+  private ComparisonPictures(TwoPhaseComparison runs) {
     this.runs = runs;
     this.svg =
         new Svg(new Point(LEFT + WIDTH + 20, 2 * PANEL + 30), "One crash: 2PC and Paxos", STYLE);
   }
 
-  static String overview(Comparison runs) {
+  static String overview(TwoPhaseComparison runs) {
     ComparisonPictures picture = new ComparisonPictures(runs);
     picture.panel(0, "Two-phase commit", runs.twoPhaseMetrics());
     picture.panel(PANEL, "Paxos", runs.paxosMetrics());
@@ -69,7 +69,7 @@ final class ComparisonPictures {
 
   private void panel(double top, String name, ComparisonMetrics metrics) {
     double foot = top + 35 + BARS;
-    double bottom = foot + 16 + 12 * Comparison.KEYS;
+    double bottom = foot + 16 + 12 * TwoPhaseComparison.KEYS;
     long back = runs.scenario().back(runs.crash());
     svg.box(new Point(x(runs.crash()), top + 30), new Point(x(back), bottom), "away");
     svg.text(new Point(10, top + 22), name, "head");
@@ -106,7 +106,7 @@ final class ComparisonPictures {
   // ---------------------------------------------------------------- the interrupted write
 
   /** The transaction that is in doubt, around the crash and around the return of the machine. */
-  static String twoPhaseDiagram(Comparison runs) {
+  static String twoPhaseDiagram(TwoPhaseComparison runs) {
     long transaction =
         events(runs.twoPhase(), "Blocked")
             .filter(blocked -> blocked.micros() > runs.crash())
@@ -128,11 +128,11 @@ final class ComparisonPictures {
   }
 
   /** The slot that was open when the leader died. */
-  static String paxosDiagram(Comparison runs) {
-    Comparison.Scenario scenario = runs.scenario().at(runs.crash());
+  static String paxosDiagram(TwoPhaseComparison runs) {
+    TwoPhaseComparison.Scenario scenario = runs.scenario().at(runs.crash());
     Recording recording =
         new Recording(new Script(scenario.settings(), List.of(), scenario.end() / 1_000));
-    Comparison.paxos(scenario, List.of(recording));
+    TwoPhaseComparison.paxos(scenario, List.of(recording));
     List<Entry> all = recording.entries();
     long slot =
         events(all, "Proposed")

@@ -17,11 +17,11 @@ import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
 /**
- * Five replicas of Synod for a {@link Comparison}. Each client writes to one of the replicas that
- * live. If that one dies, the client writes again elsewhere: to write the same value twice does no
- * harm.
+ * Five replicas of Synod for a {@link TwoPhaseComparison}. Each client writes to one of the
+ * replicas that live. If that one dies, the client writes again elsewhere: to write the same value
+ * twice does no harm.
  */
-final class PaxosCluster implements Comparison.Store, Observer {
+final class PaxosCluster implements TwoPhaseComparison.Store, Observer {
   private final World world;
   private final TraceLog log;
   private final TreeMap<Long, PendingWrite> pending = new TreeMap<>();
@@ -36,12 +36,12 @@ final class PaxosCluster implements Comparison.Store, Observer {
 
   private record PendingWrite(ReplicaId at, Consumer<Boolean> then) {}
 
-  PaxosCluster(Comparison.Scenario scenario, List<Observer> observers) {
+  PaxosCluster(TwoPhaseComparison.Scenario scenario, List<Observer> observers) {
     this.world = new World(scenario.settings(), observers);
     this.log = new TraceLog(world.timeline()::now);
     world.addObserver(this);
     world.start();
-    new Comparison.Writers(world.timeline(), this, log).start(scenario.seed());
+    new TwoPhaseComparison.Writers(world.timeline(), this, log).start(scenario.seed());
   }
 
   World world() {

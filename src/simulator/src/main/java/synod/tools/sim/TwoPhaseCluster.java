@@ -22,12 +22,12 @@ import synod.tools.sim.twophase.Site.LogRecord;
 import synod.tools.sim.world.Timeline;
 
 /**
- * Five machines with two-phase commit for a {@link Comparison}, with the delays, losses and sync
- * times of the same {@link WorldSettings}. Machine 1 is the coordinator, and 2 to 5 hold a copy
- * each. While machine 1 is away, machine 2 coordinates as well. So a crash stops only the
+ * Five machines with two-phase commit for a {@link TwoPhaseComparison}, with the delays, losses and
+ * sync times of the same {@link WorldSettings}. Machine 1 is the coordinator, and 2 to 5 hold a
+ * copy each. While machine 1 is away, machine 2 coordinates as well. So a crash stops only the
  * transactions that were in doubt.
  */
-final class TwoPhaseCluster implements Comparison.Store {
+final class TwoPhaseCluster implements TwoPhaseComparison.Store {
   private static final List<Integer> PARTICIPANTS = List.of(2, 3, 4, 5);
 
   private final WorldSettings settings;
@@ -51,7 +51,7 @@ final class TwoPhaseCluster implements Comparison.Store {
 
   void start() {
     machines.values().forEach(Machine::start);
-    new Comparison.Writers(timeline, this, log).start(settings.seed());
+    new TwoPhaseComparison.Writers(timeline, this, log).start(settings.seed());
   }
 
   Timeline timeline() {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Lines;
 import synod.diagnostics.RoleName;
+import synod.diagnostics.TraceFormat;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.net.Line;
@@ -106,7 +106,7 @@ final class FeedsTest extends SimulatedFixture {
         line.matches("1\t\\d+\t\\d+\thappened\tproposer\tLed\t[^\t]+\t\\d+\tleads at[^\t]*"), line);
     String longer = next(whole, "leads at ballot");
     assertTrue(longer.contains("\tkind=Led\t"), longer);
-    assertEquals(line, Lines.write(Lines.parse(longer)));
+    assertEquals(line, TraceFormat.write(TraceFormat.parse(longer)));
   }
 
   @Test
@@ -117,7 +117,7 @@ final class FeedsTest extends SimulatedFixture {
 
     IntStream.range(0, 2_000).forEach(i -> writer.ask("INCR a"));
 
-    assertTrue(Lines.dropped(next(slow, "dropped")).orElseThrow() > 0);
+    assertTrue(TraceFormat.dropped(next(slow, "dropped")).orElseThrow() > 0);
   }
 
   @ParameterizedTest

@@ -19,12 +19,12 @@ import synod.tools.sim.script.WorldSettings;
 /** Two-phase commit is atomic, and blocks while its coordinator is away. Paxos does not block. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TwoPhaseTest {
-  private static final Comparison.Scenario SCENARIO =
-      new Comparison.Scenario(1, 1_000_000, Optional.of(2_000_000L), 4_500_000);
+  private static final TwoPhaseComparison.Scenario SCENARIO =
+      new TwoPhaseComparison.Scenario(1, 1_000_000, Optional.of(2_000_000L), 4_500_000);
   private static final List<String> OUTCOMES = List.of("Committed", "Aborted");
 
-  private final Comparison withReturn = Comparison.of(SCENARIO);
-  private final Comparison withoutReturn = Comparison.of(SCENARIO.withoutReturn());
+  private final TwoPhaseComparison withReturn = TwoPhaseComparison.of(SCENARIO);
+  private final TwoPhaseComparison withoutReturn = TwoPhaseComparison.of(SCENARIO.withoutReturn());
 
   @Test
   @Tag("slow")
@@ -119,8 +119,9 @@ class TwoPhaseTest {
   @Tag("slow")
   @Tag("protocol")
   void theDiagramsShowTheBlockedParticipantsAndTheAdoptedSlot() {
-    Comparison runs =
-        Comparison.of(new Comparison.Scenario(1, 2_000_000, Optional.of(3_000_000L), 7_000_000));
+    TwoPhaseComparison runs =
+        TwoPhaseComparison.of(
+            new TwoPhaseComparison.Scenario(1, 2_000_000, Optional.of(3_000_000L), 7_000_000));
 
     assertEquals(4, count(ComparisonPictures.twoPhaseDiagram(runs), ">blocked<"));
     String paxos = ComparisonPictures.paxosDiagram(runs);

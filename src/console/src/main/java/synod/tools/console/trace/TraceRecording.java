@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import synod.client.ErrorCode;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
-import synod.diagnostics.Lines;
+import synod.diagnostics.TraceFormat;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.RespConnection;
@@ -130,12 +130,12 @@ final class TraceRecording implements AutoCloseable {
   }
 
   private synchronized void handleLine(int id, String line) {
-    OptionalLong missing = Lines.dropped(line);
+    OptionalLong missing = TraceFormat.dropped(line);
     if (missing.isPresent()) {
       dropped.merge(id, missing.getAsLong(), Long::sum);
       return;
     }
-    Entry entry = Lines.parse(line);
+    Entry entry = TraceFormat.parse(line);
     if (disconnected.remove(id)) {
       Fact began = new Fact.Happened("process", "Began", "", 0, "process answers again");
       add(new Entry(id, Math.max(entry.place() - 1, 0), entry.micros(), began));

@@ -27,13 +27,13 @@ import synod.tools.offline.backups.Match.Effect;
 final class SlotMatcher implements KvStateMachine.ApplyListener {
   private final SearchQuery query;
   private final CallTrace trace = new CallTrace();
-  private final SelectedKeys keys;
+  private final KeyChangeFilter keys;
   private final List<RanCommand> commands = new ArrayList<>();
   private List<KeyChange> changes = List.of();
 
   private SlotMatcher(SearchQuery query, KvStateMachine machine) {
     this.query = query;
-    this.keys = new SelectedKeys(query.keys(), machine);
+    this.keys = new KeyChangeFilter(query.keys(), machine);
   }
 
   static SlotMatcher follow(KvStateMachine machine, SearchQuery query) {

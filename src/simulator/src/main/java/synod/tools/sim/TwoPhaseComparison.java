@@ -17,7 +17,7 @@ import synod.tools.sim.world.Timeline;
  *
  * @param crash when the coordinator and the leader die, in microseconds
  */
-record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entry> paxos) {
+record TwoPhaseComparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entry> paxos) {
   static final int CLIENTS = 4;
   static final int KEYS = 8;
 
@@ -60,7 +60,7 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
   }
 
   /** A run of Paxos without the crash shows when a crash would meet it in mid-write. */
-  static Comparison of(Scenario scenario) {
+  static TwoPhaseComparison of(Scenario scenario) {
     PaxosCluster withoutCrash = new PaxosCluster(scenario, List.of());
     withoutCrash.world().timeline().run(scenario.crash() + LATEST);
     AtomicLong crash = new AtomicLong(-1);
@@ -78,7 +78,8 @@ record Comparison(Scenario scenario, long crash, List<Entry> twoPhase, List<Entr
       throw new NoSuchMoment();
     }
     Scenario met = scenario.at(crash.get());
-    return new Comparison(scenario, crash.get(), cluster.log().entries(), paxos(met, List.of()));
+    return new TwoPhaseComparison(
+        scenario, crash.get(), cluster.log().entries(), paxos(met, List.of()));
   }
 
   /** Runs Paxos, whose leader dies exactly at the crash of the scenario. */

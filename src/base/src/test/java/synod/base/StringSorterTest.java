@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class SortedOrderTest {
+final class StringSorterTest {
   private static final byte[] LETTERS = {0, 0, 0, 0, 0, 0, 1, 127, -128, -1};
 
   /** Many strings are equal, begin with each other, or differ only in the zeros at their ends. */
@@ -29,7 +29,7 @@ final class SortedOrderTest {
               .sorted(Comparator.comparing(strings::get))
               .mapToInt(Integer::intValue)
               .toArray(),
-          SortedOrder.of(strings.size(), strings::get));
+          StringSorter.of(strings.size(), strings::get));
     }
   }
 

@@ -15,7 +15,7 @@ import synod.tools.offline.restore.RestoreCommand;
 import synod.tools.transfer.BackupExport;
 
 /** The commands that {@link Programs} runs in a JVM of their own. */
-public enum Forked {
+public enum ForkedCommands {
   RESTORE,
   RECOVER,
   BACKUPS,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import synod.store.StateMachineFixture;
 
 /** The slots that a leader asks for between two of its checks. */
-class CleanupTest {
+class CleanupDriverTest {
   private final StateMachineFixture state = new StateMachineFixture();
   private final Deque<Runnable> due = new ArrayDeque<>();
   private int requests;
@@ -35,7 +35,7 @@ class CleanupTest {
           requests++;
           slot.run();
         };
-    new Cleanup(timer, state.machine(), ask).hurry();
+    new CleanupDriver(timer, state.machine(), ask).hurry();
     while (!due.isEmpty()) {
       due.remove().run();
     }

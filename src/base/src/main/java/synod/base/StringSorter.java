@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * sorts numbers that hold four bytes of a string and its position, and looks at the next bytes only
  * where these are equal (a radix sort from the most significant digit).
  */
-public final class SortedOrder {
+public final class StringSorter {
   private static final int DIGIT = Integer.BYTES;
 
   /** Shorter runs, and those that are equal for more digits, are sorted by comparisons. */
@@ -23,7 +23,7 @@ public final class SortedOrder {
   /** A digit, and the position of its string in the lower half. */
   private final long[] entries;
 
-  private SortedOrder(int count, IntFunction<Bytes> strings) {
+  private StringSorter(int count, IntFunction<Bytes> strings) {
     this.strings = strings;
     this.entries = new long[count];
     Arrays.setAll(entries, position -> position);
@@ -31,7 +31,7 @@ public final class SortedOrder {
 
   /** Returns the positions of the strings in their order. Equal strings keep theirs. */
   public static int[] of(int count, IntFunction<Bytes> strings) {
-    SortedOrder order = new SortedOrder(count, strings);
+    StringSorter order = new StringSorter(count, strings);
     order.sort(0, count, 0, MAX_DIGITS);
     return Arrays.stream(order.entries).mapToInt(entry -> (int) entry).toArray();
   }

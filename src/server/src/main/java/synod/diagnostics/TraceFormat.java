@@ -19,7 +19,7 @@ import synod.store.log.CommandId;
  *   dropped count                                  the number of entries that are missing here
  * </pre>
  */
-public final class Lines {
+public final class TraceFormat {
   private static final String DROPPED = "dropped";
   private static final String EVENT = "event";
   private static final int HEADER_FIELDS = 4;
@@ -27,7 +27,7 @@ public final class Lines {
   private static final int EVENT_FIELDS = 9;
   private static final int SYNC_FIELDS = 6;
 
-  private Lines() {}
+  private TraceFormat() {}
 
   /** Writes {@code happened} for an event, as programs for earlier versions expect. */
   public static String write(Entry entry) {
@@ -53,11 +53,11 @@ public final class Lines {
   }
 
   static String line(List<String> fields) {
-    return fields.stream().map(Lines::escaped).collect(Collectors.joining("\t"));
+    return fields.stream().map(TraceFormat::escaped).collect(Collectors.joining("\t"));
   }
 
   static List<String> fields(String line) {
-    return Stream.of(line.split("\t", -1)).map(Lines::unescaped).toList();
+    return Stream.of(line.split("\t", -1)).map(TraceFormat::unescaped).toList();
   }
 
   private static void add(List<String> fields, Fact fact) {
@@ -165,7 +165,10 @@ public final class Lines {
   }
 
   private static List<CommandId.Range> commands(String text) {
-    return Stream.of(text.split(" ", -1)).filter(one -> !one.isEmpty()).map(Lines::range).toList();
+    return Stream.of(text.split(" ", -1))
+        .filter(one -> !one.isEmpty())
+        .map(TraceFormat::range)
+        .toList();
   }
 
   private static CommandId.Range range(String text) {

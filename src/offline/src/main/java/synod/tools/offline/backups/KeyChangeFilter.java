@@ -18,11 +18,11 @@ import synod.tools.offline.backups.Match.Effect;
  * Tells what a command has done to the selected keys. The events of a flush or a swap name no key,
  * so this class keeps the selected names that exist, in all databases.
  */
-final class SelectedKeys {
+final class KeyChangeFilter {
   private final KeySelection selection;
   private final Map<Integer, Set<Bytes>> names = new TreeMap<>();
 
-  SelectedKeys(KeySelection selection, StoreReader state) {
+  KeyChangeFilter(KeySelection selection, StoreReader state) {
     this.selection = selection;
     for (SpaceDirectory.Size size : state.databases()) {
       names.put(size.database(), namesIn(size.database(), state));

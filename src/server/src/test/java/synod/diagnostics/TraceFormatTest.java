@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import synod.store.log.CommandId;
 
-class LinesTest {
+class TraceFormatTest {
   private static final MessageSummary SAID =
       new MessageSummary("accept", "proposer", "acceptor", "7.4", 12, "a\ttab, a \\ and\r\nlines");
 
@@ -34,25 +34,25 @@ class LinesTest {
     for (Fact fact : FACTS) {
       Entry entry = new Entry(3, 1L << 40, -5, fact);
 
-      String line = Lines.write(entry);
+      String line = TraceFormat.write(entry);
 
       assertFalse(line.contains("\n") || line.contains("\r"), line);
-      assertEquals(entry, Lines.parse(line));
-      assertEquals(entry, Lines.parse(Lines.writeFields(entry)));
-      assertEquals(OptionalLong.empty(), Lines.dropped(line));
+      assertEquals(entry, TraceFormat.parse(line));
+      assertEquals(entry, TraceFormat.parse(TraceFormat.writeFields(entry)));
+      assertEquals(OptionalLong.empty(), TraceFormat.dropped(line));
     }
     assertEquals(kinds(Fact.class).count(), FACTS.stream().map(Fact::getClass).distinct().count());
   }
 
   private static Stream<Class<?>> kinds(Class<?> type) {
     return type.isSealed()
-        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(LinesTest::kinds)
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(TraceFormatTest::kinds)
         : Stream.of(type);
   }
 
   @Test
   void aLineGivesTheNumberOfMissingEntries() {
-    assertEquals(OptionalLong.of(12), Lines.dropped(Lines.dropped(12)));
+    assertEquals(OptionalLong.of(12), TraceFormat.dropped(TraceFormat.dropped(12)));
   }
 
   @Test
@@ -65,9 +65,9 @@ class LinesTest {
             "1\t2\t3\tsynced\tacceptor",
             "x\t2\t3\tsynced\tacceptor\t1",
             "1\t2\t3\tsaid\tacceptor\t1",
-            Lines.write(new Entry(1, 1, 1, FACTS.get(0))) + "\t")) {
+            TraceFormat.write(new Entry(1, 1, 1, FACTS.get(0))) + "\t")) {
       IllegalArgumentException refusal =
-          assertThrows(IllegalArgumentException.class, () -> Lines.parse(line), line);
+          assertThrows(IllegalArgumentException.class, () -> TraceFormat.parse(line), line);
 
       assertTrue(String.valueOf(refusal.getMessage()).startsWith("no entry of a trace"));
     }

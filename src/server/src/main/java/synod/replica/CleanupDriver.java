@@ -12,7 +12,7 @@ import synod.store.KvStateMachine;
  *
  * <p>Only the thread of the timer uses it.
  */
-final class Cleanup {
+final class CleanupDriver {
   /**
    * The pause between requests. It is longer than a cleanup slot takes to apply, so that clients
    * keep most of the thread.
@@ -37,7 +37,7 @@ final class Cleanup {
    */
   private long askedAfter;
 
-  Cleanup(IdleTicker.Timer timer, KvStateMachine machine, Runnable askForSlot) {
+  CleanupDriver(IdleTicker.Timer timer, KvStateMachine machine, Runnable askForSlot) {
     this.timer = timer;
     this.machine = machine;
     this.askForSlot = askForSlot;
