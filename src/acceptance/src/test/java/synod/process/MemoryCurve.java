@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What processes had of memory over time. State: the samples of each, in MiB. */
+/** What processes had of memory over time. The samples are in MiB. */
 public final class MemoryCurve {
   private static final int KIB = 1024;
   private static final int MIN_SAMPLES = 30;

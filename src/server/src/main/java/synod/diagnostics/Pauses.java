@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * gap between two checks is a pause, unless the thread has worked during that time. A long slot
  * counts as work, also if it has mostly waited for the collector or shared its processor.
  *
- * <p>State: the pauses of the last minutes. Thread-safe.
+ * <p>Thread-safe.
  */
 public final class Pauses {
   private static final long WINDOW_MS = TimeUnit.MINUTES.toMillis(5);

@@ -11,7 +11,7 @@ import synod.process.Processes;
 
 /**
  * A client that adds, puts and gets, each time through a replica that chance picks, and holds every
- * answer against what it must be. State: a counter and a register in use, and those of the past.
+ * answer against what it must be.
  *
  * <p>Of a write whose outcome is unknown nobody can say when it takes effect, if ever. So its key
  * is left alone from then on, and checked at the end: it is there once, or not at all.

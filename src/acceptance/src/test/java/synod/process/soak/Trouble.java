@@ -18,8 +18,7 @@ import synod.process.Processes;
 
 /**
  * Crashes a role that chance picks each second, and kills a process each twenty, which it starts
- * again a while later. Between two kills it pauses the leader, and cuts one off. State: by replica,
- * what was done to it.
+ * again a while later. Between two kills it pauses the leader, and cuts one off.
  *
  * <ol>
  *   <li>Never are more than two down; one that was started is down until it serves.

@@ -25,7 +25,7 @@ import synod.tools.console.store.StoreCommands;
 import synod.tools.console.top.TopCommand;
 import synod.tools.console.trace.TraceCommand;
 
-/** Assembles the commands of a console. State: its terminal, and whether it has ended. */
+/** Assembles the commands of a console. */
 public final class Commands {
   private final ClusterClient client;
   private final Screen screen;

@@ -26,7 +26,7 @@ import synod.tools.console.shell.Screen;
 
 /**
  * {@code demo}: shows in a minute that the store survives crashes of roles and of the leader. Fails
- * if an acknowledged write is missing at the end. State: the acknowledged writes.
+ * if an acknowledged write is missing at the end.
  */
 final class Demo {
   private static final int FILL = 1000;

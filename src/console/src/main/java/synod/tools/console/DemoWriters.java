@@ -15,8 +15,7 @@ import synod.tools.console.remote.RespReply;
 
 /**
  * Clients that put one key after the other until they are stopped. Each has its own connection and
- * starts at another replica. State: the acknowledged writes, the number of refusals, and the
- * longest gap between two acknowledgements.
+ * starts at another replica.
  *
  * <p>A key belongs to one writer and never changes its value. So a writer may repeat a put with an
  * unknown outcome, and does so until it is acknowledged.

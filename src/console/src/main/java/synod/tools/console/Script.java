@@ -6,7 +6,7 @@ import java.util.List;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
-/** Runs the lines of the standard input or of {@code exec}. State: whether all have succeeded. */
+/** Runs the lines of the standard input or of {@code exec}. */
 final class Script {
   private final Commands commands;
   private final Screen screen;

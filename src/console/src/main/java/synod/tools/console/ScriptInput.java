@@ -15,8 +15,7 @@ import synod.tools.console.shell.ConsoleCommand;
 /**
  * The lines of a script on the standard input. It checks the encoding of all lines that are there
  * before it returns the first, so a file runs either whole or not at all. It cannot wait for the
- * end of the input: a program on a pipe may want an answer before it sends more. State: the number
- * of lines that were returned.
+ * end of the input: a program on a pipe may want an answer before it sends more.
  */
 final class ScriptInput {
   /** So many characters are read ahead at most. */

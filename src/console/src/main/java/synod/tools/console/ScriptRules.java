@@ -9,7 +9,7 @@ import synod.tools.console.store.Words;
 
 /**
  * A script continues after an error. These rules refuse the lines that would then do harm, because
- * they rely on the line that failed. State: what has failed so far.
+ * they rely on the line that failed.
  */
 final class ScriptRules {
   private static final int NO_DATABASE = -1;

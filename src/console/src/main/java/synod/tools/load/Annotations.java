@@ -9,8 +9,7 @@ import synod.tools.svg.Svg;
 
 /**
  * The labels of events above a chart, each with a vertical line. Labels that would overlap go to
- * different rows; when all rows are full, only the line is drawn. State: the labels and their
- * places.
+ * different rows; when all rows are full, only the line is drawn.
  */
 final class Annotations {
   static final int ROW_HEIGHT = 15;

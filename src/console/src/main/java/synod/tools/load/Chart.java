@@ -12,7 +12,7 @@ import synod.tools.svg.Svg;
 
 /**
  * The result of a run as an SVG picture: throughput above, latencies below, and the events of the
- * replicas. State: the picture so far, and its two panels.
+ * replicas.
  */
 public final class Chart {
   private static final Point SIZE = new Point(960, 540);
@@ -193,7 +193,7 @@ public final class Chart {
     }
   }
 
-  /** The line that explains the curves. State: where its next entry begins. */
+  /** The line that explains the curves. */
   private static final class Legend {
     private static final int SAMPLE_WIDTH = 34;
     private static final int GAP = 6;

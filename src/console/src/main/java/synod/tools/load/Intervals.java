@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/**
- * Divides a run into intervals. State: the intervals so far, the sum of all, and the sum of the
- * current second.
- */
+/** Divides a run into intervals. */
 final class Intervals {
   private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -18,7 +18,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client with one request in flight. After a lost connection it continues at the next replica.
- * State: the connection, the replica, and when the open request was sent.
  */
 final class LoadClient implements Runnable {
   private static final int CONNECT_TIMEOUT_MS = 1000;

@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import synod.client.Access;
 
-/** All clients of a run. State: the clients and their threads. */
+/** All clients of a run. */
 final class LoadClients {
   /** Small, because a run may have 1,024 threads. */
   private static final int STACK_BYTES = 192 << 10;

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
 /**
- * The requests of one client. The bytes are built once, and only the digits of the key change.
- * State: these bytes, in direct buffers that a socket reads without a copy.
+ * The requests of one client. The bytes are built once, and only the digits of the key change. The
+ * bytes are in direct buffers, which a socket reads without a copy.
  */
 final class LoadRequests {
   private static final int SEED = 7;

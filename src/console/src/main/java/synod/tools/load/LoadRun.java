@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import synod.client.Access;
 
-/**
- * Executes a plan on a thread of its own. State: the clients, their measurements, and whether the
- * run should end or has ended.
- */
+/** Executes a plan on a thread of its own. */
 public final class LoadRun {
   private final LoadPlan plan;
   private final Consumer<Result.Progress> listener;

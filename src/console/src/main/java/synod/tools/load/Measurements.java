@@ -6,8 +6,7 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * The measurements of all clients. State: latencies and counts since the last sample, the first
- * errors, and the longest outage. Clients record without waiting for each other; one thread takes
+ * The measurements of all clients. Clients record without waiting for each other; one thread takes
  * the samples.
  */
 final class Measurements {
@@ -75,7 +74,7 @@ final class Measurements {
     return outages.longest;
   }
 
-  /** Measures the longest time between two successes. State: the last success, and the longest. */
+  /** Measures the longest time between two successes. */
   private static final class OutageTimer {
     private final AtomicLong lastSuccessNs;
     private volatile Result.Outage longest;

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import synod.client.ErrorCode;
 import synod.client.resp.RespReader;
 
-/** Classifies replies, and skips their values. State: the last error. */
+/** Classifies replies, and skips their values. */
 final class Replies {
   private static final int MIN_BUFFER = 512;
   private static final int MAX_BUFFER = 16 << 10;

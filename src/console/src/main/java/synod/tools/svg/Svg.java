@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * Builds an SVG picture with an embedded style sheet. The {@code kind} of each element is its class
- * in that sheet. Later elements cover earlier ones. State: the elements so far.
+ * in that sheet. Later elements cover earlier ones.
  */
 public final class Svg {
   private final StringBuilder out = new StringBuilder();

@@ -9,7 +9,7 @@ import synod.diagnostics.Fact;
 
 /**
  * The latest events of all replicas, in the words of the log. Several replicas that report the same
- * share one entry. State: the last entries.
+ * share one entry.
  */
 final class EventLog {
   private static final int MAX_ENTRIES = 200;

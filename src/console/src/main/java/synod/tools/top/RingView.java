@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.diagnostics.Fact;
 
-/**
- * The ring with the election token. State: the members, and the token's last hop, taken from events
- * of electors.
- */
+/** The ring with the election token. The token's last hop comes from the events of the electors. */
 final class RingView {
   private static final long TOKEN_SHOWN_NS = TimeUnit.SECONDS.toNanos(3);
 

@@ -8,10 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.diagnostics.Fact;
 
-/**
- * The live view of all replicas. State: the status of each replica, the token, the latest events,
- * the selected replica, and the message at the bottom. Thread-safe.
- */
+/** The live view of all replicas. Thread-safe. */
 public final class View {
   /** The smallest screen on which the view fits. */
   public static final int MIN_WIDTH = 80;

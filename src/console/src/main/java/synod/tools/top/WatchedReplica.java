@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One replica as the view knows it. State: its last status, its recent rates, and when its roles
- * crashed.
- */
+/** One replica as the view knows it. */
 final class WatchedReplica {
   static final List<String> ROLES = List.of("proposer", "acceptor", "learner", "elector");
 

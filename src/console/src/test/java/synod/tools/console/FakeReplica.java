@@ -12,7 +12,7 @@ import java.util.function.Function;
 import synod.fixtures.RespServer;
 import synod.tools.console.remote.Address;
 
-/** A server with the replies of a test. Answers pings itself. State: the requests so far. */
+/** A server with the replies of a test. Answers pings itself. */
 public final class FakeReplica implements Closeable {
   private static final List<String> PING = List.of("PING");
   private static final List<String> MEMBERS = List.of("SYNOD", "MEMBERS");

@@ -69,7 +69,7 @@ record MemberArguments(
     return new Reader(arguments).read();
   }
 
-  /** State: the position of the next argument. */
+  /** Reads the arguments from left to right. */
   private static final class Reader {
     private final List<String> arguments;
     private int at;

@@ -19,8 +19,6 @@ import synod.tools.check.OrderSearch.Result;
  *   <li>remove reads
  *   <li>forget answers, after which an operation may take effect at any time or never
  * </ol>
- *
- * State: the possible states before the operations, and the operations that are left.
  */
 final class Minimizer<S> {
   /** A step that needs a longer search is skipped: forgotten answers multiply the orders. */

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches for an order of operations that explains every answer and respects the real-time order
  * (Wing and Gong, "Testing and Verifying Concurrent Objects", 1993, section 4), and the order of
- * each client. State: the operations that are not in the order yet, the steps taken, and the
- * current configuration.
+ * each client.
  *
  * <p>A configuration is the set of operations in the order, and the state after them. None is
  * visited twice (Lowe, "Testing for Linearizability", 2017, section 4). A set is represented by the

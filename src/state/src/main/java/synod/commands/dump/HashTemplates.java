@@ -11,7 +11,7 @@ import synod.commands.Decimal;
 
 /**
  * The hashes of Redis 8.10 that share the names of their fields with others. A file has each such
- * template once, before the keys. A payload has the names itself. State: the templates so far.
+ * template once, before the keys. A payload has the names itself.
  *
  * <pre>
  *   template   id, count, names

@@ -15,7 +15,7 @@ import synod.commands.RefusalCode;
 import synod.commands.stream.StreamEntry;
 
 /**
- * The bytes of a payload, or of a packed part of it. State: the position.
+ * The bytes of a payload, or of a packed part of it.
  *
  * <p>Numbers have their lowest byte first unless a method says otherwise.
  */

@@ -11,10 +11,7 @@ import synod.commands.CommandError;
 import synod.commands.CommandLimits;
 import synod.commands.RefusalCode;
 
-/**
- * The bytes of an RDB file as they arrive. It reads nothing ahead. State: the offset, the checksum
- * so far, a copy of the present value while that is short, and whether a part of it was too long.
- */
+/** The bytes of an RDB file as they arrive. It reads nothing ahead. */
 final class RdbInput extends ValueInput {
   /** The longest value that is kept as a payload, and the step in which long strings are read. */
   private static final int BLOCK = 256 << 10;

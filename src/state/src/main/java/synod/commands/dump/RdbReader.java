@@ -24,7 +24,7 @@ import synod.commands.dump.RdbError.Kind;
  * <p>A server raises the version when it gains a kind of record, and writes that version into every
  * file. So a newer file is read as long as its records are known.
  *
- * <p>Each method throws {@link RdbError}. State: the database, and the key whose value comes next.
+ * <p>Each method throws {@link RdbError}.
  */
 public final class RdbReader {
   private static final int HEADER = 9;

@@ -11,7 +11,7 @@ import synod.commands.HashFields;
 import synod.commands.Lifetime;
 import synod.commands.types.ExpiryCondition;
 
-/** One command that gives fields of a hash the same lifetime. State: what it has done so far. */
+/** One command that gives fields of a hash the same lifetime. */
 final class ExpiryChange {
   private final Database.Key key;
   private final HashFields hash;

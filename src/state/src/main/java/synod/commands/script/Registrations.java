@@ -18,7 +18,7 @@ import synod.lua.LuaFunction;
 import synod.lua.LuaRun;
 import synod.lua.LuaTable;
 
-/** {@code redis.register_function} while a library is loaded. State: the functions so far. */
+/** {@code redis.register_function} while a library is loaded. */
 final class Registrations implements LuaFunction {
   private static final String SELF = "redis.register_function";
 

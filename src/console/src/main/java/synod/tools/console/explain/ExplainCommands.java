@@ -221,7 +221,7 @@ public final class ExplainCommands {
 
   /**
    * Merges the histories of all replicas. The same text from several replicas within some seconds
-   * is one entry. State: the entries.
+   * is one entry.
    */
   static final class History {
     private static final long MERGED_MICROS = 10_000_000;

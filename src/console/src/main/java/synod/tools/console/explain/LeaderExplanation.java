@@ -13,10 +13,7 @@ import synod.tools.console.shell.Screen;
 import synod.tools.top.Problem;
 import synod.tools.top.ReplicaStatus;
 
-/**
- * Explains why a replica leads, or why none does and what to do. State: the answers to {@code SYNOD
- * EXPLAIN LEADER}, and the lines so far.
- */
+/** Explains why a replica leads, or why none does and what to do. */
 final class LeaderExplanation {
   /** A disk hangs if a sync takes this long. */
   private static final long HUNG_DISK_MICROS = 500_000;

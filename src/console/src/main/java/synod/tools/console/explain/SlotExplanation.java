@@ -10,7 +10,7 @@ import synod.tools.console.shell.Screen;
 
 /**
  * Describes the life of one slot from what each replica remembers. The lines are in the order of
- * cause and effect, because the clocks of the replicas may differ. State: the lines so far.
+ * cause and effect, because the clocks of the replicas may differ.
  */
 final class SlotExplanation {
   private static final int MAX_COMMANDS = 10;

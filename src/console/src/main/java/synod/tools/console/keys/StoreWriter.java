@@ -15,7 +15,7 @@ import synod.tools.console.shell.ConsoleCommand;
 /**
  * Sends many commands at once to a replica, and goes to another one when it fails. All commands are
  * sent again if one of them may be missing, so they must have the same effect when they are
- * repeated. State: the connection and its database, at first that of the console.
+ * repeated. It starts in the database of the console.
  */
 public final class StoreWriter implements CommandSender, AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -14,10 +14,7 @@ import synod.tools.console.remote.Daemon;
 import synod.tools.console.remote.EventStream;
 import synod.tools.load.Chart;
 
-/**
- * Collects the events of the replicas during a load. Reconnects to replicas that restart. State:
- * the marks so far, and one event stream for each replica.
- */
+/** Collects the events of the replicas during a load. Reconnects to replicas that restart. */
 final class LoadEvents implements AutoCloseable {
   private static final long CONNECT_TIMEOUT_MS = 1000;
 
@@ -68,7 +65,7 @@ final class LoadEvents implements AutoCloseable {
 
   /**
    * Selects the events that explain a change of the load: a new leader, a crash of a role, and the
-   * end or the return of a process. State: the marks, the leader, and the replicas that are down.
+   * end or the return of a process.
    */
   static final class Marks {
     private final List<Chart.Mark> all = new ArrayList<>();

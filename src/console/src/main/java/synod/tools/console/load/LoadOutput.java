@@ -14,7 +14,6 @@ import synod.tools.load.Result;
 /**
  * Prints the progress and the result of a load. A terminal shows the progress in one line that is
  * overwritten each second. Elsewhere there is a line each second, or ten lines for a long load.
- * State: when the next line is due.
  */
 final class LoadOutput implements Consumer<Result.Progress> {
   private static final int BAR_WIDTH = 20;

@@ -16,8 +16,6 @@ import synod.tools.top.Verdict;
 
 /**
  * Sends commands to the cluster, through any replica or through the one that {@code use} selected.
- * State: the selected replica and database, the order in which the others are tried, and the open
- * connections.
  *
  * <p>Invariants:
  *

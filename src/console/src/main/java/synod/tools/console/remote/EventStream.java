@@ -9,7 +9,7 @@ import synod.client.ErrorCode;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.Fact;
 
-/** Follows the events of replicas. State: one connection, with its thread, for each replica. */
+/** Follows the events of replicas. Each replica has its own connection and thread. */
 public final class EventStream implements AutoCloseable {
   /** The kind of the event that stands for a replica that cannot be reached. */
   public static final String UNREACHABLE = "Unreachable";

@@ -21,8 +21,8 @@ import synod.client.resp.RespWriter;
 import synod.tools.console.shell.RawText;
 
 /**
- * A connection that speaks the Redis protocol. State: the socket. It must be closed after an {@link
- * IOException}, because the next reply may belong to an earlier request.
+ * A connection that speaks the Redis protocol. It must be closed after an {@link IOException},
+ * because the next reply may belong to an earlier request.
  */
 public final class RespConnection implements Closeable {
   /** Longer than a gateway keeps a command, so that the replica reports the outcome. */

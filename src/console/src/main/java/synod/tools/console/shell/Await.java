@@ -6,8 +6,7 @@ import java.util.function.Supplier;
 
 /**
  * Repeats an attempt, with pauses, for a limited time. The first attempt is always made. An
- * interrupt, which is Ctrl-C in the console, ends the wait early and stays set. State: the time at
- * which the wait ends.
+ * interrupt, which is Ctrl-C in the console, ends the wait early and stays set.
  */
 public final class Await {
   private final Duration limit;

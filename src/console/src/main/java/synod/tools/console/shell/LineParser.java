@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import synod.tools.console.shell.Options.WrongUse;
 
-/** Reads one command line from left to right. State: its words, and the forms that still fit. */
+/** Reads one command line from left to right. */
 final class LineParser {
   /** The placeholders for user data, which may look like an option. */
   private static final List<String> DATA = List.of("KEY", "VALUE", "PREFIX");

@@ -13,10 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.base.UserText;
 
-/**
- * Prints the output of commands: as lines, or as one JSON object for each command. State: the JSON
- * object, while a command prints one, and whether the output has text or data.
- */
+/** Prints the output of commands: as lines, or as one JSON object for each command. */
 public final class Screen {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());

@@ -14,8 +14,7 @@ import synod.base.UserText;
 
 /**
  * A table whose columns are shortened to fit a width. Columns with a wide head and narrow cells are
- * shortened first, then the widest ones. Numbers are aligned right. State: the rows, the first of
- * which is the head.
+ * shortened first, then the widest ones. Numbers are aligned right. The first row is the head.
  */
 public final class TextTable {
   private static final int MIN_WIDTH = 3;

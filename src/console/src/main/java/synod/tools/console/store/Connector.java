@@ -17,8 +17,8 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 
 /**
- * Opens connections to the store. State: the commands with which the user has set up the
- * connection, which each new one repeats.
+ * Opens connections to the store. Each new one repeats the commands with which the user has set up
+ * the connection.
  */
 final class Connector {
   /** For a replica that another one can replace. */

@@ -13,7 +13,7 @@ import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * Sends commands over one connection, which follows {@code select} and {@code use}, and is replaced
- * when it dies. State: that connection and its database.
+ * when it dies.
  *
  * <p>The connection is separate from those of {@link ClusterClient}, because a typed {@code AUTH},
  * {@code HELLO} or {@code MULTI} must not affect the console's own commands.

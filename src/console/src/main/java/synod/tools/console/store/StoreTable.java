@@ -15,7 +15,7 @@ import synod.tools.console.shell.RawText;
 
 /**
  * The server's table of commands, for help and completion. It is read on first use, over a
- * connection of its own, so that it also works inside a transaction. State: the table.
+ * connection of its own, so that it also works inside a transaction.
  */
 public final class StoreTable {
   public static final Set<String> HELP = Set.of("--help", "-h");

@@ -25,7 +25,7 @@ import synod.tools.top.Line;
 import synod.tools.top.ReplicaStatus;
 import synod.tools.top.View;
 
-/** {@code top}: the live view, or one frame of it. State: the terminal, if there is one. */
+/** {@code top}: the live view, or one frame of it. */
 public final class TopCommand {
   private static final Duration ONCE_TIMEOUT = Duration.ofMillis(2500);
   private static final long CHECK_MS = 20;
@@ -113,8 +113,7 @@ public final class TopCommand {
 
   /**
    * Polls each replica four times a second and follows its events. Each replica has its own threads
-   * and connections, so one that hangs does not delay the others. State: the members, and whether
-   * it is closed.
+   * and connections, so one that hangs does not delay the others.
    */
   private static final class Poller implements AutoCloseable {
     private static final long PERIOD_MS = 250;

@@ -26,8 +26,7 @@ import synod.tools.top.View;
 
 /**
  * The keys of the live view. Their actions run one after the other on a thread of their own, so
- * that the view keeps moving, and report to the bottom of the view. State: a key that waits for a
- * second one, and the load.
+ * that the view keeps moving, and report to the bottom of the view.
  */
 final class TopKeys implements AutoCloseable {
   static final int UP = -10;
@@ -233,7 +232,7 @@ final class TopKeys implements AutoCloseable {
     executor.shutdown();
   }
 
-  /** A small load that a key turns on and off. State: the run, if it is on. Not thread-safe. */
+  /** A small load that a key turns on and off. Not thread-safe. */
   private static final class Load {
     private static final LoadPlan PLAN =
         new LoadPlan(LoadPlan.Kind.PUT, 4, LoadPlan.MAX_SECONDS, 100);

@@ -24,10 +24,7 @@ import synod.tools.diagram.Ladder;
 import synod.tools.diagram.ShiViz;
 import synod.tools.diagram.TraceFilter;
 
-/**
- * {@code trace}: records the messages between replicas, and prints or draws them. State: the
- * recording that {@code trace start} began, if it still runs.
- */
+/** {@code trace}: records the messages between replicas, and prints or draws them. */
 public final class TraceCommand {
   private final ClusterClient client;
   private final Screen screen;

@@ -23,7 +23,7 @@ import synod.tools.console.remote.RespReply;
 
 /**
  * Records the traces of all replicas. Reconnects to replicas that restart, and adds an entry for
- * the end and the return of each process. State: the entries, and the connection to each replica.
+ * the end and the return of each process.
  */
 final class TraceRecording implements AutoCloseable {
   static final int MAX_ENTRIES = 200_000;

@@ -21,8 +21,7 @@ import synod.tools.offline.backups.Match.Effect;
 
 /**
  * Finds the matches in the slots that a state machine applies. It looks at what has run and what
- * has changed, so a command that was refused, undone or repeated is no match. State: the commands
- * and changes of the present slot.
+ * has changed, so a command that was refused, undone or repeated is no match.
  */
 final class SlotMatcher implements KvStateMachine.ApplyListener {
   private final SearchQuery query;

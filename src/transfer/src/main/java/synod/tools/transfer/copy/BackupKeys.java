@@ -16,7 +16,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.offline.directories.BackupReader;
 
-/** Answers reads from a backup, as a replica would. State: the database. */
+/** Answers reads from a backup, as a replica would. */
 public final class BackupKeys implements CommandSender {
   private static final CallLimits LIMITS =
       new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, false);

@@ -37,7 +37,7 @@ import synod.tools.transfer.values.KeyReader;
 /**
  * Writes the keys and libraries of one RDB file into the store, while it reads them from a disk or
  * from a master. Each key is written whole or not at all, and no key is deleted. It selects
- * databases of the store. State: the small values that wait for a batch.
+ * databases of the store.
  */
 public final class RdbLoader {
   private static final int BATCH_KEYS = 500;

@@ -19,7 +19,7 @@ import synod.tools.transfer.follow.Translator.Rest;
 
 /**
  * Applies the changes of all masters, in as few transactions as the store takes. The keys of a
- * change that it refuses become {@link UnverifiedKeys}. State: the last write of a program.
+ * change that it refuses become {@link UnverifiedKeys}.
  */
 final class ChangeApplier {
   static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);

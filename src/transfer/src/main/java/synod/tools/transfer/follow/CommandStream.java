@@ -11,7 +11,7 @@ import synod.tools.console.shell.RawText;
 import synod.tools.transfer.copy.SpoolFile;
 import synod.tools.transfer.spool.DiskQueue;
 
-/** Reads the commands that a link has received. State: the position up to which it has read. */
+/** Reads the commands that a link has received. */
 final class CommandStream {
   private static final int BATCH_COMMANDS = 1000;
   private static final int BATCH_BYTES = 512 << 10;

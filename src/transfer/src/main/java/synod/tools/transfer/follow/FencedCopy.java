@@ -10,7 +10,7 @@ import synod.tools.console.shell.ConsoleCommand;
 
 /**
  * The store as the classes that copy keys see it. Their writes become steps of the import, and
- * answer {@code OK} unless they are refused. State: the selected database.
+ * answer {@code OK} unless they are refused.
  */
 final class FencedCopy implements CommandSender {
   private static final RespReply OK = new RespReply.Text("OK");

@@ -17,7 +17,7 @@ import synod.tools.console.shell.ConsoleCommand;
 /**
  * Writes to the store exactly once, and only while this run owns the import. Each transaction is a
  * step ({@link synod.commands.table.ImportCommands}), so it can be sent again after an unknown
- * outcome. State: the import as the store has it, with the notes that the next step will save.
+ * outcome.
  */
 final class FencedStore {
   private final StoreWriter store;

@@ -23,7 +23,7 @@ import synod.tools.transfer.copy.Preflight;
 
 /**
  * {@code import SOURCE --follow}: copies a Redis, and applies its changes until the programs switch
- * over. State: how to notice Enter, if there is a terminal.
+ * over.
  */
 public final class FollowCommand {
   private static final String FOLLOW = "--follow";

@@ -10,7 +10,7 @@ import synod.tools.transfer.follow.DatabaseMapping.SourceKey;
 
 /**
  * Works off the {@link UnverifiedKeys}, a few keys at a time, while the programs still use the
- * source. State: the pass over all keys that is under way.
+ * source.
  */
 final class KeyComparison {
   private static final int KEYS_AT_ONCE = 200;

@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far the store is behind the source. State: the ends of the stream that the source has told,
- * and that the store has not reached. Times are in ns.
+ * How far the store is behind the source. It keeps the ends of the stream that the source has
+ * reported and the store has not reached. Times are in ns.
  */
 final class Lag {
   /** An hour of samples. Then the newest one is replaced. */

@@ -12,7 +12,7 @@ import synod.tools.transfer.follow.DatabaseMapping.SourceKey;
 
 /**
  * Names all keys of the masters, page by page, and then those that only the store has. A sample
- * names only the first few, and no large ones. State: the databases that are left, and a cursor.
+ * names only the first few, and no large ones.
  */
 final class Pass {
   private static final String PAGE = "400";

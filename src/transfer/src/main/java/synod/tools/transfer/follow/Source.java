@@ -18,7 +18,7 @@ import synod.tools.transfer.copy.Masters.Master;
 import synod.tools.transfer.copy.Preflight;
 import synod.tools.transfer.copy.SpoolFile;
 
-/** The Redis or Redis Cluster that is followed. State: its masters, and the links to them. */
+/** The Redis or Redis Cluster that is followed. */
 final class Source implements AutoCloseable {
   private static final long RECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -218,7 +218,7 @@ public final class KeyReader {
     }
   }
 
-  /** Elements that were read and not handed on. State: also how many to ask for. */
+  /** Elements that were read and not handed on. */
   private final class Gathered {
     private final Sink<List<String>> pieces;
     private List<String> elements = new ArrayList<>();

@@ -14,8 +14,8 @@ import synod.tools.console.shell.RawText;
 
 /**
  * A digest of a value of any size, which is the same at all servers. It leaves out times within the
- * value, since clocks differ, but not whether a field expires. State: a hash of the elements that
- * have an order, and a sum of the hashes of the others.
+ * value, since clocks differ, but not whether a field expires. Ordered elements are hashed in their
+ * order, and the hashes of the others are added.
  */
 final class ValueDigest {
   /** Bytes 8 to 15 of a HyperLogLog cache its count. Only Redis writes them in a read. */
