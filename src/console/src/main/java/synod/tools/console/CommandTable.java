@@ -9,7 +9,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.store.StoreTable;
 import synod.tools.console.store.Words;
 
-/** The console's own commands, in the order in which {@code help} lists them. */
+/** The console's own commands. {@link HelpGroup} has the order in which they are listed. */
 final class CommandTable {
   /** In front of a line: sends it to the store, also if the console has such a command. */
   static final String REDIS = "redis";

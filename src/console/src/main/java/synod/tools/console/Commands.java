@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jline.terminal.Terminal;
 import synod.tools.console.cluster.CacheCommand;
 import synod.tools.console.cluster.LeasesCommand;
+import synod.tools.console.cluster.LinkCommands;
 import synod.tools.console.cluster.MemberCommands;
 import synod.tools.console.cluster.RepairCommand;
 import synod.tools.console.cluster.ReplicaCommands;
@@ -63,6 +64,7 @@ public final class Commands {
     new ReplicaCommands(client, screen, launcher, this.transfers::printUnfinished)
         .all()
         .forEach(this::add);
+    new LinkCommands(client, screen).all().forEach(this::add);
     new MemberCommands(client, screen).all().forEach(this::add);
     add(
         new RepairCommand(client, screen, launcher, run, table.find("member").orElseThrow()::run)

@@ -25,7 +25,8 @@ final class Completion {
       return Stream.concat(table.names().stream(), store.next(words).stream()).distinct().toList();
     }
     if (line.is("help")) {
-      return after(line.arguments());
+      Stream<String> topics = words.size() == 1 ? Help.topics().stream() : Stream.empty();
+      return Stream.concat(topics, after(line.arguments()).stream()).toList();
     }
     if (line.is(CommandTable.REDIS)) {
       return store.next(line.arguments());

@@ -2,7 +2,10 @@ package synod.tools.console;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import synod.commands.table.RedisCommands;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
@@ -17,6 +20,44 @@ final class Help {
   private static final int USAGE_WIDTH = 22;
 
   private static final int LINE_WIDTH = 80;
+
+  private static final String ALL = "all";
+  private static final String QUOTES = "quotes";
+
+  private static final String OVERVIEW =
+      """
+      Any other line goes to the store, as in redis-cli: hset user:1 name Ann
+      To begin, try: put a 1, get a, status, top, demo
+
+        help GROUP     the commands of a group, such as: help faults
+        help COMMAND   one command, also of the store, such as: help hset
+        help all       all groups
+        help quotes    blanks and bytes in an argument: put 'my key' "a\\nb\\xff"
+        --json         at the end of a line, prints one JSON object""";
+
+  private static final String ON_QUOTES =
+      """
+      Put a word in single quotes if it has blanks, quotes or backslashes:
+        set user:1 '{"name": "Ann"}'      set note 'it\\'s'
+      Double quotes have escapes: \\n \\r \\t \\a \\b \\" \\\\, and \\xHH for any byte.
+      The store's commands follow the rules of redis-cli. The console's own, such as
+      put, get and backup, also have escapes outside quotes:
+
+        typed               in the store's command   in the console's command
+        App\\Models\\User     as typed                 as typed
+        {"name":"Ann"}      refused                  as typed
+        O'Neil              refused                  as typed
+        a\\ b                two words                a b
+        a\\\\b                as typed                 a\\b, with a note
+        a\\x41               as typed                 aA, with a note
+        a\\nb                as typed                 has a line end, with a note (*)
+        C:\\temp\\new.bak     as typed                 refused (*)
+        "a\\d"               ad, with a note          a\\d
+        a="b"               a=b, with a note         refused
+        "\\0"                0, with a note           a zero byte
+
+      (*) In a file name: as typed.
+      Each refusal and note shows how to quote the word. Notes go to standard error.""";
 
   private final Screen screen;
   private final CommandTable table;
@@ -37,7 +78,13 @@ final class Help {
             "a command of the store; alone, it lists them",
             arguments -> listStore()),
         new ConsoleCommand(
-            "help", List.of("[COMMAND...]"), "this list, or what a command does", this::help));
+            "help", List.of("[GROUP|COMMAND...]"), "list or explain commands", this::help));
+  }
+
+  /** The words that may follow {@code help}, and are no commands. */
+  static List<String> topics() {
+    return Stream.concat(Stream.of(HelpGroup.values()).map(HelpGroup::word), Stream.of(ALL, QUOTES))
+        .toList();
   }
 
   /** Prints help if the line asks for it, and returns whether it does. */
@@ -58,10 +105,22 @@ final class Help {
   }
 
   private void help(List<String> arguments) throws ConsoleCommand.Failed {
+    String word = String.join(" ", arguments).toLowerCase(Locale.ROOT);
+    Optional<HelpGroup> group = HelpGroup.find(word);
     if (arguments.isEmpty()) {
-      listOwn();
-      return;
+      listGroups();
+    } else if (group.isPresent()) {
+      list(group.get());
+    } else if (word.equals(ALL)) {
+      Stream.of(HelpGroup.values()).forEach(this::list);
+    } else if (word.equals(QUOTES)) {
+      ON_QUOTES.lines().forEach(screen::print);
+    } else {
+      explainCommand(arguments);
     }
+  }
+
+  private void explainCommand(List<String> arguments) throws ConsoleCommand.Failed {
     Request topic = table.resolve(new Words(arguments), false);
     // A keyword may follow the name, as in "help member add".
     if (topic
@@ -95,8 +154,20 @@ final class Help {
     return lines;
   }
 
-  private void listOwn() {
-    for (ConsoleCommand command : table.all()) {
+  private void listGroups() {
+    screen.print("The commands of the console, by group:");
+    screen.print("");
+    for (HelpGroup group : HelpGroup.values()) {
+      String names = commandsOf(group).map(ConsoleCommand::name).collect(Collectors.joining(" "));
+      screen.print(String.format(Locale.ROOT, "  %-11s %s", group.word(), names));
+    }
+    screen.print("");
+    OVERVIEW.lines().forEach(screen::print);
+  }
+
+  private void list(HelpGroup group) {
+    screen.print(group.purpose() + ":");
+    for (ConsoleCommand command : commandsOf(group).toList()) {
       String usage = "  " + command.usage();
       boolean fits = command.usage().length() <= USAGE_WIDTH;
       screen.print(fits ? padded(usage) + command.summary() : usage);
@@ -104,9 +175,10 @@ final class Help {
         screen.print(padded("") + command.summary());
       }
     }
-    screen.print("Any other line goes to the store, as in redis-cli: hset user:1 name Ann");
-    screen.print("Add --json to a command to get its output as one JSON object.");
-    screen.print("Quote an argument with blanks: put 'my key' \"a\\nb\"; \\xHH is a byte.");
+  }
+
+  private Stream<ConsoleCommand> commandsOf(HelpGroup group) {
+    return group.commands().stream().flatMap(name -> table.find(name).stream());
   }
 
   private static String padded(String text) {
@@ -131,6 +203,7 @@ final class Help {
   ConsoleCommand.Failed noSuchCommand(Words line) {
     List<String> names = new ArrayList<>(table.names());
     names.addAll(store.next(List.of()));
+    names.addAll(topics());
     String hint =
         table.find(line.name()).isPresent()
             ? "only the console has it: leave out 'redis'"
@@ -155,6 +228,7 @@ final class Help {
   private Optional<String> didYouMean(Words line, List<String> names) {
     return Typos.closest(line.name(), names)
         .map(name -> table.find(name).map(ConsoleCommand::usage).orElse(name))
+        .map(usage -> topics().contains(usage) ? "help " + usage : usage)
         .map(usage -> "did you mean '" + usage + "'?");
   }
 }

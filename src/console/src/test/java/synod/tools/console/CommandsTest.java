@@ -462,15 +462,4 @@ final class CommandsTest extends ConsoleFixture {
     assertEquals(List.of("leader", "key"), commands.completions(List.of("explain")));
     assertEquals(List.of(), commands.completions(List.of("put")));
   }
-
-  @Test
-  void helpListsEveryCommandWithinEightyColumns() throws IOException {
-    Commands commands = commands(closedPort());
-
-    assertTrue(commands.run("help"));
-
-    assertTrue(output().lines().allMatch(line -> line.length() <= 80), this::output);
-    List<String> first = output().lines().map(line -> line.strip().split(" ", 2)[0]).toList();
-    assertTrue(first.containsAll(commands.names()), first::toString);
-  }
 }

@@ -10,7 +10,7 @@ import synod.tools.console.FakeReplica;
 final class TransferCommandsTest extends TransferFixture {
   @Test
   void helpListsImportAndExportWithinEightyColumns() throws IOException {
-    assertTrue(commands(FakeReplica.closed(1)).run("help"));
+    assertTrue(commands(FakeReplica.closed(1)).run("help copies"));
 
     assertTrue(outputLines().stream().allMatch(line -> line.length() <= 80), this::output);
     List<String> first = outputLines().stream().map(line -> line.strip().split(" ", 2)[0]).toList();

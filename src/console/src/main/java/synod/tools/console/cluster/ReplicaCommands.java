@@ -18,9 +18,6 @@ import synod.tools.console.shell.TextTable;
 public final class ReplicaCommands {
   public static final List<String> ROLES = List.of("proposer", "acceptor", "learner", "elector");
 
-  private static final int LINK_TIMEOUT_MS = 2000;
-  private static final int BOTH = 2;
-
   private final ClusterClient client;
   private final Screen screen;
   private final Launcher launcher;
@@ -77,17 +74,7 @@ public final class ReplicaCommands {
             "readmit",
             replica,
             "let a replica that lost its disk vote again, if safe",
-            this::readmit),
-        new ConsoleCommand(
-            "cut",
-            List.of("REPLICA", "REPLICA"),
-            "drop all messages between two replicas",
-            this::cut),
-        new ConsoleCommand(
-            "heal",
-            List.of("[REPLICA REPLICA]"),
-            "undo 'cut' for one link, or for all",
-            this::heal));
+            this::readmit));
   }
 
   // ---------------------------------------------------------------- what the replicas do
@@ -171,90 +158,5 @@ public final class ReplicaCommands {
     Address replica = client.find(arguments.get(0));
     new EpochChange(client, screen, List.of("SYNOD", "READMIT")).make(replica);
     screen.print("ok: 'status' shows when replica " + replica.id() + " is voting");
-  }
-
-  // ---------------------------------------------------------------- links
-
-  private record Link(Address one, Address other) {
-    @Override
-    public String toString() {
-      return one.id() + " and " + other.id();
-    }
-  }
-
-  private Link link(List<String> ends) throws ConsoleCommand.Failed {
-    Link link = new Link(client.find(ends.get(0)), client.find(ends.get(1)));
-    if (link.one().equals(link.other())) {
-      throw new ConsoleCommand.Failed("a link has two ends: name two replicas");
-    }
-    return link;
-  }
-
-  private void cut(List<String> arguments) throws ConsoleCommand.Failed {
-    Link link = link(arguments);
-    failIfSilent(tellBothEnds("CUT", link));
-    screen.print("ok: no message passes between " + link + "; 'heal' ends that");
-  }
-
-  private void heal(List<String> arguments) throws ConsoleCommand.Failed {
-    if (arguments.isEmpty()) {
-      List<String> silent = new ArrayList<>();
-      for (Address replica : client.replicas()) {
-        tell(replica, silent, "SYNOD", "HEAL");
-      }
-      printHealed(silent, client.replicas().size(), "ok: no link is cut");
-    } else {
-      Link link = link(arguments);
-      printHealed(tellBothEnds("HEAL", link), BOTH, "ok: " + link + " are connected");
-    }
-  }
-
-  /** A dead process has no cut links. A silent one may be paused, and keeps its own. */
-  private void printHealed(List<String> silent, int asked, String done)
-      throws ConsoleCommand.Failed {
-    if (silent.size() == asked) {
-      throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
-    }
-    List<String> paused = new ArrayList<>();
-    for (String id : silent) {
-      if (!Poll.reasonForSilence(client.find(id)).equals("down")) {
-        paused.add(id);
-      }
-    }
-    if (paused.isEmpty()) {
-      screen.print(done);
-    } else {
-      throw new ConsoleCommand.Failed(
-          String.format(
-              Locale.ROOT,
-              "the others are healed, but replica %s does not answer and keeps its cuts:"
-                  + " 'resume %s', then 'heal' again",
-              String.join(" ", paused),
-              paused.get(0)));
-    }
-  }
-
-  /** Returns the ends that do not answer. */
-  private List<String> tellBothEnds(String action, Link link) throws ConsoleCommand.Failed {
-    List<String> silent = new ArrayList<>();
-    tell(link.one(), silent, "SYNOD", action, String.valueOf(link.other().id()));
-    tell(link.other(), silent, "SYNOD", action, String.valueOf(link.one().id()));
-    return silent;
-  }
-
-  private static void tell(Address replica, List<String> silent, String... arguments)
-      throws ConsoleCommand.Failed {
-    if (Poll.ask(replica, LINK_TIMEOUT_MS, arguments).orFail() instanceof RespReply.Nil) {
-      silent.add(String.valueOf(replica.id()));
-    }
-  }
-
-  private static void failIfSilent(List<String> silent) throws ConsoleCommand.Failed {
-    if (!silent.isEmpty()) {
-      throw new ConsoleCommand.Failed(
-          "replica "
-              + String.join(" ", silent)
-              + " does not answer; only the other end drops messages, if any");
-    }
   }
 }
