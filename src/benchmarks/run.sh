@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Builds and runs one benchmark. docs/reference/performance.md has the methods and the figures.
+# Builds and runs one benchmark. docs/reference/performance.md and README.md in this directory have
+# the methods and the figures.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Sets the version of Synod in the poms, the chart, the Compose files and the manual's commands.
+# Sets the version of Synod in the poms, the chart, the Compose files, the README and the manual's
+# commands.
 # Sentences that name a release, such as those of the changelog, stay as they are.
 set -eu
 
@@ -16,6 +17,7 @@ old=$(printf '%s' "$current" | sed 's/\./\\./g')
 script="
   /<artifactId>synod[a-z-]*<\/artifactId>/ { n; s|<version>$old<|<version>$new<|; }
   s|\(synod[-_:]\)$old|\1$new|g
+  s|This is version $old|This is version $new|
   s|^version: $old\$|version: $new|
   s|^appVersion: $old\$|appVersion: $new|"
 

@@ -153,7 +153,10 @@ class DocumentationTest {
 
   @Test
   void linksLeadToFilesAndHeadings() {
-    assertEquals(Set.of(), brokenLinks(pages()));
+    List<Path> pages = pages();
+    pages.add(Path.of("src", "benchmarks", "README.md"));
+    pages.add(Path.of("src", "compatibility", "scaling.md"));
+    assertEquals(Set.of(), brokenLinks(pages));
   }
 
   /** Messages, comments, scripts and the chart send their readers to the manual. */

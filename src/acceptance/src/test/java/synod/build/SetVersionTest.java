@@ -36,7 +36,8 @@ class SetVersionTest {
   void noFileNamesAnArtifactOfTheOldVersion() throws IOException, InterruptedException {
     assertEquals(0, inCopy("src/dist/set-version.sh 98.7.6").exitCode());
 
-    String artifact = "(synod[-_: ]|<version>|[vV]ersion: )" + VERSION.replace(".", "[.]");
+    String artifact =
+        "(synod[-_: ]|<version>|[vV]ersion: |This is version )" + VERSION.replace(".", "[.]");
     assertEquals("", inCopy("grep -rIE --exclude=changelog.md '" + artifact + "' .").output());
     assertTrue(Files.readString(copy.resolve("src/dist/chart/Chart.yaml")).contains(": 98.7.6\n"));
   }

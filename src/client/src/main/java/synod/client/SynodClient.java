@@ -21,7 +21,20 @@ import synod.client.host.Machine;
  * of a single {@code call} also with a {@link CommandException}. Their continuations run on a
  * thread of the client, one at a time and in the order of the results. A continuation may block,
  * also on another future of this client. If it takes longer than 0.2 s, later ones run concurrently
- * on another thread.
+ * on another thread. A continuation that is added to a completed future runs on the caller's
+ * thread.
+ *
+ * <p>Listeners share a second thread, unless {@link ClientSettings#withExecutor} is set. The limit
+ * of 0.2 s applies to them too, but a listener never gets two calls at once. Each {@code onLost}
+ * callback and each {@code whileLeading} task has its own thread.
+ *
+ * <p>A call only queues a request for the client's own thread. A blocking call in a {@code
+ * ForkJoinPool} runs no other task of that pool, and lets it start a spare thread. The client uses
+ * only its own daemon threads, and never the JVM's common pool.
+ *
+ * <p>If a replica is silent for 5 s, the client retries at the next one. The wait is at most a
+ * third of the request timeout, and for a lock request at most max(1 s, time to live / 3). A
+ * shortened wait doubles after every second timeout in a row, up to 5 s.
  */
 public final class SynodClient implements AutoCloseable {
   private final ClientSettings settings;

@@ -18,6 +18,17 @@ import synod.store.log.CommandId;
  *   replica place micros  synced    role tookMicros
  *   dropped count                                  the number of entries that are missing here
  * </pre>
+ *
+ * <p>An event is an {@code event} line if the client has asked for {@code FIELDS}, and otherwise a
+ * {@code happened} line.
+ *
+ * <ul>
+ *   <li>{@code place} is the entry's sequence number at its replica. It increases across restarts.
+ *   <li>{@code micros} is the replica's clock, in microseconds since 1970.
+ *   <li>{@code commands} are those of a submit, accept or applied message, as space-separated
+ *       ranges {@code session:first-last}.
+ *   <li>Entries are dropped if the client falls more than 8,192 entries behind.
+ * </ul>
  */
 public final class TraceFormat {
   private static final String DROPPED = "dropped";

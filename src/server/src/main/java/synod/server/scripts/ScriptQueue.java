@@ -12,7 +12,9 @@ import synod.store.log.Outcome.Cause;
  * Scripts that wait, in the order of their {@link ScriptRecord.Standing}.
  *
  * <p>A script stays if its client leaves, so a backlog drains although each attempt times out. It
- * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run.
+ * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run. It
+ * is also dropped if 16 different scripts of clients that have left are already waiting, and the
+ * replica has never seen one of them finish.
  */
 final class ScriptQueue<T extends ScriptRequest> {
   /** Of different scripts that have not been seen to end. Each may be endless. */

@@ -19,6 +19,17 @@
  *       trial ({@code ScriptRecord}).
  * </ol>
  *
+ * <p><b>Budgets.</b> A first attempt has 500,000 steps, and gains 400 with each command that it
+ * calls, up to 4 million ({@code GrantedCredit}). Once the replica has seen the script end, later
+ * calls get twice the steps of the longest run, up to 25 million or {@code commands.max-steps}.
+ * After a longer run, the next call gets the budget of a new script, so a script that always needs
+ * a trial blocks other clients only briefly.
+ *
+ * <p>The small budget is 500,000 steps without a gain. It is for scripts whose last trial has
+ * failed, for new or long scripts while another one is in its trial or has just failed (30 s at
+ * most), and for users that may only read. {@code EVAL_RO} and {@code FCALL_RO} move to a trial
+ * after 200,000 steps.
+ *
  * <p><b>Bounded queues.</b>
  *
  * <ul>
