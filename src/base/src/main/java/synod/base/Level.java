@@ -36,7 +36,7 @@ package synod.base;
  *   <tr><td>12</td><td>The rules of version 0.6. A script carries its seed, and the steps of its
  *       first attempt. Clean-up keeps pace with the writes of a slot.</td></tr>
  *   <tr><td>13</td><td>The rules of version 0.7. The clean-up of a slot is proportional to the
- *       work of its writes.</td></tr>
+ *       work of its writes. An approximate trim of a stream removes entries in runs.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -200,6 +200,9 @@ public final class Level {
 
   /** A reply with too many groups or consumers has its own refusal, which asks for no count. */
   public static final int CONSUMER_REFUSALS = 13;
+
+  /** A trim with {@code ~} waits until a run of entries is due. */
+  public static final int TRIMMED_RUNS = 13;
 
   /**
    * A replica that knows this level has flow control on its links. That changes no slot, so it does

@@ -19,6 +19,8 @@ import synod.commands.usage.RedisCommand;
 final class OldTrims {
   static final List<Difference> ALL =
       List.of(
+          below(Level.TRIMMED_RUNS, "xadd").runs(add(OfLevel12::new)),
+          below(Level.TRIMMED_RUNS, "xtrim").runs(trim(OfLevel12::new)),
           below(Level.REDIS_8, "xadd").runs(add(OfLevel8::new)),
           below(Level.REDIS_8, "xtrim").runs(trim(OfLevel8::new)),
           below(Level.RANKS, "xadd").runs(add(OfLevel7::new)),
@@ -40,8 +42,16 @@ final class OldTrims {
     return (arguments, database) -> StreamCommands.trim(arguments, database, trim.get());
   }
 
+  /** With {@code ~} too, it removes each entry as soon as that is due. */
+  private static class OfLevel12 extends StreamTrim {
+    @Override
+    protected long shortestRun(long kept) {
+      return 1;
+    }
+  }
+
   /** It lacks {@code KEEPREF}, {@code DELREF} and {@code ACKED}. */
-  private static class OfLevel8 extends StreamTrim {
+  private static class OfLevel8 extends OfLevel12 {
     @Override
     protected boolean readReferences(Arguments arguments, int at) {
       return false;

@@ -9,12 +9,20 @@ import synod.commands.WorkLimit;
 
 /**
  * The options of {@code XADD} and {@code XTRIM} that remove the oldest entries of a stream. With
- * {@code ~} a command removes up to its {@code LIMIT}, and leaves the rest to the next one.
+ * {@code ~} a command waits until a run of entries is due, because removing a run costs little more
+ * than removing one entry. It removes up to its {@code LIMIT}, and leaves the rest to the next
+ * command.
  */
 public class StreamTrim {
 
   /** As in Redis with its default settings. */
   private static final int DEFAULT_LIMIT = 10_000;
+
+  /** With {@code ~}, a trim starts when this many entries are due. A node of Redis has as many. */
+  private static final int RUN = 100;
+
+  /** It starts sooner in a short stream: when one entry is due for this many that stay. */
+  private static final int KEPT_FOR_ONE_DUE = 100;
 
   private boolean isAskedFor;
   protected boolean isApproximate;
@@ -88,11 +96,16 @@ public class StreamTrim {
   protected long remove(StreamValue stream, long wanted, Database database) {
     long due = Math.max(stream.length() - maxLength, stream.countBefore(minId));
     long count = wanted == 0 ? due : Math.min(due, wanted);
-    if (count <= 0) {
-      return count;
+    if (count <= 0 || (isApproximate && due < shortestRun(stream.length() - due))) {
+      return 0;
     }
     Optional<EntryId> end = Optional.of(minId).filter(id -> !id.equals(EntryId.ZERO));
     return references.orElse(References.KEEPREF).trim(stream, end, count, new WorkLimit(database));
+  }
+
+  /** The number of due entries at which a trim with {@code ~} starts. */
+  protected long shortestRun(long kept) {
+    return Math.min(RUN, kept / KEPT_FOR_ONE_DUE);
   }
 
   protected final boolean isDue(EntryId first, long length) {

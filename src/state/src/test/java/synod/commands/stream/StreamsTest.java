@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
@@ -286,11 +287,43 @@ class StreamsTest {
     assertEquals("5", call("xlen s"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, 1", "199, 1", "200, 2", "1000, 10", "10000, 100", "10100, 100"})
+  void anApproximateTrimWaitsForARunOfEntries(int kept, int run) {
+    fill(kept + run - 1, "v");
+    assertEquals(new Reply.Int(0), trimAbout("" + kept));
+    assertEquals(new Reply.Int(0), approximately("xtrim s minid ~ 1-" + (run - 1)));
+
+    approximately("xadd s maxlen ~ " + kept + " 1-* f v");
+
+    assertEquals("" + kept, call("xlen s"));
+  }
+
+  @Test
+  void anExactTrimWaitsForNoRun() {
+    fill(1_001, "v");
+
+    assertEquals("1", call("xtrim s maxlen 1000"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {Level.STREAMS, Level.RANKS, Level.REDIS_8, Level.TRIMMED_RUNS - 1})
+  void belowItsLevelAnApproximateTrimRemovesSingleEntries(int level) {
+    Command add = StateMachineFixture.arguments("xadd", "s", "maxlen", "~", "300", "1-*", "f", "v");
+    state.applyAt(level, Collections.nCopies(301, add).toArray(Command[]::new));
+
+    assertEquals(
+        List.of(new Answer.Replied(new Reply.Int(1))),
+        state.applyAt(level, StateMachineFixture.arguments("xtrim", "s", "maxlen", "~", "299")));
+  }
+
+  /** The fixture gives a tilde in a line another meaning. */
+  private Reply approximately(String request) {
+    return state.call(Stream.of(request.split(" ", -1)).map(Bytes::utf8).toList());
+  }
+
   private Reply trimAbout(String... arguments) {
-    return state.call(
-        Stream.concat(Stream.of("xtrim", "s", "maxlen", "~"), Stream.of(arguments))
-            .map(Bytes::utf8)
-            .toList());
+    return approximately("xtrim s maxlen ~ " + String.join(" ", arguments));
   }
 
   @Test
