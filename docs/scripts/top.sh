@@ -1,10 +1,17 @@
 #!/usr/bin/env bash
-# The live view during a failover, as text: starts five replicas of its own, opens the console in tmux, turns
-# the load on, kills the leader, and prints what stands on the screen once another one leads.
-# usage: docs/scripts/top.sh [WIDTH HEIGHT]      (100 36)
+# The live view during a failover: starts five replicas of its own, opens the console in tmux, turns
+# the load on, kills the leader, and prints the screen once another replica leads.
+# usage: docs/scripts/top.sh [--svg] [WIDTH HEIGHT]      (100 36; as SVG 95 30)
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
 command -v tmux >/dev/null || { echo "top.sh: needs tmux (Debian: apt install tmux)" >&2; exit 2; }
+
+format=text width=100 height=36
+if [[ ${1:-} == --svg ]]; then
+  format=svg width=95 height=30
+  shift
+fi
+width="${1:-$width}" height="${2:-$height}"
 
 work="$(mktemp -d)"
 export SYNOD_RUN="$work/run" SYNOD_CONF="${SYNOD_CONF:-$here/conf/synod.conf}"
@@ -30,7 +37,8 @@ see() {
 }
 
 "$here/run-cluster.sh" start >&2
-pane -f /dev/null new-session -d -x "${1:-100}" -y "${2:-36}" "env TERM=screen LC_ALL=C.UTF-8 '$here/run-cluster.sh' console"
+pane -f /dev/null new-session -d -x "$width" -y "$height" \
+  "env TERM=screen LC_ALL=C.UTF-8 '$here/run-cluster.sh' console"
 see 'synod>'
 pane send-keys top Enter
 see 'serving: leader [0-9], quorum 5 of 5'
@@ -40,4 +48,9 @@ sleep 8
 pane send-keys "$leader" k y
 see 'serving: leader [0-9], quorum 4 of 5'
 sleep 1
-screen
+if [[ $format == svg ]]; then
+  pane capture-pane -e -p | LC_ALL=C awk -v columns="$width" -f "$here/docs/scripts/screen.awk" \
+    -v title="The leader is killed under load, and the other replicas elect a new one."
+else
+  screen
+fi
