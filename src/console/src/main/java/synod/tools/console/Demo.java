@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import synod.diagnostics.Fact;
 import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.cluster.StoreComparison;
@@ -151,7 +150,7 @@ final class Demo {
   }
 
   private void useEveryReplica() throws ConsoleCommand.Failed {
-    begin("Every replica serves every command: put at one, get at the next, delete at a third");
+    begin("Any replica serves: put at one, get at the next, delete at a third");
     for (int i = 0; i < replicas.size(); i++) {
       Address first = replicas.get(i);
       Address second = replicas.get((i + 1) % replicas.size());
@@ -176,7 +175,19 @@ final class Demo {
   }
 
   private void crashRoles(DemoWriters writers) throws ConsoleCommand.Failed {
-    begin("Crash each role of the leader while four writers put: supervision restarts it");
+    begin("Crash each role of the leader under load: its supervisor restarts it");
+    String row = "   %-8s  %7s  %-10s  %-9s  %6s  %7s  %11s";
+    screen.print(
+        String.format(
+            Locale.ROOT,
+            row,
+            "role",
+            "replica",
+            "state",
+            "leader",
+            "puts",
+            "refused",
+            "longest gap"));
     for (String role : ReplicaCommands.ROLES) {
       ClusterStatus before = ClusterStatus.query(replicas);
       Address leader = client.find(String.valueOf(before.leader().orElse(0)));
@@ -189,14 +200,14 @@ final class Demo {
       screen.print(
           String.format(
               Locale.ROOT,
-              "   %-8s of replica %d: now %s; leader %s; %d puts, %d refused, longest gap %d ms",
+              row,
               role,
               leader.id(),
               after.field(leader.id(), "role." + role),
               after.leader().equals(before.leader()) ? "unchanged" : "changed",
               writers.acknowledged() - puts,
               writers.refused() - refused,
-              writers.takeLongestGapMs()));
+              writers.takeLongestGapMs() + " ms"));
     }
   }
 
@@ -206,15 +217,20 @@ final class Demo {
     begin("Kill the leader, replica " + leader.id() + ": the others elect another");
     int puts = writers.acknowledged();
     writers.takeLongestGapMs();
+    ElectionStory story = new ElectionStory();
     long killedNs = System.nanoTime();
-    try (EventStream events =
-        new EventStream(others, (id, event) -> printEvent(killedNs, id, event))) {
-      screen.print("   events of " + events.connected() + " replicas:");
+    EventStream events =
+        new EventStream(
+            others,
+            (id, event) ->
+                story.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs), id, event));
+    try (events) {
       killed = Optional.of(leader);
       launcher.run("kill", leader);
       await(RECOVERY_MS, () -> ClusterStatus.query(others).leader().isPresent());
       await(OBSERVE_MS, () -> false);
     }
+    story.lines().forEach(line -> screen.print("   " + line));
     screen.print(
         String.format(
             Locale.ROOT,
@@ -226,17 +242,6 @@ final class Demo {
     launcher.run("start", leader);
     killed = Optional.empty();
     await(RECOVERY_MS, this::isHealthy);
-  }
-
-  private void printEvent(long sinceNs, int id, Fact.Happened event) {
-    if (event.severity() != Fact.Severity.DEBUG) {
-      long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs);
-      screen.print(
-          screen
-              .style()
-              .faint(
-                  String.format(Locale.ROOT, "   %5d ms  replica %d  %s", ms, id, event.text())));
-    }
   }
 
   private void countWrites() throws ConsoleCommand.Failed {
