@@ -32,8 +32,9 @@ public final class Line {
         "\u25d0",
         "\u2716",
         "\u2588",
+        "\u2026",
         "\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588"),
-    ASCII("*", "o", ".", "~", "!", "#", "_.:-=+#@");
+    ASCII("*", "o", ".", "~", "!", "#", "..", "_.:-=+#@");
 
     final String leader;
     final String working;
@@ -41,6 +42,7 @@ public final class Line {
     final String busy;
     final String crashed;
     final String bar;
+    final String omitted;
     private final String chartLevels;
 
     Symbols(
@@ -50,6 +52,7 @@ public final class Line {
         String busy,
         String crashed,
         String bar,
+        String omitted,
         String chartLevels) {
       this.leader = leader;
       this.working = working;
@@ -57,6 +60,7 @@ public final class Line {
       this.busy = busy;
       this.crashed = crashed;
       this.bar = bar;
+      this.omitted = omitted;
       this.chartLevels = chartLevels;
     }
 

@@ -22,6 +22,7 @@ record ReplicaTable(
   private static final int PROMISED = 41;
   private static final int CHOSEN_END = 56;
   private static final int APPLIED_END = 64;
+  private static final int SLOT_WIDTH = 7;
   private static final int LAG = 65;
   private static final int LAG_WIDTH = 4;
   private static final int RATE_END = 74;
@@ -78,7 +79,7 @@ record ReplicaTable(
     return line.add(chart(replica.rates(), now.width() - CHART - 1), Line.Style.GOOD);
   }
 
-  private static void addSlots(Line line, ReplicaStatus status) {
+  private void addSlots(Line line, ReplicaStatus status) {
     line.padTo(BALLOT)
         .add(status.field("ballot"))
         .padTo(PROMISED)
@@ -175,8 +176,13 @@ record ReplicaTable(
         : Math.round(rate / THOUSAND) + "k";
   }
 
-  private static String shortened(long slot) {
-    return slot < THOUSAND * THOUSAND ? String.valueOf(slot) : slot / THOUSAND + "k";
+  /** Keeps the last digits: they move, and differ between replicas. A restore skips many slots. */
+  private String shortened(long slot) {
+    String digits = String.valueOf(slot);
+    return digits.length() <= SLOT_WIDTH
+        ? digits
+        : symbols.omitted
+            + digits.substring(digits.length() - SLOT_WIDTH + symbols.omitted.length());
   }
 
   private static String padded(String text, int width) {

@@ -106,6 +106,18 @@ final class ViewTest {
   }
 
   @Test
+  void theSlotsOfARestoredClusterShowTheirLastDigitsBelowTheirHeads() {
+    Map<String, String> restored = status(1, 3);
+    restored.put("chosen", "1608940841123");
+    restored.put("applied", "1608940841120");
+
+    up(1, restored, 0);
+
+    String head = frame(80, 24).get(3);
+    assertEquals(head.indexOf(" chosen applied"), row(1).indexOf("…841123 …841120"), text());
+  }
+
+  @Test
   void doesNotAdviseToStartReplicasThatRefuseTheConsole() {
     for (int id = 1; id <= 5; id++) {
       unreachable(id, ReplicaStatus.Presence.FORBIDDEN);

@@ -13,12 +13,15 @@ import java.util.stream.Stream;
 import synod.base.UserText;
 
 /**
- * A table whose columns are shortened to fit a width. Columns with a wide head and narrow cells are
- * shortened first, then the widest ones. Numbers are aligned right. The first row is the head.
+ * A table whose columns are shortened to fit a width: first long text, then heads that are wider
+ * than their cells, then the widest columns. Numbers are aligned right. The first row is the head.
  */
 public final class TextTable {
   private static final int MIN_WIDTH = 3;
   private static final int READABLE_WIDTH = 5;
+
+  /** A wider column loses less by a letter than a head does. */
+  private static final int LONG_TEXT = 24;
 
   private static final String WHOLE = "-?(0|[1-9][0-9]{0,14})";
   private static final String DECIMAL = "-?(0|[1-9][0-9]{0,14})([.][0-9]+)?";
@@ -60,7 +63,7 @@ public final class TextTable {
   private int nextToShorten(List<Integer> columns) {
     List<Integer> cells = widths(rows.subList(1, rows.size()));
     return IntStream.range(0, columns.size())
-        .filter(i -> columns.get(i) > Math.max(cells.get(i), READABLE_WIDTH))
+        .filter(i -> columns.get(i) > Math.min(LONG_TEXT, Math.max(cells.get(i), READABLE_WIDTH)))
         .boxed()
         .max(Comparator.comparingInt(columns::get))
         .orElseGet(() -> columns.indexOf(Collections.max(columns)));

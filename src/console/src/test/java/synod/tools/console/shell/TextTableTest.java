@@ -26,6 +26,18 @@ final class TextTableTest {
   }
 
   @Test
+  void longTextIsShortenedBeforeAHead() {
+    TextTable log = new TextTable("slot", "time", "commands", "");
+    log.add(List.of("1608940841123", "20:30:16.278", "1", "set a " + "x".repeat(100)));
+
+    assertEquals(
+        List.of(
+            "         slot time         commands",
+            "1608940841123 20:30:16.278        1 set a " + "x".repeat(37) + "…"),
+        log.lines(80));
+  }
+
+  @Test
   void aStatusFitsEightyColumnsAndKeepsItsNumbers() {
     TextTable table =
         new TextTable(
