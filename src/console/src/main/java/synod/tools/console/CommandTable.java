@@ -44,14 +44,9 @@ final class CommandTable {
         && !StoreTable.HELP.contains(line.keyword(1))) {
       return new Request(new Words(line.arguments()), Optional.empty(), true);
     }
-    boolean isForStore = (isInTransaction && line.isIn(SHARED)) || restoresAKey(line);
+    boolean isForStore =
+        (isInTransaction && line.isIn(SHARED))
+            || RedisForm.of(line).filter(form -> form.fits(line)).isPresent();
     return new Request(line, isForStore ? Optional.empty() : find(line.name()), false);
-  }
-
-  /**
-   * {@code restore KEY TTL PAYLOAD}. A payload has its version in two bytes, of which one is zero.
-   */
-  private static boolean restoresAKey(Words line) {
-    return line.is("restore") && (line.keyword(2) + line.keyword(3)).indexOf(0) >= 0;
   }
 }

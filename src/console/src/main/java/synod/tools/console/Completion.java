@@ -31,9 +31,12 @@ final class Completion {
     if (line.is(CommandTable.REDIS)) {
       return store.next(line.arguments());
     }
+    List<String> ofRedis =
+        RedisForm.of(line).map(form -> form.next(line.arguments())).orElse(List.of());
     return table
         .find(line.name())
-        .map(own -> own.next(line.arguments()).stream().flatMap(this::expand).distinct().toList())
+        .map(own -> Stream.concat(own.next(line.arguments()).stream(), ofRedis.stream()))
+        .map(next -> next.flatMap(this::expand).distinct().toList())
         .orElseGet(() -> store.next(words));
   }
 

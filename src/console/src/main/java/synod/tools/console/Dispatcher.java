@@ -8,6 +8,7 @@ import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.LookAlikes;
 import synod.tools.console.shell.Quoting;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
@@ -57,8 +58,8 @@ final class Dispatcher {
   boolean run(List<String> words) {
     int last = words.size() - 1;
     return (last > 0 && words.get(last).equals(JSON))
-        ? asJson(() -> runWords(words.subList(0, last)))
-        : runWords(words);
+        ? asJson(() -> runWords(words.subList(0, last), Optional.empty()))
+        : runWords(words, Optional.empty());
   }
 
   private boolean asJson(BooleanSupplier command) {
@@ -72,17 +73,29 @@ final class Dispatcher {
 
   private boolean parseAndRun(String text) {
     Quoting.Line line = split(text);
+    Optional<String> lookAlike =
+        LookAlikes.describeFirst(text).filter(found -> !Prompt.hasPassword(text));
     if (line.error().isPresent()) {
-      fail(commandOf(text), new ConsoleCommand.Failed(describe(line.error().get(), text)));
+      var refusal = new ConsoleCommand.Failed(describe(line.error().get(), text));
+      fail(commandOf(text), refusal, lookAlike);
       return false;
     }
     line.note().ifPresent(note -> System.err.println("note: " + describe(note, text)));
-    return runWords(line.words());
+    return runWords(line.words(), lookAlike);
   }
 
   /** Splits a line by the rules of its receiver. */
   Quoting.Line split(String text) {
-    return table.resolve(roughWords(text), store.isInTransaction()).quoting().split(text);
+    Request rough = table.resolve(roughWords(text), store.isInTransaction());
+    if (rough.own().isEmpty() && rough.words().is("exists", "expire")) {
+      // By the console's rules, "exists a\ b" has one key, and is no form of Redis.
+      Quoting.Line own = Quoting.CONSOLE.split(text);
+      if (own.error().isEmpty()
+          && table.resolve(new Words(own.words()), store.isInTransaction()).own().isPresent()) {
+        return own;
+      }
+    }
+    return rough.quoting().split(text);
   }
 
   private static String describe(Quoting.Remark remark, String line) {
@@ -103,14 +116,18 @@ final class Dispatcher {
     return words.is(CommandTable.REDIS) ? new Words(words.arguments()) : words;
   }
 
-  private boolean runWords(List<String> words) {
+  /** {@code lookAlike} becomes a part of the console's error, or else a note. */
+  private boolean runWords(List<String> words, Optional<String> lookAlike) {
     client.forgetMembers();
     Request request = table.resolve(new Words(words), store.isInTransaction());
     try {
-      return words.isEmpty() || help.answers(request) || execute(request);
+      boolean isDone = words.isEmpty() || help.answers(request) || execute(request);
+      lookAlike.ifPresent(
+          found -> System.err.println("note: " + found + ", or put the word in quotes to keep it"));
+      return isDone;
     } catch (ConsoleCommand.Failed e) {
       // The store's commands name their own cause, and may use another login.
-      fail(request.words(), request.own().isPresent() ? client.causeOf(e) : e);
+      fail(request.words(), request.own().isPresent() ? client.causeOf(e) : e, lookAlike);
       return false;
     }
   }
@@ -179,10 +196,12 @@ final class Dispatcher {
     return result == StoreCommands.Result.DONE;
   }
 
-  private void fail(Words line, ConsoleCommand.Failed failure) {
+  private void fail(Words line, ConsoleCommand.Failed failure, Optional<String> lookAlike) {
     store.lineFailed(line);
     rules.ifPresent(script -> script.failed(line));
-    String message = Endpoint.hidePasswords(failure.getMessage());
+    String message =
+        Endpoint.hidePasswords(failure.getMessage())
+            + lookAlike.map(found -> ". Note: " + found).orElse("");
     if (failure.isBesideData()) {
       System.err.println("error: " + UserText.inLine(message));
     } else {

@@ -137,8 +137,8 @@ final class Help {
     List<String> lines =
         request.own().isPresent() ? request.own().get().help() : helpOfStore(request.words());
     lines.forEach(screen::print);
-    if (request.own().isPresent() && request.words().is("restore")) {
-      screen.print("restore KEY TTL VALUE [OPTION...]: make a key from the output of 'dump'");
+    if (request.own().isPresent()) {
+      RedisForm.of(request.words()).map(RedisForm::help).ifPresent(screen::print);
     }
   }
 

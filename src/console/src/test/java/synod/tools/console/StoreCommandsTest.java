@@ -138,8 +138,8 @@ final class StoreCommandsTest extends StoreFixture {
     ok("set k v");
 
     fails("hgetal h", "did you mean 'hgetall'?");
-    fails("exists a b", "'redis exists ...'");
-    fails("config resetstat", "'redis config ...'");
+    fails("exists a --prefix", "'redis exists ...'");
+    fails("config unknown", "'redis config ...'");
     fails("redis put a 1", "leave out 'redis'");
     fails("endpoint health", "'status'");
     fails("lease grant 60", "'expire KEY SECONDS'");

@@ -27,11 +27,12 @@ final class ConsoleReferenceTest extends TransferFixture {
   @Test
   void theReferenceHasEveryCommandWithAllItsArguments() throws IOException {
     Stream<String> declared = commands().all().stream().map(ConsoleCommand::fullUsage);
-    // The declarations leave out the forms of "member", and the store's form of "restore".
+    // The declarations leave out the forms of "member", and those that go to the store.
     Stream<String> explained =
         Stream.concat(
             printed("member", "(?m)^(member .+?)(?:  |$)"),
-            printed("help restore", "(?m)^(restore KEY .*?):"));
+            Stream.of("exists", "expire", "config", "restore")
+                .flatMap(name -> printed("help " + name, "(?m)^(" + name + " .*?): ")));
 
     assertListed("command", Stream.concat(declared, explained).toList());
   }

@@ -14,6 +14,9 @@ public final class PrefixCommands {
 
   private static final int SHOWN = 100;
 
+  /** The characters that have a meaning in a pattern of Redis. */
+  private static final String PATTERN = "*?[\\";
+
   private final ClusterClient client;
   private final Screen screen;
   private final Question question;
@@ -29,7 +32,7 @@ public final class PrefixCommands {
         new ConsoleCommand(
             "keys",
             List.of("PREFIX", "[COUNT]"),
-            "the keys that begin like this, 100 unless given",
+            "the keys that begin so, or else match it as a pattern",
             this::list),
         new ConsoleCommand(
             "delete",
@@ -51,7 +54,7 @@ public final class PrefixCommands {
     try (StoreWriter store = new StoreWriter(client)) {
       long count = printKeys(pages -> store.scan(prefix, pages), most);
       String note = "";
-      if (count == 0 && prefix.contains("*")) {
+      if (count == 0 && prefix.chars().anyMatch(letter -> PATTERN.indexOf(letter) >= 0)) {
         count = printKeys(pages -> store.scanMatches(prefix, pages), most);
         note =
             count == 0
