@@ -72,6 +72,7 @@ scp /var/backups/synod/monday host2:/var/backups/synod
 interrupt 10.0.0.{1,2}
 for n in 1 2; do at=10.0.0.$n typed {{backup.md#restore: mv}}; done
 with=FILE=monday typed {{backup.md#restore: FILE 1}}
+says "on several machines 'synod replica N'"
 at=10.0.0.2 with=FILE=monday,N=2,ID=$(cluster_id) typed {{backup.md#restore: --cluster-id}}
 start 1 2
 same hello "$(greeting 10.0.0.2)"

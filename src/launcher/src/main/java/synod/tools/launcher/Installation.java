@@ -250,7 +250,10 @@ record Installation(
     if (!variable(Settings.DATA).isEmpty()) {
       return "'" + name() + " replica N' starts on it, with the same SYNOD_DATA";
     }
-    return "'" + (isOfUnits() ? "systemctl start synod@N" : name() + " start") + "' starts on it";
+    if (isOfUnits()) {
+      return "'systemctl start synod@N' starts on it";
+    }
+    return "'" + name() + " start' starts on it, or on several machines '" + name() + " replica N'";
   }
 
   /** The lock ends with the channel. */
