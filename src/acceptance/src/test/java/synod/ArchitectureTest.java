@@ -240,6 +240,7 @@ class ArchitectureTest {
         "actors",
         "peers",
         "resources",
+        "figures",
         "platform",
         "hosting",
         "remote",

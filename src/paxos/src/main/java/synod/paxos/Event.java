@@ -200,10 +200,16 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * An operator's request that this replica lead has ended. {@code reach} lists the reachable
-   * replicas.
-   */
+  /** This replica leads at this ballot and is slow, so it asks a faster voter to take over. */
+  record Nominates(Ballot ballot, Slowness why) implements Event {}
+
+  /** The slow leader at this ballot has asked this replica to take over. */
+  record Nominated(Ballot ballot, Slowness why) implements Event {}
+
+  /** This replica keeps the leadership although it is slow: its predecessor was slow too. */
+  record StaysSlow(Ballot ballot, Slowness why) implements Event {}
+
+  /** A request that this replica lead has ended. {@code reach} lists the reachable replicas. */
   record TakeoverEnded(TakeoverEnded.Reason reason, List<ReplicaId> reach) implements Event {
     public enum Reason {
       LEADS,

@@ -264,8 +264,8 @@ public sealed interface Message {
   }
 
   /**
-   * From the elector of a replica that an operator wants to lead: the leader at this ballot should
-   * hand over to it.
+   * From the elector of a replica that an operator or a slow leader wants to lead: the leader at
+   * this ballot should hand over to it.
    */
   record HandOver(Ballot ballot) implements ToProposer, AtBallot {}
 
@@ -386,6 +386,19 @@ public sealed interface Message {
    * nothing for a while. The receiver should lead.
    */
   record Successor(Ballot ballot) implements ToElector, AtBallot {}
+
+  /** From a leader whose machine is slow: asks a voter for its figures. */
+  record AskFigures() implements ToElector {}
+
+  /** The answer to {@link AskFigures}, from a voter that is up to date. */
+  record Measured(Figures figures) implements ToElector {}
+
+  /**
+   * From the slow leader at this ballot: the receiver should take over.
+   *
+   * @param probationMs if the receiver turns slow within this time, it must not move on
+   */
+  record Nominate(Ballot ballot, Slowness why, long probationMs) implements ToElector, AtBallot {}
 
   /** From the local links: the process of a replica seems to have ended. This is only a hint. */
   record Gone(ReplicaId replica) implements ToElector, Local {}

@@ -153,6 +153,9 @@
  *   <li>Rule 46. Clients cannot starve the protocol, or each other. Beyond its capacity a replica
  *       keeps answering in time, and it recovers as soon as the load falls. Tests: {@code
  *       ClientSchedulerTest}, {@code BackpressureTest}, {@code SeedsTest}.
+ *   <li>Rule 47. A leader that is clearly slower than another voter would be hands over. {@code
+ *       status} names what limits the cluster. Tests: {@code SlowLeaderTest}, {@code GaugesTest},
+ *       {@code SeedsTest}.
  * </ul>
  *
  * <p><b>Bounded queues.</b>

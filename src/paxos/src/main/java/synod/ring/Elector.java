@@ -2,10 +2,12 @@ package synod.ring;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
+import synod.paxos.Figures;
 import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
@@ -26,6 +28,7 @@ import synod.paxos.time.LogClock;
  *   <li>After a start it waits one whole suspect timeout before it starts a token.
  *   <li>A leader whose process seems to have ended is a hint, like silence. It shortens the wait
  *       for a token, and no single replica can hold an election alone.
+ *   <li>A leader that is alive but slow hands over without an election: see {@link SlowLeader}.
  * </ol>
  *
  * <p>In a server, {@code synod.replica.actors.RoleActor} runs this role as the Akka actor {@code
@@ -36,6 +39,8 @@ public final class Elector implements Role<Message.ToElector> {
   private final ElectorState state;
   private final RingElection election;
   private final LeadershipRequest request;
+  private final SlowLeader slowLeader;
+  private final boolean replacesSlowLeader;
   private final boolean leadsAtOnce;
   private final BusyReplicas busy;
   private boolean reachedLeader;
@@ -49,10 +54,17 @@ public final class Elector implements Role<Message.ToElector> {
    * @param clock is told the time of day on which the replicas agree
    * @param leads whether this replica should lead at once. It should if it led the previous epoch,
    *     or if that epoch's leader is no longer a voter and this replica is the first of the ring
+   * @param figures the latest figures of this replica
    */
-  public record Origin(ReplicaId self, int epoch, Ballot promised, LogClock clock, boolean leads) {
+  public record Origin(
+      ReplicaId self,
+      int epoch,
+      Ballot promised,
+      LogClock clock,
+      boolean leads,
+      Supplier<Figures> figures) {
     public Origin(ReplicaId self, Ballot promised, LogClock clock) {
-      this(self, 0, promised, clock, false);
+      this(self, 0, promised, clock, false, () -> Figures.NONE);
     }
   }
 
@@ -66,6 +78,8 @@ public final class Elector implements Role<Message.ToElector> {
     this.state = new ElectorState(origin, ring, settings, random);
     this.election = new RingElection(state, settings.lap());
     this.request = new LeadershipRequest(state);
+    this.slowLeader = new SlowLeader(state, origin.figures());
+    this.replacesSlowLeader = settings.replacesSlowLeader();
     this.leadsAtOnce = origin.leads();
     this.busy = busy;
   }
@@ -129,6 +143,9 @@ public final class Elector implements Role<Message.ToElector> {
     doubtALostPredecessor(outbox);
     election.tick(now, outbox);
     request.tick(now, outbox);
+    if (replacesSlowLeader) {
+      slowLeader.tick(now, outbox);
+    }
     suspectIfDue(outbox);
   }
 
@@ -234,6 +251,13 @@ public final class Elector implements Role<Message.ToElector> {
     } else if (message instanceof Message.Suspicion suspicion) {
       state.reach.answered(from, now);
       election.suspicion(from, suspicion, now, outbox);
+    } else if (message instanceof Message.AskFigures) {
+      slowLeader.asked(from, outbox);
+    } else if (message instanceof Message.Measured measured) {
+      slowLeader.answered(from, measured, now);
+    } else if (message instanceof Message.Nominate nomination
+        && slowLeader.nominated(nomination, now, outbox)) {
+      request.begin(now, outbox);
     }
   }
 

@@ -2,15 +2,21 @@ package synod.ring;
 
 import synod.base.Invariant;
 
-/** All durations of the election, in ms. */
-public record ElectorSettings(Detection detection, Lap lap, Backoff backoff) {
+/**
+ * The settings of the election. All durations are in ms.
+ *
+ * @param replacesSlowLeader whether this replica hands over when it leads and is slow
+ */
+public record ElectorSettings(
+    Detection detection, Lap lap, Backoff backoff, boolean replacesSlowLeader) {
 
   /**
    * The times of the simulator and of tests. A server takes only the backoff from here, and the
    * others from {@code conf/synod.conf}.
    */
   public static final ElectorSettings DEFAULTS =
-      new ElectorSettings(new Detection(100, 500, 150), new Lap(100, 500), new Backoff(250, 2_000));
+      new ElectorSettings(
+          new Detection(100, 500, 150), new Lap(100, 500), new Backoff(250, 2_000), true);
 
   /**
    * How a dead leader is detected.

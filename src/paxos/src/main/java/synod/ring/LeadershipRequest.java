@@ -7,8 +7,8 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 
 /**
- * Carries out an operator's request that this replica lead. It asks the leader to hand over as soon
- * as this replica is able to lead, and reports the result.
+ * Carries out the request of an operator or a {@link SlowLeader} that this replica lead. It asks
+ * the leader to hand over as soon as this replica is able to lead, and reports the result.
  */
 final class LeadershipRequest {
   /** The request fails after this time. */
@@ -52,10 +52,12 @@ final class LeadershipRequest {
 
   /**
    * Asks the local proposer to lead, now that the leader has named this replica its successor.
-   * Ignores a stale answer.
+   * Ignores a stale answer, and a repeated one: that would begin phase 1 anew.
    */
   void named(Message.Successor successor, long now, Outbox outbox) {
-    if (wanted && successor.ballot().equals(state.leadership.ballot())) {
+    if (wanted
+        && !state.leadership.isCandidate()
+        && successor.ballot().equals(state.leadership.ballot())) {
       state.stand(state.rounds.ballot(), now, outbox);
     }
   }

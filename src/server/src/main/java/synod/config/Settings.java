@@ -139,13 +139,18 @@ public record Settings(
       Duration leaderTimeout) {}
 
   /**
-   * The timeouts of an election.
+   * The settings of the election.
    *
    * @param hopTimeout the token skips a successor that has not acknowledged it within this time
    * @param pingInterval how often each replica pings the others
    * @param takeoverTime how long the replicas wait for the winner to lead
+   * @param replacesSlowLeader whether this replica hands over when it leads and is slow
    */
-  public record Ring(Duration hopTimeout, Duration pingInterval, Duration takeoverTime) {}
+  public record Ring(
+      Duration hopTimeout,
+      Duration pingInterval,
+      Duration takeoverTime,
+      boolean replacesSlowLeader) {}
 
   /**
    * The bounds of the proposer.

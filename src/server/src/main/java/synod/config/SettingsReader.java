@@ -213,7 +213,8 @@ final class SettingsReader {
     return new Ring(
         keys.duration("ring.hop-timeout", "100 ms", "5 ms", "60 s"),
         keys.duration("ring.ping-interval", "500 ms", "5 ms", "60 s"),
-        keys.duration("ring.takeover-time", "500 ms", "5 ms", "600 s"));
+        keys.duration("ring.takeover-time", "500 ms", "5 ms", "600 s"),
+        keys.flag("ring.replace-slow-leader", true));
   }
 
   private ProposerSettings.Downtime downtime() {

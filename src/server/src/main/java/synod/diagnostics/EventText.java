@@ -15,6 +15,7 @@ import synod.diagnostics.Template.Sentence;
 import synod.paxos.Ballot;
 import synod.paxos.DiskStatus;
 import synod.paxos.Event;
+import synod.paxos.Slowness;
 
 /**
  * The table of all events: their severity, their sentence and its values. The log, the feeds, the
@@ -200,6 +201,12 @@ public final class EventText {
   // ---------------------------------------------------------------- elector
 
   private static final String TOKEN = "the round-{round} token of replica {initiator}";
+  private static final String SLOW =
+      "leader {leader} is slow: {why}. That adds {leader_ms} ms to a write, and replica {successor}"
+          + " would need {successor_ms} ms";
+  private static final String STAYS =
+      ". It keeps the leadership, because the last leader was slow too: look for a limit that all"
+          + " machines have, or move it with 'lead'";
 
   private static final List<Row<?>> ELECTOR =
       List.of(
@@ -221,6 +228,9 @@ public final class EventText {
               e -> List.of(Ballot.numberOf(e.round()))),
           row(Event.Elected.class, EventText::elected),
           row(Event.ElectionAborted.class, EventText::aborted),
+          row(Event.Nominates.class, e -> slow("hands over, because " + SLOW, e.ballot(), e.why())),
+          row(Event.Nominated.class, e -> slow("takes over, because " + SLOW, e.ballot(), e.why())),
+          row(Event.StaysSlow.class, e -> slow(SLOW + STAYS, e.ballot(), e.why())),
           row(Event.TakeoverEnded.class, EventText::takeover),
           row(Event.ReachChanged.class, verbose("reaches {replicas}"), e -> List.of(e.reach())),
           row(Event.ClockCompared.class, e -> clock(e).with("clock", e.state())));
@@ -251,6 +261,18 @@ public final class EventText {
         .fill(Ballot.numberOf(e.round()), ReasonText.of(e))
         .with("reason", e.reason())
         .with("suspecting", e.suspecting());
+  }
+
+  private static Sentence slow(String words, Ballot ballot, Slowness why) {
+    return warning(words)
+        .fill(
+            ballot.replica(),
+            ReasonText.of(why),
+            why.leaderMs(),
+            why.successor(),
+            why.successorMs())
+        .with("ballot", ballot)
+        .with("reason", why.cause());
   }
 
   private static Sentence takeover(Event.TakeoverEnded e) {

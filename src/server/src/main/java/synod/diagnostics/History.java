@@ -47,6 +47,9 @@ final class History {
         || event instanceof Event.Outbid
         || event instanceof Event.HandsOver
         || event instanceof Event.GoesOn
+        || event instanceof Event.Nominates
+        || event instanceof Event.Nominated
+        || event instanceof Event.StaysSlow
         || event instanceof Event.TakeoverEnded
         || event instanceof Event.Elected
         || event instanceof Event.ElectionAborted

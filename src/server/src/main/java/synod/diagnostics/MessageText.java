@@ -316,6 +316,15 @@ public final class MessageText {
       return new Route(message, "proposer", "elector")
           .says(m.ballot(), "lead: nothing is open at ballot " + m.ballot());
     }
+    if (message instanceof Message.AskFigures) {
+      return route.says("the leader is slow: how fast are you?");
+    }
+    if (message instanceof Message.Measured m) {
+      return route.says("a sync takes " + m.figures().syncMicros() / 1_000 + " ms here");
+    }
+    if (message instanceof Message.Nominate m) {
+      return route.says(m.ballot(), "take over: the leader at ballot " + m.ballot() + " is slow");
+    }
     return ownReplicaToElector(message);
   }
 

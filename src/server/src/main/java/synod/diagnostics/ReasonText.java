@@ -7,6 +7,7 @@ import synod.paxos.Event;
 import synod.paxos.Event.Elected.Obstacle;
 import synod.paxos.Event.Elected.PassedOver;
 import synod.paxos.ReplicaId;
+import synod.paxos.Slowness;
 
 /** The reasons of events in English: the field {@code why} of {@link EventText}. */
 public final class ReasonText {
@@ -85,6 +86,14 @@ public final class ReasonText {
       case NOT_PROMISED -> "no quorum has promised its ballot yet";
       case NO_LEADER -> "no leader is known that could hand over";
       case NOT_HANDED_OVER -> "the leader did not hand over in time";
+    };
+  }
+
+  public static String of(Slowness why) {
+    return switch (why.cause()) {
+      case DISK -> "its disk takes " + why.amount() + " ms for a sync";
+      case LINKS -> "its links lose " + why.amount() + " % of their packets";
+      case PROCESSOR -> "its process gets no processor for " + why.amount() + " ms at a time";
     };
   }
 

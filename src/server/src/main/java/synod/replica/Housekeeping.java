@@ -1,5 +1,6 @@
 package synod.replica;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
@@ -12,7 +13,9 @@ import synod.gateway.WriteBudget;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
+import synod.paxos.ReplicaId;
 import synod.paxos.proposer.BusyReplicas;
+import synod.replica.figures.Gauges;
 import synod.replica.hosting.Roles;
 import synod.store.KvStateMachine;
 
@@ -43,6 +46,7 @@ final class Housekeeping {
   private final Outages outages;
   private final IdleTicker ticker;
   private final CleanupDriver cleanup;
+  private final Gauges.View view;
 
   /** The epoch whose members {@link #outages} monitors. */
   private Epoch followed;
@@ -58,6 +62,24 @@ final class Housekeeping {
   private long learnedSyncedAt;
   private long maxHistory;
 
+  private record GaugesView(ReplicaParts parts, StatusBoard board, ReplicaHealth health)
+      implements Gauges.View {
+    @Override
+    public List<ReplicaId> peers() {
+      return parts.membership().others();
+    }
+
+    @Override
+    public boolean reaches(ReplicaId peer) {
+      return board.reaches(peer);
+    }
+
+    @Override
+    public long waitsForDiskMs() {
+      return health.waitsForDiskMs();
+    }
+  }
+
   Housekeeping(
       ReplicaParts parts,
       StatusBoard board,
@@ -69,6 +91,7 @@ final class Housekeeping {
     this.roles = roles;
     this.health = health;
     this.cuts = new CutOffWatch(parts, board, router);
+    this.view = new GaugesView(parts, board, health);
     this.busy = router.busyReplicas();
     this.flow = router.flow();
     this.writes = new WriteBudget(parts.loop()::nowMs, () -> parts.loop().cpuTime() / 1_000_000);
@@ -107,6 +130,7 @@ final class Housekeeping {
     parts.wakeup().works(parts.loop().now());
     outages.appliesLongSlot();
     health.appliesLongSlot();
+    parts.gauges().appliesLongSlot();
   }
 
   private boolean hasUnfinishedWork() {
@@ -124,6 +148,7 @@ final class Housekeeping {
   private void tick() {
     long now = parts.loop().nowMs();
     parts.wakeup().tick(parts.loop().now());
+    parts.gauges().tick(ticker.interval(), view);
     flow.tick();
     roles.tick();
     health.checkPauses();

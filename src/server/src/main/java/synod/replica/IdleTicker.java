@@ -20,6 +20,7 @@ final class IdleTicker {
   private volatile boolean awake = true;
   private volatile boolean idle;
   private Runnable cancel = () -> {};
+  private Duration interval = Duration.ZERO;
   private long quietTicks;
   private boolean stopped;
 
@@ -129,6 +130,12 @@ final class IdleTicker {
   }
 
   private void schedule() {
-    cancel = timer.after(idle ? pace.idleInterval() : pace.interval(), this::tick);
+    interval = idle ? pace.idleInterval() : pace.interval();
+    cancel = timer.after(interval, this::tick);
+  }
+
+  /** During a tick, returns how long after the last one it was due. */
+  Duration interval() {
+    return interval;
   }
 }

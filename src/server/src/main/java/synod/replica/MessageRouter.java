@@ -16,6 +16,7 @@ import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.paxos.proposer.BusyReplicas;
+import synod.replica.figures.Gauges;
 import synod.replica.hosting.RoleContext;
 import synod.replica.hosting.Roles;
 import synod.replica.hosting.TraceRecorder;
@@ -52,6 +53,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   private final Map<ReplicaId, Long> pongAt = new ConcurrentHashMap<>();
   private final LongSlots longSlots;
   private final PeerFlow flow;
+  private final Gauges gauges;
   private volatile List<ReplicaId> cutPeers = List.of();
   private volatile Links links = Links.NONE;
   private volatile Roles roles = Roles.NONE;
@@ -64,6 +66,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     this.checks = parts.checks();
     this.machine = parts.storage().machine();
     this.trace = trace;
+    this.gauges = parts.gauges();
     this.longSlots = new LongSlots(loop::nowMs);
     this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliverAsPeer);
   }
@@ -208,9 +211,13 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     }
     flow.received(envelope);
     boolean isNotice = longSlots.heard(envelope.from(), message);
-    if (!isNotice && !(message instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
-      roles.deliver(message, input);
+    if (isNotice || (message instanceof Message.Pong pong && endsProbe(envelope.from(), pong))) {
+      return;
     }
+    if (message instanceof Message.Pong pong) {
+      gauges.ponged(envelope.from(), pong);
+    }
+    roles.deliver(message, input);
   }
 
   /**

@@ -24,6 +24,7 @@ import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.WireCodec;
 import synod.tls.PemFiles;
 import synod.transport.EventLoopThread;
+import synod.transport.Packets;
 import synod.transport.TcpNetwork;
 import synod.transport.Tls;
 import synod.transport.TransportSettings;
@@ -136,6 +137,11 @@ final class RemoteLinks implements Links, AutoCloseable {
   @Override
   public Optional<Link> linkTo(ReplicaId peer) {
     return network.linkTo(peer);
+  }
+
+  @Override
+  public Packets packetsTo(ReplicaId peer) {
+    return network.packetsTo(peer);
   }
 
   @Override

@@ -158,6 +158,7 @@ public final class ReplicaAssembly {
         .await(
             () -> {
               router.connect(links, mailboxes, timers.ticker()::wake);
+              parts.gauges().start(links);
               mailboxes.start();
               timers.ticker().start();
             });

@@ -7,6 +7,7 @@ import synod.heap.HeapPlan;
 import synod.paxos.ReplicaId;
 import synod.paxos.lease.ReadLease;
 import synod.replica.api.Wakeup;
+import synod.replica.figures.Gauges;
 import synod.replica.peers.Membership;
 import synod.replica.peers.PeerChecks;
 import synod.replica.platform.Platform;
@@ -24,7 +25,8 @@ record ReplicaParts(
     ReadLease lease,
     OwnCapacity capacity,
     Accounts accounts,
-    Wakeup wakeup) {
+    Wakeup wakeup,
+    Gauges gauges) {
   static ReplicaParts of(ReplicaId self, Settings settings, Platform platform) {
     ReplicaStorage storage = platform.storage();
     KvStateMachine machine = storage.machine();
@@ -37,7 +39,8 @@ record ReplicaParts(
         new ReadLease(storage.clock().source(), machine::applied, machine::begun),
         new OwnCapacity(settings, platform.heap()),
         new Accounts(() -> heapPlan(platform).clients()),
-        new Wakeup(settings.liveness().suspect(), platform.loop()::cpuTime));
+        new Wakeup(settings.liveness().suspect(), platform.loop()::cpuTime),
+        new Gauges(platform.loop(), storage));
   }
 
   private static HeapPlan heapPlan(Platform platform) {

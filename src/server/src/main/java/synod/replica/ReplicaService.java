@@ -31,6 +31,7 @@ import synod.heap.Accounts;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
+import synod.paxos.Figures;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.replica.api.Administration.CopyResult;
@@ -298,6 +299,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public Status status() {
     return status.now();
+  }
+
+  @Override
+  public Figures figures() {
+    return parts.gauges().figures();
   }
 
   @Override

@@ -138,7 +138,12 @@ final class RoleFactory {
     Epoch epoch = membership.epoch();
     var origin =
         new Elector.Origin(
-            parts.self(), epoch.number(), journal.promised(), clock, membership.takeLead());
+            parts.self(),
+            epoch.number(),
+            journal.promised(),
+            clock,
+            membership.takeLead(),
+            parts.gauges()::figures);
     var elector =
         new Elector(
             origin, ring(epoch), elections(settings), parts.platform().random().split(), busy);
@@ -219,6 +224,7 @@ final class RoleFactory {
             settings.liveness().suspect().toMillis(),
             ring.pingInterval().toMillis()),
         new ElectorSettings.Lap(ring.hopTimeout().toMillis(), ring.takeoverTime().toMillis()),
-        ElectorSettings.DEFAULTS.backoff());
+        ElectorSettings.DEFAULTS.backoff(),
+        ring.replacesSlowLeader());
   }
 }

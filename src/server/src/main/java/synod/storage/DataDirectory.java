@@ -28,6 +28,7 @@ import synod.storage.files.DurableFiles.CloseStack;
 import synod.storage.files.FailureLatch;
 import synod.storage.files.FailureLatch.BackgroundThread;
 import synod.storage.files.Progress;
+import synod.storage.files.Syncs;
 import synod.storage.log.Log;
 import synod.storage.log.LogBounds;
 import synod.storage.log.LogReader;
@@ -357,7 +358,11 @@ public final class DataDirectory implements AutoCloseable {
     log.syncLearned();
   }
 
-  /** How long such a sync has been running, or the directory has been missing; else zero. */
+  public Syncs syncs() {
+    return log.syncs();
+  }
+
+  /** How long a background sync has been running, or the directory has been missing; else zero. */
   public Duration waitsForDisk() {
     return Collections.max(List.of(log.waitsForDisk(), watch.waits()));
   }

@@ -2,6 +2,8 @@ package synod.transport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
 import java.util.concurrent.ThreadLocalRandom;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
@@ -25,6 +27,11 @@ final class LinkWriter {
   private long messages;
 
   private boolean isFlushing;
+  private long unflushedBytes;
+  private long packets;
+
+  /** The maximum segment size of the connection. At first it is that of Ethernet. */
+  private long segmentBytes = 1_448;
 
   LinkWriter(Channel channel, FrameCodec frames, TcpNetwork.Listener listener, int maxQueue) {
     this.channel = channel;
@@ -54,6 +61,7 @@ final class LinkWriter {
   }
 
   private void write(ByteBuf bytes) {
+    unflushedBytes += bytes.readableBytes();
     channel.write(bytes, channel.voidPromise());
     if (!isFlushing) {
       isFlushing = true;
@@ -65,8 +73,23 @@ final class LinkWriter {
   void flush() {
     if (isFlushing) {
       isFlushing = false;
+      packets += (unflushedBytes + segmentBytes - 1) / segmentBytes;
+      unflushedBytes = 0;
       channel.flush();
     }
+  }
+
+  /**
+   * Asks the kernel for its retransmissions: see {@code TCP_INFO} in tcp(7). Netty does not pass on
+   * the kernel's count of all packets, so that is calculated from the sizes of the writes.
+   */
+  Packets packets() {
+    if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
+      return Packets.NONE;
+    }
+    EpollTcpInfo tcp = socket.tcpInfo();
+    segmentBytes = Math.max(1, tcp.sndMss());
+    return new Packets(packets, tcp.totalRetrans());
   }
 
   private final class Encoded implements Link.Frame {

@@ -117,6 +117,10 @@ final class OutgoingConnection {
     return writer == null ? Optional.empty() : Optional.of(writer.link());
   }
 
+  Packets packets() {
+    return writer == null ? Packets.NONE : writer.packets();
+  }
+
   /** Sends the message on a side link, which connects once for it if necessary. */
   void sendAsGuest(Envelope<?> envelope) {
     asGuest = true;

@@ -311,6 +311,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
     return peers.to(peer).flatMap(OutgoingConnection::link);
   }
 
+  /** Counts the packets of the connection of {@link #linkTo}. Only the event loop may call it. */
+  public Packets packetsTo(ReplicaId peer) {
+    return peers.to(peer).map(OutgoingConnection::packets).orElse(Packets.NONE);
+  }
+
   /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
   public void mark() {
     peers.forEach(connection -> connection.link().ifPresent(Link::mark));

@@ -20,6 +20,7 @@ import synod.paxos.Event;
 import synod.paxos.Event.Elected.Obstacle;
 import synod.paxos.Event.Elected.PassedOver;
 import synod.paxos.ReplicaId;
+import synod.paxos.Slowness;
 
 class EventTextTest {
   private static final Path KNOWN = Path.of("src/server/src/test/resources/events.txt");
@@ -61,6 +62,9 @@ class EventTextTest {
     }
     for (var reason : Event.TakeoverEnded.Reason.values()) {
       events.add(new Event.TakeoverEnded(reason, two));
+    }
+    for (var cause : Slowness.Cause.values()) {
+      events.add(new Event.Nominates(BALLOT, new Slowness(cause, 50, 200, two.get(1), 3)));
     }
     return events;
   }

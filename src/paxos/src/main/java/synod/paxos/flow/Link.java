@@ -195,6 +195,16 @@ public final class Link {
     }
   }
 
+  /** The bytes of the ordered messages that the receiver has confirmed. */
+  public long deliveredBytes() {
+    return written - budget.inFlight();
+  }
+
+  /** The bytes that wait here until the budget admits them. */
+  public long queuedBytes() {
+    return queued - written;
+  }
+
   public boolean isToOldPeer() {
     return state == State.OLD;
   }

@@ -35,7 +35,10 @@ public final class OldPeer {
         || message instanceof Message.Missing
         || message instanceof Message.Gap
         || message instanceof Message.Receipt
-        || message instanceof Message.Writing);
+        || message instanceof Message.Writing
+        || message instanceof Message.AskFigures
+        || message instanceof Message.Measured
+        || message instanceof Message.Nominate);
   }
 
   /**

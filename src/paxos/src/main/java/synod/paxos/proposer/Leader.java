@@ -34,9 +34,9 @@ import synod.paxos.time.LogClock;
  * proposes nothing after it and begins no confirmation of reads: another leader may already serve
  * the next epoch.
  *
- * <p>An operator can move the leadership to another replica (Ongaro, Consensus: Bridging Theory and
- * Practice, 3.10). No command fails: waiting commands are proposed by the successor, or here if it
- * does not take over in time.
+ * <p>An operator, or the leader's own elector, can move the leadership to another replica (Ongaro,
+ * Consensus: Bridging Theory and Practice, 3.10). No command fails: waiting commands are proposed
+ * by the successor, or here if it does not take over in time.
  *
  * <pre>{@code
  * successor's elector      leader

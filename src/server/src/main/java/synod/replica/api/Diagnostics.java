@@ -15,6 +15,7 @@ import synod.diagnostics.Subscription;
 import synod.diagnostics.Upkeep;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
+import synod.paxos.Figures;
 import synod.paxos.ReplicaId;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
@@ -61,6 +62,9 @@ public interface Diagnostics {
   boolean lacksQuorum();
 
   Status status();
+
+  /** The latest measurements of the disk, the event loop and the links. */
+  Figures figures();
 
   /**
    * The lease statistics of this replica. {@link Epoch#leases} tells whether they are on.

@@ -7,6 +7,7 @@ import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.replica.peers.MissedChange;
 import synod.storage.Backups;
 import synod.storage.OtherMembersException;
+import synod.storage.files.Syncs;
 
 /** Runs tasks that may wait for the disk. The default methods suit storage in memory. */
 public interface Disk {
@@ -70,6 +71,11 @@ public interface Disk {
   /** Returns how long the current {@link #syncLearned} has been running; zero if none is. */
   default Duration waitsForDisk() {
     return Duration.ZERO;
+  }
+
+  /** Counts the syncs of the log, those in the background too. */
+  default Syncs syncs() {
+    return Syncs.NONE;
   }
 
   /** One line for each long task that is in progress, such as a snapshot that is being loaded. */

@@ -21,6 +21,7 @@ import synod.storage.Backups;
 import synod.storage.DataDirectory;
 import synod.storage.OtherMembersException;
 import synod.storage.files.OtherFiles;
+import synod.storage.files.Syncs;
 import synod.system.Disks;
 import synod.transport.Clock;
 
@@ -274,6 +275,11 @@ public final class DiskThread implements Disk {
   @Override
   public Duration waitsForDisk() {
     return directory.waitsForDisk();
+  }
+
+  @Override
+  public Syncs syncs() {
+    return directory.syncs();
   }
 
   @Override

@@ -10,6 +10,7 @@ import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.flow.Link;
+import synod.transport.Packets;
 
 /**
  * Carries the messages of a replica to its peers, and may lose any of them. What arrives goes to
@@ -46,6 +47,11 @@ public interface Links {
   /** Returns the link to a peer, while there is a connection. Only the event loop may call it. */
   default Optional<Link> linkTo(ReplicaId peer) {
     return Optional.empty();
+  }
+
+  /** Counts the packets of the connection of {@link #linkTo}. Only the event loop may call it. */
+  default Packets packetsTo(ReplicaId peer) {
+    return Packets.NONE;
   }
 
   /** Calls {@link Link#mark} on all links. Only the event loop may call it. */

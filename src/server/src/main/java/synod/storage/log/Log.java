@@ -20,6 +20,7 @@ import synod.paxos.Journal;
 import synod.paxos.ReplicaId;
 import synod.storage.files.FailureLatch;
 import synod.storage.files.FailureLatch.BackgroundThread;
+import synod.storage.files.Syncs;
 import synod.storage.log.RecordGroup.BatchLocation;
 
 /**
@@ -58,6 +59,7 @@ public final class Log implements Journal, AutoCloseable {
   private final SlotIndex learned;
   private volatile LogState state;
   private volatile long backedUp = Long.MAX_VALUE;
+  private volatile Syncs syncs = Syncs.NONE;
   private LogState stateOnDisk;
   private RecordGroup unsynced = new RecordGroup();
   private RecordGroup spare = new RecordGroup();
@@ -255,6 +257,7 @@ public final class Log implements Journal, AutoCloseable {
       unsynced = spare;
       now = state;
     }
+    long began = System.nanoTime();
     context.bounds().reserve(LogState.higher(now.promised(), now.own()), now.highest());
     int bytes =
         segments.append(
@@ -262,12 +265,23 @@ public final class Log implements Journal, AutoCloseable {
     if (context.sync()) {
       segments.sync();
     }
+    countSync(System.nanoTime() - began);
     groups++;
     stateOnDisk = now;
     group.clear();
     spare = group;
     context.bounds().synced(now.position(groups));
     context.onWritten().accept(bytes);
+  }
+
+  private void countSync(long nanos) {
+    Syncs before = syncs;
+    syncs = before.plus(nanos);
+  }
+
+  /** Counts the syncs of all threads. Any thread may call it. */
+  public Syncs syncs() {
+    return syncs;
   }
 
   private void release() {

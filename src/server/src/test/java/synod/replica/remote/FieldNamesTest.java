@@ -27,6 +27,7 @@ class FieldNamesTest {
   private static final String NAMES =
       """
       AskDisk question
+      AskFigures\s
       AskGap next question
       AskReceipt question
       AskSuspicion round
@@ -44,8 +45,15 @@ class FieldNamesTest {
       history.latest.number
       Learned batches batches.commands batches.level batches.run batches.run.opens \
       batches.run.stamper batches.time batches.timeOfDay chosen from
+      Measured figures figures.isSettled figures.loop figures.loop.busyPercent \
+      figures.loop.delayMicros figures.loop.stallMicros figures.peers \
+      figures.peers.bytesPerSecond figures.peers.id figures.peers.isFull figures.peers.loss \
+      figures.peers.loss.isHigh figures.peers.loss.perMille figures.peers.queuedBytes \
+      figures.peers.roundTripMs figures.slotsPerSecond figures.syncMicros
       Met as incarnation incarnation.directory incarnation.number opinion
       Missing ballot question slots
+      Nominate ballot probationMs why why.amount why.cause why.leaderMs why.successor \
+      why.successorMs
       NotLeading promised
       Prepare ballot from
       Promise accepted accepted.ballot accepted.batch accepted.batch.commands \

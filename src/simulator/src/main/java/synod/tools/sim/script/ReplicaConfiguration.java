@@ -65,7 +65,7 @@ final class ReplicaConfiguration {
         ids.stream().map(ReplicaConfiguration::member).toList(),
         isNew ? Quorums.majority(ids.size()) : members.quorums(),
         isShipped ? DEFAULTS.liveness() : liveness(),
-        isShipped ? DEFAULTS.ring() : new Settings.Ring(ms(100), ms(150), ms(500)),
+        isShipped ? DEFAULTS.ring() : new Settings.Ring(ms(100), ms(150), ms(500), true),
         world.is(Knob.SOLE_DOWNTIME) ? Downtime.ALWAYS : Downtime.AUTO,
         isShipped ? DEFAULTS.proposing() : proposing(),
         isShipped ? DEFAULTS.gateway() : gateway(),

@@ -4,6 +4,7 @@ import synod.paxos.Message;
 import synod.paxos.flow.Link;
 import synod.paxos.flow.OldPeer;
 import synod.tools.sim.script.Knob;
+import synod.transport.Packets;
 
 /**
  * The connection from one process to another, in a world with {@link Knob#BANDWIDTH}: the {@link
@@ -46,6 +47,10 @@ final class SimulatedConnection {
 
   Link link() {
     return link;
+  }
+
+  Packets packets() {
+    return stream.packets();
   }
 
   private void mark(long position) {

@@ -5,6 +5,7 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.replica.platform.Disk;
+import synod.storage.files.Syncs;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.Storage.Identity;
 
@@ -21,6 +22,10 @@ final class SimulatedDisk implements Disk {
   private final Storage storage;
   private final SimulatedThread thread;
   private final SplittableRandom random;
+  private Syncs syncs = Syncs.NONE;
+
+  /** The last slot that a sync in the background has covered. */
+  private long learned;
 
   SimulatedDisk(SimulatedReplica replica, Storage storage, Scheduler scheduler) {
     this.replica = replica;
@@ -33,6 +38,25 @@ final class SimulatedDisk implements Disk {
   @Override
   public void run(Runnable task) {
     thread.addForDisk(replica.drawSync(), task);
+  }
+
+  /** Follows the disk's queue and its mean latency, since no role waits for this sync. */
+  @Override
+  public void syncLearned() {
+    long applied = replica.state().applied();
+    if (applied != learned && !replica.diskHangs()) {
+      learned = applied;
+      synced(replica.meanSync() + replica.diskRate().queuedMicros());
+    }
+  }
+
+  void synced(long micros) {
+    syncs = syncs.plus(1_000 * micros);
+  }
+
+  @Override
+  public Syncs syncs() {
+    return syncs;
   }
 
   @Override

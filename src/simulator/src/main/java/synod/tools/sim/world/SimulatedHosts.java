@@ -180,6 +180,7 @@ final class SimulatedHosts {
             replica.drawSync(),
             () -> {
               synced(RoleName.ACCEPTOR, asked);
+              replica.process().orElseThrow().disk().synced(world.timeline().now() - asked);
               receiver.take(input, number, this);
             });
       } else {

@@ -15,6 +15,7 @@ import synod.paxos.flow.Link;
 import synod.replica.platform.Links;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
+import synod.transport.Packets;
 
 /** The ends of one process in the {@link SimulatedNetwork}. */
 final class SimulatedLinks implements Links {
@@ -66,6 +67,12 @@ final class SimulatedLinks implements Links {
   @Override
   public Optional<Link> linkTo(ReplicaId peer) {
     return Optional.ofNullable(connections.get(peer)).map(SimulatedConnection::link);
+  }
+
+  @Override
+  public Packets packetsTo(ReplicaId peer) {
+    SimulatedConnection connection = connections.get(peer);
+    return connection == null ? Packets.NONE : connection.packets();
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class SimulatedProcess {
   private final SimulatedLoop loop;
   private final SimulatedLinks links;
   private final SimulatedHosts hosts;
+  private final SimulatedDisk disk;
   private final LogClock logClock;
   private final ReplicaAssembly assembly;
   private final Roles roles;
@@ -56,13 +57,14 @@ public final class SimulatedProcess {
     this.links = new SimulatedLinks(machine);
     this.hosts = new SimulatedHosts(machine, links, loop, scheduler);
     this.logClock = ReplicaStorage.logClock(loop);
+    this.disk = new SimulatedDisk(machine, storage, scheduler);
     var stored =
         new ReplicaStorage(
             storage.disk(),
             storage.state().machine(),
             storage.disk().incarnation().number(),
             logClock,
-            new SimulatedDisk(machine, storage, scheduler),
+            disk,
             joins);
     var platform =
         new Platform(
@@ -117,6 +119,10 @@ public final class SimulatedProcess {
 
   StartedReplica replica() {
     return replica;
+  }
+
+  SimulatedDisk disk() {
+    return disk;
   }
 
   LogClock logClock() {

@@ -320,7 +320,7 @@ public final class SimulatedReplica implements Storage.Listener {
   }
 
   /** From now on each sync takes up to that much longer. */
-  void slow(long micros) {
+  public void slow(long micros) {
     diskDelay = micros;
   }
 
@@ -352,6 +352,10 @@ public final class SimulatedReplica implements Storage.Listener {
   /** The time of one sync, in microseconds. */
   long drawSync() {
     return 50 + random.nextLong(settings.get(Knob.SYNC) + diskDelay + 1);
+  }
+
+  long meanSync() {
+    return 50 + (settings.get(Knob.SYNC) + diskDelay) / 2;
   }
 
   /** See {@link Knob#HICCUPS}. */

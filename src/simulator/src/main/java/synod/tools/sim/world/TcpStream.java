@@ -2,6 +2,7 @@ package synod.tools.sim.world;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import synod.transport.Packets;
 
 /**
  * One direction of a TCP connection. Its bytes arrive in order, and queue at the sender without a
@@ -18,10 +19,14 @@ final class TcpStream {
   /** The stream has at most so many segments between the two lines. */
   private static final int MAX_SEGMENTS = 3;
 
+  /** A lost segment arrives so many microseconds later, and holds up those behind it. */
+  private static final long RETRANSMISSION = 200_000;
+
   private final Timeline timeline;
   private final NetworkLine from;
   private final NetworkLine to;
   private final Deque<Write> writes = new ArrayDeque<>();
+  private Packets packets = Packets.NONE;
   private long written;
   private long sent;
   private long lastArrival;
@@ -41,6 +46,10 @@ final class TcpStream {
   /** The time that a small packet takes, in microseconds. */
   long delay() {
     return from.delay() + to.delay();
+  }
+
+  Packets packets() {
+    return packets;
   }
 
   /** The bytes that have not left the sender yet. */
@@ -92,7 +101,9 @@ final class TcpStream {
 
   private void passed(long end) {
     segments--;
-    lastArrival = Math.max(lastArrival, timeline.now() + delay());
+    boolean isLost = from.losesPacket() || to.losesPacket();
+    packets = new Packets(packets.sent() + 1, packets.retransmitted() + (isLost ? 1 : 0));
+    lastArrival = Math.max(lastArrival, timeline.now() + delay() + (isLost ? RETRANSMISSION : 0));
     timeline.at(lastArrival, () -> arrived(end));
     sendSegment();
   }
