@@ -43,6 +43,10 @@ class SeedsTest {
   private static final long FRESH = Long.getLong("sim.fresh", 10);
   private static final int THREADS = 2;
 
+  /** These need longer runs than a seed has. The scenarios of I47 demand them. */
+  private static final Set<Class<?>> OF_SLOW_MACHINES =
+      Set.of(Event.Nominates.class, Event.Nominated.class, Event.StaysSlow.class);
+
   @Test
   @Tag("slow")
   void noFaultBreaksAnInvariantWithTheFirstSeeds() throws InterruptedException {
@@ -123,7 +127,7 @@ class SeedsTest {
             case DATABASES, LIMITS -> 12;
             case DISTANT_QUORUM, HABITS, ORDINARY_DAY -> 8;
             case PIPELINES, LEASES, LOCKS, DRIFT -> 6;
-            case TOO_MANY_SCRIPTS, TOO_MANY_READS -> 4;
+            case TOO_MANY_SCRIPTS, TOO_MANY_READS, SLOW_LEADER -> 4;
             case CATCH_UP_BY_SNAPSHOT -> 1;
             default -> 2;
           };
@@ -258,7 +262,7 @@ class SeedsTest {
       boolean happened =
           campaign.events().keySet().stream()
               .anyMatch(seen -> seen.equals(name) || seen.startsWith(name + " "));
-      if (!happened) {
+      if (!happened && !OF_SLOW_MACHINES.contains(event)) {
         missing.add(name);
       }
     }

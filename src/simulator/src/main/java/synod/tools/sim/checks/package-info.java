@@ -99,6 +99,9 @@
  *   <li>I46: clients cannot starve the protocol or each other. Beyond its capacity a replica keeps
  *       answering in time, it recovers when the load falls, and a short burst loses nothing. There
  *       is no election, and a held lock stays. Checked in worlds with {@code overload}.
+ *   <li>I47: a slow leader hands over once, and the writes are then as fast as before. A leader
+ *       that is no slower than the others stays, and the moves stop if the slowness follows them.
+ *       Checked in worlds with {@code saturation}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

@@ -24,7 +24,13 @@ public enum Situation {
   /** The leader dies, and the quorum needs a follower that lags. */
   NEEDED_LAGGARD,
   /** The leader dies with a large open slot. */
-  OPEN_SLOTS;
+  OPEN_SLOTS,
+  /** The leader's disk, line or processor becomes slow, on machines that are fast otherwise. */
+  SLOW_LEADER,
+  /** The same happens to all machines. */
+  ALL_SLOW,
+  /** The same happens to each machine that leads. */
+  SLOWNESS_FOLLOWS;
 
   private static final long SECOND = Testbed.SECOND;
   private static final int MAX_VALUE = 16 << 20;
@@ -57,7 +63,9 @@ public enum Situation {
 
   private void run(Testbed bed, SplittableRandom random) {
     int last = bed.world().replicas().size();
-    drawMachines(bed, random);
+    if (compareTo(SLOW_LEADER) < 0) {
+      drawMachines(bed, random);
+    }
     bed.start();
     Trials trials = new Trials(bed);
     long away = random.nextLong(4 * SECOND, 10 * SECOND);
@@ -72,6 +80,9 @@ public enum Situation {
       case NEEDED_LAGGARD ->
           trials.leaderDiesBesideALaggard(last, away, drawSteady(bed, last, random));
       case OPEN_SLOTS -> trials.leaderDiesWithOpenSlots(drawSize(100_000, bed, random));
+      case SLOW_LEADER -> new SlowMachines(bed, random).leaderIsSlow();
+      case ALL_SLOW -> new SlowMachines(bed, random).allAreSlow();
+      case SLOWNESS_FOLLOWS -> new SlowMachines(bed, random).slownessFollowsTheLeader();
     }
   }
 

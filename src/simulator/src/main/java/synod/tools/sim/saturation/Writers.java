@@ -16,6 +16,7 @@ public final class Writers {
   private final String value;
   private final Load load;
   private final List<String> errors = new ArrayList<>();
+  private final List<Long> times = new ArrayList<>();
   private long started;
   private long done;
   private long nextStart;
@@ -80,6 +81,7 @@ public final class Writers {
 
   private void ended(RedisConnection connection, long began, Reply reply) {
     waiting--;
+    times.add(timeline.now() - began);
     slowest = Math.max(slowest, timeline.now() - began);
     if (Replies.isError(reply)) {
       errors.add(Replies.show(reply));
@@ -108,6 +110,15 @@ public final class Writers {
   /** The longest time that a request has taken, in microseconds. */
   public long slowest() {
     return slowest;
+  }
+
+  void forgetTimes() {
+    times.clear();
+  }
+
+  /** The 90th percentile of the times since {@link #forgetTimes}, in microseconds. */
+  long p90() {
+    return times.stream().sorted().skip(times.size() * 9L / 10).findFirst().orElse(Long.MAX_VALUE);
   }
 
   public List<String> errors() {

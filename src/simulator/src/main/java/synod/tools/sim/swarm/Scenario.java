@@ -138,6 +138,10 @@ public enum Scenario {
   NEEDED_LAGGARD(Situation.NEEDED_LAGGARD::draw),
   LARGE_OPEN_SLOTS(Situation.OPEN_SLOTS::draw),
 
+  SLOW_LEADER(Situation.SLOW_LEADER::draw),
+  EQUALLY_SLOW(Situation.ALL_SLOW::draw),
+  SLOWNESS_FOLLOWS(Situation.SLOWNESS_FOLLOWS::draw),
+
   // Clients fill the processors: see Rush.
   TOO_MANY_SCRIPTS(Rush.SCRIPTS::draw),
   TOO_MANY_READS(Rush.READS::draw),
