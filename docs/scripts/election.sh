@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A trace of a real election, as SVG: starts five replicas of its own, and while they are traced crashes the
-# leader's proposer, and then kills the leader's process.
+# A trace of a real election, as SVG: starts five replicas of its own, and kills the leader's
+# process while they are traced.
 # usage: docs/scripts/election.sh FILE.svg
 set -euo pipefail
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
@@ -19,9 +19,6 @@ leader="$("$here/run-cluster.sh" exec leader | sed 's/replica //')"
 {
   echo 'trace start'
   sleep 1
-  echo 'put a 1'
-  echo "crash $leader proposer"
-  sleep 2
   echo "kill $leader"
   sleep 4
   echo "trace stop '$(realpath -m "$1")' election"

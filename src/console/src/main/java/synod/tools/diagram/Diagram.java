@@ -99,7 +99,7 @@ public final class Diagram {
   private String draw() {
     boolean hasLeader = background(new VerticalLayout(items, 0), 0).showsALeader();
     Legend measured = new Legend(new Svg(new Point(0, 0), "", ""), LEGEND, width());
-    measured.draw(shown, leftOut, hasLeader);
+    measured.draw(shown, hasLeader);
     double names = measured.bottom() + NAMES;
     double top = names + ROLES;
     VerticalLayout layout = new VerticalLayout(items, top + FOOT);
@@ -107,8 +107,8 @@ public final class Diagram {
     List<MessageStyle> styles = styles();
     Svg svg = new Svg(new Point(width(), bottom + 2 * FOOT), title, MessageStyle.sheet(styles));
     styles.forEach(style -> defineHead(svg, style));
-    svg.text(new Point(14, TITLE), title, "title");
-    new Legend(svg, LEGEND, width()).draw(shown, leftOut, hasLeader);
+    drawTitle(svg);
+    new Legend(svg, LEGEND, width()).draw(shown, hasLeader);
     LaneBackground background = background(layout, top);
     background.draw(svg, bottom);
     background.drawNames(svg, names);
@@ -119,6 +119,16 @@ public final class Diagram {
     drawArrows(svg, layout);
     drawMarks(svg, layout);
     return svg.end();
+  }
+
+  /** The mouse pointer on the title shows how many messages the diagram omits. */
+  private void drawTitle(Svg svg) {
+    List<String> counts =
+        leftOut.entrySet().stream().map(kind -> kind.getValue() + " " + kind.getKey()).toList();
+    svg.group(
+        "omitted", "Omitted messages: " + (counts.isEmpty() ? "none" : String.join(", ", counts)));
+    svg.text(new Point(14, TITLE), title, "title");
+    svg.endGroup();
   }
 
   /** The styles of the messages that occur. */

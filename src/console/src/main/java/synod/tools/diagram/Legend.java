@@ -2,9 +2,7 @@ package synod.tools.diagram;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.tools.svg.Point;
@@ -28,7 +26,7 @@ final class Legend {
     this.width = width;
   }
 
-  void draw(List<Entry> shown, Map<String, Integer> leftOut, boolean hasLeader) {
+  void draw(List<Entry> shown, boolean hasLeader) {
     TreeSet<String> kinds = new TreeSet<>();
     TreeSet<EventMark.Shape> shapes = new TreeSet<>();
     for (Entry entry : shown) {
@@ -55,7 +53,6 @@ final class Legend {
       Point full = next(18, "dropped: the mailbox was full");
       Arrows.noEntry(svg, new Point(full.x() + 8, full.y() - 4));
     }
-    leftOut(leftOut);
   }
 
   private static boolean isOfAProcess(Entry entry) {
@@ -99,26 +96,6 @@ final class Legend {
         "cross");
   }
 
-  private void leftOut(Map<String, Integer> leftOut) {
-    if (!leftOut.isEmpty()) {
-      String counts =
-          leftOut.entrySet().stream()
-              .map(kind -> kind.getValue() + " " + kind.getKey())
-              .collect(Collectors.joining(", "));
-      for (String line : wrapped("Not drawn: " + counts + ".")) {
-        x = width;
-        Point at = next(0, line);
-        x = width;
-        y = at.y();
-      }
-    }
-  }
-
-  private List<String> wrapped(String text) {
-    int letters = (int) ((width - 2 * INDENT) / LETTER);
-    return List.of(text.replaceAll("(.{1," + letters + "})(?: |$)", "$1\n").split("\n", 0));
-  }
-
   /** Writes the text, and returns the place for a sign before it. */
   private Point next(double sign, String text) {
     double needed = sign + 6 + text.length() * LETTER + 18;
@@ -127,7 +104,7 @@ final class Legend {
       y += LINE;
     }
     Point at = new Point(x, y);
-    svg.text(new Point(x + sign + (sign == 0 ? 0 : 6), y), text, "key");
+    svg.text(new Point(x + sign + 6, y), text, "key");
     x += needed;
     return at;
   }

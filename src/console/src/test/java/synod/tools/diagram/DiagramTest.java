@@ -309,7 +309,7 @@ class DiagramTest {
 
     String text = Diagram.svg(entries, ALL);
 
-    assertTrue(text.contains("Not drawn: 1 ping."), text);
+    assertTrue(text.contains("<title>Omitted messages: 1 ping</title>"), text);
     assertEquals(6, arrows(parsed(text), "k").size());
   }
 

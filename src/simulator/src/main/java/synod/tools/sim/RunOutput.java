@@ -1,5 +1,7 @@
 package synod.tools.sim;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import synod.tools.diagram.Diagram;
 import synod.tools.diagram.Ladder;
 import synod.tools.sim.output.Recording;
@@ -19,6 +23,9 @@ import synod.tools.sim.world.Observer;
 
 /** The output of one run: a transcript, at once or line by line, and diagrams. */
 final class RunOutput {
+  /** A longer sentence would not fit above three replicas. */
+  private static final Pattern FIRST_SENTENCE = Pattern.compile("# (.{1,64}?)\\.\\s");
+
   private final SimulateOptions options;
   private final PrintStream out;
   private final Optional<Path> svg;
@@ -76,8 +83,8 @@ final class RunOutput {
   }
 
   private void draw(Path path) {
-    var everything = new Diagram.Options(title(), OptionalLong.empty(), false);
     try {
+      var everything = new Diagram.Options(title(), OptionalLong.empty(), false);
       Files.writeString(path, Diagram.svg(recording.entries(), everything));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + path, e);
@@ -85,10 +92,16 @@ final class RunOutput {
     out.println("the diagram is in " + path);
   }
 
-  private String title() {
-    return options
-        .script()
-        .map(name -> String.valueOf(Path.of(name).getFileName()).replaceAll("\\.txt$", ""))
-        .orElseGet(() -> "seed " + options.seed().orElse(0L));
+  private String title() throws IOException {
+    Optional<String> script = options.script();
+    return script.isPresent()
+        ? titleOf(Path.of(script.get()))
+        : "The simulator runs seed " + options.seed().orElse(0L);
+  }
+
+  /** The first sentence of the comment with which a script begins; without one, the file's name. */
+  private static String titleOf(Path script) throws IOException {
+    Matcher sentence = FIRST_SENTENCE.matcher(new String(Files.readAllBytes(script), UTF_8));
+    return sentence.lookingAt() ? sentence.group(1) : "The simulator runs " + script.getFileName();
   }
 }

@@ -137,6 +137,14 @@ class LearnPagesTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("pictures")
+  void theTitleIsNoFileName(Path picture) throws IOException {
+    String title = all(Pattern.compile("<title>(.*)</title>"), read(picture)).get(0).group(1);
+
+    assertTrue(title.matches("[A-Z]\\S*( \\S+){3,}") && !title.contains(".txt"), title);
+  }
+
   private static List<Double> numbers(String pattern, String text) {
     return all(Pattern.compile(pattern), text).stream()
         .map(found -> Double.valueOf(found.group(1)))

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import synod.diagnostics.Entry;
+import synod.diagnostics.Fact;
 import synod.system.PrivateFiles;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Daemon;
@@ -112,7 +114,8 @@ public final class TraceCommand {
         switch (parsed.format()) {
           case SVG ->
               Diagram.svg(
-                  entries, new Diagram.Options(parsed.title(), parsed.slot(), parsed.election()));
+                  entries,
+                  new Diagram.Options(parsed.title(entries), parsed.slot(), parsed.election()));
           case LADDER -> String.join("\n", Ladder.lines(selected)) + "\n";
           case SHIVIZ -> ShiViz.log(selected);
         };
@@ -239,8 +242,18 @@ public final class TraceCommand {
               file.map(Path::getFileName).map(Path::toString).orElse("")));
     }
 
-    String title() {
-      return election ? "An election" : slot.isPresent() ? "Slot " + slot.getAsLong() : "Synod";
+    String title(List<Entry> entries) {
+      if (slot.isPresent()) {
+        return "These messages concern slot " + slot.getAsLong();
+      } else if (!election) {
+        return "The replicas exchange these messages";
+      }
+      return entries.stream()
+          .filter(
+              entry -> entry.fact() instanceof Fact.Happened event && event.kind().equals("Led"))
+          .max(Comparator.comparingLong(Entry::micros))
+          .map(led -> "Replica " + led.replica() + " becomes the leader")
+          .orElse("No replica becomes the leader during this trace");
     }
 
     /** Fails before the recording if the file cannot be written after it. */
