@@ -101,7 +101,10 @@ class FirstStepsIT {
       typeTheExamples(console);
       assertEquals(4, replicas().size(), shell::history);
       assertContains("fencing token ", runTheJavaExample(shell));
-      assertContains("no acknowledged write was lost", typeFromReadme(console, "demo"));
+      String demo = typeFromReadme(console, "demo");
+      assertContains("no acknowledged write was lost", demo);
+      assertContains("leads: its no-op is chosen", demo);
+      assertEquals(List.of(), demo.lines().filter(line -> line.matches("[ 0-9].{80,}")).toList());
       console.keys("top", "Enter");
       console.await("five that serve", "serving: leader \\d, quorum 5 of 5");
       console.keys("q");

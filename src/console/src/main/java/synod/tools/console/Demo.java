@@ -176,18 +176,10 @@ final class Demo {
 
   private void crashRoles(DemoWriters writers) throws ConsoleCommand.Failed {
     begin("Crash each role of the leader under load: its supervisor restarts it");
-    String row = "   %-8s  %7s  %-10s  %-9s  %6s  %7s  %11s";
+    String row = "   %-8s  %-21s  %-8s  %6s  %7s  %11s";
     screen.print(
         String.format(
-            Locale.ROOT,
-            row,
-            "role",
-            "replica",
-            "state",
-            "leader",
-            "puts",
-            "refused",
-            "longest gap"));
+            Locale.ROOT, row, "role", "state", "leader", "puts", "refused", "longest gap"));
     for (String role : ReplicaCommands.ROLES) {
       ClusterStatus before = ClusterStatus.query(replicas);
       Address leader = client.find(String.valueOf(before.leader().orElse(0)));
@@ -202,9 +194,9 @@ final class Demo {
               Locale.ROOT,
               row,
               role,
-              leader.id(),
               after.field(leader.id(), "role." + role),
-              after.leader().equals(before.leader()) ? "unchanged" : "changed",
+              (after.leader().equals(before.leader()) ? "still " : "now ")
+                  + after.leader().map(String::valueOf).orElse("none"),
               writers.acknowledged() - puts,
               writers.refused() - refused,
               writers.takeLongestGapMs() + " ms"));
@@ -218,12 +210,10 @@ final class Demo {
     int puts = writers.acknowledged();
     writers.takeLongestGapMs();
     ElectionStory story = new ElectionStory();
-    long killedNs = System.nanoTime();
     EventStream events =
         new EventStream(
             others,
-            (id, event) ->
-                story.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs), id, event));
+            (id, event) -> story.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), id, event));
     try (events) {
       killed = Optional.of(leader);
       launcher.run("kill", leader);

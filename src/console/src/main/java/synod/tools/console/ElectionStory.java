@@ -22,19 +22,21 @@ final class ElectionStory {
     }
   }
 
-  /** {@code ms}: when the event arrived, counted from the leader's death. */
+  /** {@code ms}: when the event arrived, on a monotonic clock. */
   synchronized void add(long ms, int replica, Fact.Happened event) {
     if (event.severity() != Fact.Severity.DEBUG) {
       events.add(new Seen(ms, replica, event));
     }
   }
 
+  /** The times count from the first step. */
   synchronized List<String> lines() {
+    List<Seen> steps = steps();
     List<String> lines = new ArrayList<>();
     long ms = 0;
-    for (Seen step : steps()) {
+    for (Seen step : steps) {
       // Each replica has its own connection, so an effect may arrive before its cause.
-      ms = Math.max(ms, step.ms());
+      ms = Math.max(ms, step.ms() - steps.get(0).ms());
       lines.add(
           String.format(
               Locale.ROOT, "%5d ms  replica %d %s", ms, step.replica(), say(step.event())));

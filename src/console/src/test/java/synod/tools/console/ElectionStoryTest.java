@@ -44,13 +44,13 @@ final class ElectionStoryTest {
 
     assertEquals(
         List.of(
-            "  600 ms  replica 1 suspects the leader: silent for 512 ms",
-            "  603 ms  replica 2 sends a token round the ring",
-            "  620 ms  replica 2 closes the ring: the token has visited 2 3 4 1",
-            "  621 ms  replica 2 reads the token, which nominates replica 4",
-            "  621 ms  replica 4 begins phase 1: prepare at ballot 9.4",
-            "  630 ms  replica 4 has a quorum of promises; slots adopted: 2",
-            "  640 ms  replica 4 leads: its no-op is chosen in slot 82"),
+            "    0 ms  replica 1 suspects the leader: silent for 512 ms",
+            "    3 ms  replica 2 sends a token round the ring",
+            "   20 ms  replica 2 closes the ring: the token has visited 2 3 4 1",
+            "   21 ms  replica 2 reads the token, which nominates replica 4",
+            "   21 ms  replica 4 begins phase 1: prepare at ballot 9.4",
+            "   30 ms  replica 4 has a quorum of promises; slots adopted: 2",
+            "   40 ms  replica 4 leads: its no-op is chosen in slot 82"),
         story.lines());
   }
 
