@@ -85,7 +85,7 @@ public final class TextTable {
   private String line(List<String> row, List<Integer> columns, int gap) {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < row.size(); i++) {
-      String cell = shortened(row.get(i), columns.get(i));
+      String cell = shortenedCell(row.get(i), columns.get(i));
       String padding = " ".repeat(columns.get(i) - cell.length());
       line.append(i == 0 ? "" : " ".repeat(gap));
       line.append(isAlignedRight(i) ? padding + cell : cell + padding);
@@ -95,6 +95,13 @@ public final class TextTable {
 
   private boolean isAlignedRight(int column) {
     return rows.stream().skip(1).allMatch(row -> row.get(column).matches("[0-9]*|-"));
+  }
+
+  /** A number keeps its last digits, in which the slots of replicas differ. */
+  private static String shortenedCell(String text, int width) {
+    return text.length() > width && text.matches(WHOLE)
+        ? "…" + text.substring(text.length() - width + 1)
+        : shortened(text, width);
   }
 
   private static String shortened(String text, int width) {

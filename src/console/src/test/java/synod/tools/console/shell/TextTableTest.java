@@ -38,6 +38,14 @@ final class TextTableTest {
   }
 
   @Test
+  void aNumberKeepsItsLastDigits() {
+    TextTable table = new TextTable("id", "slot");
+    table.add(List.of("1", "1608940841123"));
+
+    assertEquals(" 1 …841123", table.lines(10).get(1));
+  }
+
+  @Test
   void aStatusFitsEightyColumnsAndKeepsItsNumbers() {
     TextTable table =
         new TextTable(
