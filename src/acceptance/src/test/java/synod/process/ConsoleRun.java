@@ -21,11 +21,16 @@ public record ConsoleRun(int exitCode, String output) {
 
   /** Runs the command in the JVM of the tests. The output lacks the standard error. */
   public static ConsoleRun of(Processes processes, String command) {
+    return of(processes, List.of(command));
+  }
+
+  /** The same for several commands in one console. */
+  public static ConsoleRun of(Processes processes, List<String> commands) {
     var output = new ByteArrayOutputStream();
     ConsoleSession console =
         ConsoleProcess.of(addresses(processes), LAUNCHER, directory(processes).toString(), output);
     try {
-      return new ConsoleRun(console.run("exec", List.of(command)), output.toString(UTF_8));
+      return new ConsoleRun(console.run("exec", commands), output.toString(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
