@@ -27,37 +27,13 @@ final class Help {
   private static final String OVERVIEW =
       """
       Any other line goes to the store, as in redis-cli: hset user:1 name Ann
-      To begin, try: put a 1, get a, status, top, demo
+      To begin, try: put KEY VALUE, get KEY, status, top, demo
 
         help GROUP     the commands of a group, such as: help faults
         help COMMAND   one command, also of the store, such as: help hset
         help all       all groups
         help quotes    blanks and bytes in an argument: put 'my key' "a\\nb\\xff"
         --json         at the end of a line, prints one JSON object""";
-
-  private static final String ON_QUOTES =
-      """
-      Put a word in single quotes if it has blanks, quotes or backslashes:
-        set user:1 '{"name": "Ann"}'      set note 'it\\'s'
-      Double quotes have escapes: \\n \\r \\t \\a \\b \\" \\\\, and \\xHH for any byte.
-      The store's commands follow the rules of redis-cli. The console's own, such as
-      put, get and backup, also have escapes outside quotes:
-
-        typed               in the store's command   in the console's command
-        App\\Models\\User     as typed                 as typed
-        {"name":"Ann"}      refused                  as typed
-        O'Neil              refused                  as typed
-        a\\ b                two words                a b
-        a\\\\b                as typed                 a\\b, with a note
-        a\\x41               as typed                 aA, with a note
-        a\\nb                as typed                 has a line end, with a note (*)
-        C:\\temp\\new.bak     as typed                 refused (*)
-        "a\\d"               ad, with a note          a\\d
-        a="b"               a=b, with a note         refused
-        "\\0"                0, with a note           a zero byte
-
-      (*) In a file name: as typed.
-      Each refusal and note shows how to quote the word. Notes go to standard error.""";
 
   private final Screen screen;
   private final CommandTable table;
@@ -114,7 +90,7 @@ final class Help {
     } else if (word.equals(ALL)) {
       Stream.of(HelpGroup.values()).forEach(this::list);
     } else if (word.equals(QUOTES)) {
-      ON_QUOTES.lines().forEach(screen::print);
+      HelpNotes.QUOTES.lines().forEach(screen::print);
     } else {
       explainCommand(arguments);
     }
@@ -139,6 +115,7 @@ final class Help {
     lines.forEach(screen::print);
     if (request.own().isPresent()) {
       RedisForm.of(request.words()).map(RedisForm::help).ifPresent(screen::print);
+      HelpNotes.on(request.words().name()).lines().forEach(screen::print);
     }
   }
 

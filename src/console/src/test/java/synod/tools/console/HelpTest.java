@@ -46,6 +46,16 @@ final class HelpTest extends StoreFixture {
   }
 
   @Test
+  void theNotesOnACommandFollowItsUsage() {
+    for (String name : List.of("redis", "log", "load", "bench")) {
+      String notes = ok("help " + name).split("\n", 2)[1];
+
+      assertFitsOnAScreen(notes);
+      assertEquals(HelpNotes.on(name), notes);
+    }
+  }
+
+  @Test
   void noTopicHidesACommand() {
     List<String> commands = console.completions(List.of());
 
