@@ -106,7 +106,7 @@ if [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")" -ge 25 ]; t
   if env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
     "$synod/opt/synod/bin/synod" archives >&2 && ls "$work"/run/archives/*.jsa >/dev/null 2>&1; then
     install -D -m 644 -t "$work/archives/opt/synod/lib/archives" \
-      "$work"/run/archives/*.jsa "$work/run/archives/akka.cbor" "$work/run/archives/fits"
+      "$work"/run/archives/*.jsa "$work/run/archives/fits"
     parts="$parts archives"
   else
     echo "the training run has failed: the image has no class-data archives, and starts more slowly" >&2

@@ -492,8 +492,6 @@ class ArchitectureTest {
           "host names, which the certificates show too",
           "MetricsFile",
           "the node exporter reads it as another user",
-          "AkkaDefaults",
-          "derived from the jars",
           "SyncedWrites",
           "a temporary file without data, which measures the disk",
           "NativeLibrary",

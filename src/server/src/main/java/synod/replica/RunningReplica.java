@@ -30,7 +30,6 @@ import synod.replica.platform.Hooks;
 import synod.replica.platform.Platform;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.remote.AkkaCluster;
-import synod.replica.remote.AkkaDefaults;
 import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.ArteryTls;
 import synod.replica.remote.ElectionWarmUp;
@@ -71,12 +70,10 @@ public final class RunningReplica implements AutoCloseable {
     Settings settings = parts.settings();
     this.links = new RemoteLinks(assembly, codec, loop);
     this.guardian = new Guardian(settings.supervision(), this::fail);
-    AkkaDefaults defaults = AkkaDefaults.ofProcess();
     ActorSystemSetup setup =
         ActorSystemSetup.create(
             BootstrapSetup.create(
-                    AkkaCluster.config(parts.membership().configured(), parts.self(), defaults))
-                .withClassloader(defaults.classLoader()),
+                    AkkaCluster.config(parts.membership().configured(), parts.self())),
             new EventLoopExecutor.On(loop),
             new AcceptorThreads(loop, settings.links().maxMailbox()),
             ArteryTls.setup(parts::settings, links.tls()));

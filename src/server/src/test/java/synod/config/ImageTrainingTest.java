@@ -28,8 +28,8 @@ class ImageTrainingTest {
 
   @ParameterizedTest
   @CsvSource({
-    "touch replica.jsa akka.cbor fits, debian java synod archives",
-    "touch replica.jsa akka.cbor fits; exit 1, debian java synod",
+    "touch replica.jsa fits, debian java synod archives",
+    "touch replica.jsa fits; exit 1, debian java synod",
     "exit 0, debian java synod"
   })
   void theImageLacksOnlyItsArchivesIfTheRunFails(String training, String layers, @TempDir Path work)

@@ -140,6 +140,7 @@ class LauncherIT {
     Files.writeString(fits, "another checkout\n");
     Files.writeString(copy.resolve("target/replica.jsa"), "of no use here");
     Files.writeString(copy.resolve("target/console.jsa"), "of no use here");
+    Files.writeString(copy.resolve("target/akka.cbor"), "left behind by 0.6.0");
     try {
       String said = launch(0, List.of("start"));
       assertTrue(said.matches("(?s).*replica 1 serves.*quick starts in the background.*"), said);
@@ -154,12 +155,7 @@ class LauncherIT {
     assertTrue(Files.readString(fits).startsWith(copy.toRealPath().toString()), made);
     assertTrue(Files.size(copy.resolve("target/replica.jsa")) > 1 << 20, made);
     assertFalse(launch(0, List.of("archives")).contains("preparing"));
-
-    assertTrue(Files.exists(copy.resolve("target/akka.cbor")), made);
-    assertTrue(startsWith("-Dsynod.akka-defaults="));
-    assertFalse(
-        startsWith(
-            "-Dsynod.akka-defaults=", "JAVA_TOOL_OPTIONS", "-Dakka.logger-startup-timeout=30s"));
+    assertTrue(startsWith("replica.jsa"));
   }
 
   /** The JVM would crash on each of them. */

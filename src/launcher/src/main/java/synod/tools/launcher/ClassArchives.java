@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import synod.replica.remote.AkkaDefaults;
 import synod.storage.files.DurableFiles;
 
 /**
@@ -25,16 +24,13 @@ import synod.storage.files.DurableFiles;
  * serializable, and {@code java.lang.invoke.LambdaProxyClassArchive} skips those.
  */
 final class ClassArchives {
-  /** The file of the {@link AkkaDefaults}, which also fit only one build. */
-  static final String AKKA_DEFAULTS = "akka.cbor";
-
   static final String REPLICA = "replica.jsa";
   static final String CONSOLE = "console.jsa";
 
   /** The option that names an archive. */
   static final String USES = Training.HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
 
-  private static final List<String> NAMES = List.of(REPLICA, CONSOLE, AKKA_DEFAULTS);
+  private static final List<String> NAMES = List.of(REPLICA, CONSOLE);
 
   private static final Pattern OWN_ARCHIVE = Pattern.compile("-Xshare|SharedArchiveFile|AOTCache");
 
@@ -72,15 +68,7 @@ final class ClassArchives {
     }
     List<String> options = new ArrayList<>(layout);
     options.add(USES + archive);
-    // Other settings may refer to one that the user overrides, so they must be resolved again.
-    if (!Jvm.given(installation).contains("-Dakka.")) {
-      options.add(akkaDefaultsIn(directory));
-    }
     return options;
-  }
-
-  static String akkaDefaultsIn(Path directory) {
-    return "-D" + AkkaDefaults.FILE_PROPERTY + "=" + directory.resolve(AKKA_DEFAULTS);
   }
 
   private String wanted() throws IOException {

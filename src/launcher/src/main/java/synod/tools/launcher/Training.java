@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import synod.config.Settings;
-import synod.replica.remote.AkkaDefaults;
 import synod.system.PrivateFiles;
 import synod.system.Signals;
 import synod.tools.certificates.Authority;
@@ -128,7 +127,6 @@ final class Training implements AutoCloseable {
     requireOpen();
     PrivateFiles.createDirectories(directory);
     PrivateFiles.write(directory.resolve("two.conf"), settings + tlsSettings());
-    AkkaDefaults.save(directory.resolve(ClassArchives.AKKA_DEFAULTS));
   }
 
   /** Clusters on several hosts use TLS. The links load the same classes as its clients would. */
@@ -169,7 +167,6 @@ final class Training implements AutoCloseable {
   private Process replica(String id, List<String> more) throws IOException {
     List<String> options = new ArrayList<>(replicaOptions());
     options.addAll(more);
-    options.add(ClassArchives.akkaDefaultsIn(directory));
     options.addAll(List.of("-Dsynod.logs=" + directory, "-Dsynod.stdout=OFF", "-Dsynod.id=" + id));
     return start(id, options, "synod.Main", directory.resolve("two.conf").toString(), id);
   }

@@ -39,7 +39,7 @@ public final class AkkaCluster {
    * bounds from the settings. It ignores the {@code application.conf} of an application that embeds
    * the replica.
    */
-  public static Config config(Settings settings, ReplicaId id, AkkaDefaults defaults) {
+  public static Config config(Settings settings, ReplicaId id) {
     Settings.Member self =
         settings
             .member(id)
@@ -52,7 +52,7 @@ public final class AkkaCluster {
         .withValue("synod.mailbox.bound", value(settings.links().maxMailbox()))
         .withValue("akka.remote.artery.transport", value(transport(settings)))
         .withFallback(ConfigFactory.parseResources(AkkaCluster.class, "replica.conf"))
-        .withFallback(defaults.config())
+        .withFallback(ConfigFactory.defaultReference())
         .resolve();
   }
 

@@ -38,7 +38,6 @@ import synod.replica.platform.Links;
 import synod.replica.platform.Platform;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.remote.AkkaCluster;
-import synod.replica.remote.AkkaDefaults;
 import synod.store.KvStateMachine;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
@@ -71,7 +70,7 @@ class GuardianTest {
             synod.acceptor-mailbox = ${synod.mailbox}
             akka.actor.testkit.typed.single-expect-default = 60 s
             """)
-        .withFallback(AkkaCluster.config(settings, ONE, AkkaDefaults.ofProcess()))
+        .withFallback(AkkaCluster.config(settings, ONE))
         .resolve();
   }
 

@@ -35,7 +35,6 @@ import synod.replica.hosting.HostedRole;
 import synod.replica.hosting.RoleContext;
 import synod.replica.hosting.TraceRecorder;
 import synod.replica.remote.AkkaCluster;
-import synod.replica.remote.AkkaDefaults;
 import synod.ring.Elector;
 import synod.ring.ElectorSettings;
 import synod.ring.Ring;
@@ -118,7 +117,7 @@ class TokenRingTest {
       kit =
           ActorTestKit.create(
               settings.cluster(),
-              TEST_KIT.withFallback(AkkaCluster.config(settings, id, AkkaDefaults.ofProcess())));
+              TEST_KIT.withFallback(AkkaCluster.config(settings, id)));
       probe = kit.createTestProbe();
       var role =
           new HostedRole<>(RoleName.ELECTOR, Message.ToElector.class, this::newElector, context());
