@@ -118,7 +118,7 @@ package() {
   tree=$dist/debian
   mkdir -p "$tree/DEBIAN" "$tree/etc" "$tree/usr/bin" "$tree/usr/lib/systemd/system" \
     "$tree/usr/share/doc/synod" "$tree/usr/share/zsh" "$tree/var/lib/synod" "$tree/var/log/synod"
-  cp src/dist/debian/control src/dist/debian/conffiles src/dist/debian/p* "$tree/DEBIAN"
+  cp src/dist/debian/control src/dist/debian/p* "$tree/DEBIAN"
   cp src/dist/debian/synod@.service "$tree/usr/lib/systemd/system"
   cp src/dist/debian/copyright "$tree/usr/share/doc/synod"
   install -D src/dist/debian/lintian-overrides "$tree/usr/share/lintian/overrides/synod"
@@ -147,7 +147,7 @@ package() {
   ln -s ../share/synod/bin/synod "$tree/usr/bin/synod"
 
   fill src/dist/debian/control /dev/null "$(du -sk --apparent-size "$tree" | cut -f1)" >"$tree/DEBIAN/control"
-  (cd "$tree" && find etc usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
+  (cd "$tree" && find usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
   normalize "$tree" "$home/bin/synod"
   chmod 755 "$tree/DEBIAN/postinst" "$tree/DEBIAN/prerm" "$tree/DEBIAN/postrm"
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$tree" "$dist/synod_${version}_all.deb" >/dev/null

@@ -16,8 +16,8 @@ import synod.config.LiveSettings;
 import synod.config.Settings;
 import synod.config.SettingsFile;
 import synod.diagnostics.ProcessHeap;
+import synod.logging.DefaultLog;
 import synod.logging.ProcessLog;
-import synod.logging.ShippedLog;
 import synod.logging.StandardStreams;
 import synod.paxos.ReplicaId;
 import synod.server.Server;
@@ -92,7 +92,7 @@ public final class Main {
 
   private static Logger firstLogger() {
     try {
-      ShippedLog.installIfUnchanged();
+      DefaultLog.install();
     } catch (NoClassDefFoundError withoutLogback) {
       // Another logger configures itself.
     }

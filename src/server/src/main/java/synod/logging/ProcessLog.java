@@ -15,14 +15,14 @@ import synod.config.LiveSettings.LogFormat;
 import synod.config.LiveSettings.LogLevel;
 
 /**
- * Applies {@code logging.level} and {@code logging.format} to the appenders of {@code logback.xml}.
- * That file may be an operator's own, and stays in force while both settings have their defaults.
+ * Applies {@code logging.level} and {@code logging.format} to Logback's appenders. An operator's
+ * own {@code logback.xml} stays in force while both settings have their defaults.
  */
 public final class ProcessLog {
   private final LoggerContext loggers;
   private final JsonLines json;
 
-  /** The appenders, each with the encoder that the file gives it. */
+  /** The appenders, each with its configured encoder. */
   private final IdentityHashMap<OutputStreamAppender<ILoggingEvent>, Encoder<ILoggingEvent>>
       asText = new IdentityHashMap<>();
 

@@ -1,7 +1,7 @@
 /**
  * The level and the format of a process's log, and its standard streams. Only this package knows
- * Logback, and only {@code synod.Main} uses it: an application with replicas inside configures its
- * own log.
+ * Logback, and only main methods use it: an application with replicas inside configures its own
+ * log.
  *
  * <p><b>Bounded queues.</b>
  *

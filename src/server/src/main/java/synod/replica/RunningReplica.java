@@ -73,7 +73,7 @@ public final class RunningReplica implements AutoCloseable {
     ActorSystemSetup setup =
         ActorSystemSetup.create(
             BootstrapSetup.create(
-                    AkkaCluster.config(parts.membership().configured(), parts.self())),
+                AkkaCluster.config(parts.membership().configured(), parts.self())),
             new EventLoopExecutor.On(loop),
             new AcceptorThreads(loop, settings.links().maxMailbox()),
             ArteryTls.setup(parts::settings, links.tls()));

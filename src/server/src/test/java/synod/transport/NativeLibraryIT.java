@@ -21,7 +21,7 @@ final class NativeLibraryIT {
       """
       mount -t tmpfs -o noexec tmpfs "$0"
       exec "$1/bin/java" -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="$0" -Duser.home="$0/none" \\
-        -Dlogback.configurationFile=conf/logback.xml -Dsynod.logs="$0" -cp "$2" "$3" "$4"
+        -Dlogback.configurationFile=docs/logback.xml -Dsynod.logs="$0" -cp "$2" "$3" "$4"
       """;
 
   @TempDir Path directory;

@@ -56,12 +56,7 @@ class FirstStepsIT {
       }
     }
     for (String file :
-        List.of(
-            "pom.xml",
-            ".mvn/jvm.config",
-            ".mvn/build-for-start.xml",
-            "run-cluster.sh",
-            "conf/logback.xml")) {
+        List.of("pom.xml", ".mvn/jvm.config", ".mvn/build-for-start.xml", "run-cluster.sh")) {
       write(file, Files.readString(HOME.resolve(file)));
     }
     assertTrue(copy.resolve("run-cluster.sh").toFile().setExecutable(true));

@@ -60,7 +60,7 @@ class LauncherIT {
     copy = directory.resolve("a copy");
     Files.createDirectories(copy.resolve("target"));
     Files.createDirectories(copy.resolve("conf"));
-    for (String file : List.of("run-cluster.sh", "conf/logback.xml", "target/synod.jar")) {
+    for (String file : List.of("run-cluster.sh", "target/synod.jar")) {
       Files.copy(HOME.resolve(file), copy.resolve(file));
     }
     assertTrue(copy.resolve("run-cluster.sh").toFile().setExecutable(true));
@@ -156,6 +156,26 @@ class LauncherIT {
     assertTrue(Files.size(copy.resolve("target/replica.jsa")) > 1 << 20, made);
     assertFalse(launch(0, List.of("archives")).contains("preparing"));
     assertTrue(startsWith("replica.jsa"));
+  }
+
+  @Test
+  void anOperatorsLogbackFileReplacesTheDefaultLog() throws IOException, InterruptedException {
+    String[] environment = quickStarts();
+    String template = Files.readString(HOME.resolve("docs/logback.xml"));
+    try {
+      launch(0, List.of("start"), environment);
+      launch(0, List.of("stop"));
+      Files.writeString(copy.resolve("conf/logback.xml"), template.replace("/replica-", "/own-"));
+      launch(0, List.of("start"), environment);
+    } finally {
+      launch(0, List.of("stop"));
+    }
+
+    for (String log : List.of("replica-1.log", "own-1.log")) {
+      List<String> lines = Files.readAllLines(copy.resolve("run/logs").resolve(log));
+      assertEquals(
+          1, lines.stream().filter(one -> one.contains("settings in effect")).count(), log);
+    }
   }
 
   /** The JVM would crash on each of them. */

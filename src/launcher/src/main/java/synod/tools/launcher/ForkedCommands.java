@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.PrintStream;
 import java.util.List;
+import synod.logging.DefaultLog;
 import synod.system.Signals;
 import synod.tools.certificates.CertificatesCommand;
 import synod.tools.console.shell.Times;
@@ -24,6 +25,7 @@ public enum ForkedCommands {
 
   /** Takes the name of a constant, and then the arguments of that command. */
   public static void main(String[] line) {
+    DefaultLog.install();
     Signals.acceptTermination();
     System.exit(valueOf(line[0]).run(List.of(line).subList(1, line.length)));
   }

@@ -53,6 +53,7 @@ final class Jvm {
             // A checkout keeps the jars of earlier builds in lib, behind those that synod.jar
             // names. Netty would do without epoll if it found two versions of its native code.
             "-Dio.netty.native.detectNativeLibraryDuplicates=false",
+            // The file exists only if the operator wants to replace the DefaultLog.
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));

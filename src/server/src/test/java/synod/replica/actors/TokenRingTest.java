@@ -116,8 +116,7 @@ class TokenRingTest {
       id = new ReplicaId(number);
       kit =
           ActorTestKit.create(
-              settings.cluster(),
-              TEST_KIT.withFallback(AkkaCluster.config(settings, id)));
+              settings.cluster(), TEST_KIT.withFallback(AkkaCluster.config(settings, id)));
       probe = kit.createTestProbe();
       var role =
           new HostedRole<>(RoleName.ELECTOR, Message.ToElector.class, this::newElector, context());

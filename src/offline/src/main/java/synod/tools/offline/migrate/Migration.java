@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.config.Settings;
+import synod.logging.DefaultLog;
 import synod.storage.DataDirectory;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.WholeFile;
@@ -50,6 +51,7 @@ public final class Migration {
 
   /** See {@link Migration}. */
   public static void main(String[] commandLine, OldDatabase.Opener databases) {
+    DefaultLog.install();
     System.exit(
         OfflineCommand.run(
             List.of(commandLine),

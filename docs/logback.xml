@@ -1,11 +1,10 @@
 <!--
-  Where a replica's log goes. synod.logs names the directory (run-cluster.sh sets it) and synod.id the
-  replica. Standard output gets the same lines, for systemd, containers and `run-cluster.sh replica N`.
-  A line: time, level, replica, role (or class), what happened with its ballot and slot.
-  A quiet log is a readable one: what the cluster does by itself, such as a link that is retried, is not said.
+  A template with the default settings of a replica's log. To change them, copy this file to
+  conf/logback.xml (Debian's package: /etc/synod/logback.xml), edit it, and restart the replica.
+  The launcher sets synod.logs to the directory of the logs, and synod.id to the replica.
 -->
 <configuration>
-  <!-- Logback tells of its own troubles only. -->
+  <!-- Logback prints nothing about itself. Remove this line to see mistakes in this file. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <shutdownHook class="ch.qos.logback.core.hook.DefaultShutdownHook"/>
 
@@ -15,11 +14,7 @@
 
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
     <file>${LOGS}/replica-${synod.id:-0}.log</file>
-    <!--
-      A file a day, and a new one past 8 MB, which an editor still opens well. A quiet replica writes some lines
-      at a start and at an election: a fortnight tells of the last changes. The cap holds whatever happens, such as
-      a role that crashes over and over: a log must not take the disk that the journal needs.
-    -->
+    <!-- The cap keeps a flood of lines from filling the disk of the replicated log. -->
     <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">
       <fileNamePattern>${LOGS}/replica-${synod.id:-0}.%d{yyyy-MM-dd}.%i.log</fileNamePattern>
       <maxFileSize>8MB</maxFileSize>
@@ -31,7 +26,7 @@
     </encoder>
   </appender>
 
-  <!-- The thread of the sockets writes to the log, too, and must not wait for a disk that hangs. -->
+  <!-- The event loop logs too, and must not wait for a disk that hangs. -->
   <appender name="FILE-LATER" class="ch.qos.logback.classic.AsyncAppender">
     <queueSize>1024</queueSize>
     <discardingThreshold>0</discardingThreshold>
@@ -40,7 +35,7 @@
   </appender>
 
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
-    <!-- In the background nobody reads it: run-cluster.sh says OFF. -->
+    <!-- The launcher sets synod.stdout to OFF for replicas in the background. -->
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
       <level>${synod.stdout:-ALL}</level>
     </filter>
@@ -51,14 +46,13 @@
 
   <logger name="synod" level="INFO"/>
   <logger name="akka" level="WARN"/>
-  <!-- A dead peer is told by Synod itself, once; Artery would tell each attempt. -->
+  <!-- Synod reports a dead peer once, and Artery would report each attempt to connect. -->
   <logger name="akka.remote.artery" level="ERROR"/>
   <logger name="akka.stream" level="ERROR"/>
-  <!-- Akka's membership is in 'status'; whether a replica is reached, the elector finds out by itself. -->
+  <!-- Akka's membership is for display only. -->
   <logger name="akka.cluster" level="ERROR"/>
-  <!-- It is for display, too. Synod tells what does not answer. -->
   <logger name="akka.remote.PhiAccrualFailureDetector" level="OFF"/>
-  <!-- A port in use: the last line says so, and this one would follow with a stack trace. -->
+  <!-- The last line of the log reports a port in use. This logger would add a stack trace. -->
   <logger name="akka.io.TcpListener" level="OFF"/>
   <logger name="io.netty" level="WARN"/>
 

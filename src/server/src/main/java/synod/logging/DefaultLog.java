@@ -14,67 +14,77 @@ import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAware;
 import ch.qos.logback.core.spi.LifeCycle;
 import ch.qos.logback.core.util.FileSize;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.util.zip.CRC32;
+import java.io.File;
+import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Configures Logback as the shipped {@code conf/logback.xml} does. Interpreting that XML takes
- * about a tenth of a replica's start. Any other file, such as one that an operator has edited, is
- * read by Logback itself. {@code ShippedLogTest} compares both ways.
+ * Configures Logback unless the operator has a configuration file for it. This is code and not XML,
+ * because interpreting XML takes about a tenth of a replica's start. {@code docs/logback.xml} is
+ * the template for such a file.
  */
-public final class ShippedLog {
-  /** The CRC-32 of the file that this class stands for. */
-  static final long CHECKSUM = 1138066053L;
-
+public final class DefaultLog {
   private static final String FILE_PROPERTY = "logback.configurationFile";
 
   private final LoggerContext context;
   private final String replica;
 
-  ShippedLog(LoggerContext context, String replica) {
+  DefaultLog(LoggerContext context, String replica) {
     this.context = context;
     this.replica = replica;
   }
 
-  /** Must run before the first logger is created. */
-  public static void installIfUnchanged() {
-    String file = System.getProperty(FILE_PROPERTY);
-    String directory = System.getProperty("synod.logs");
-    String replica = System.getProperty("synod.id");
-    if (file == null || directory == null || replica == null || checksum(file) != CHECKSUM) {
+  /**
+   * Must run before the first logger is created. The log goes to standard output. It also goes to a
+   * file if the system properties {@code synod.logs} and {@code synod.id} name a directory and a
+   * replica.
+   */
+  public static void install() {
+    if (hasOwnConfiguration()) {
       return;
     }
+    // Logback would warn about the missing file.
     System.clearProperty(FILE_PROPERTY);
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.reset();
-      new ShippedLog(context, replica)
-          .configure(directory, System.getProperty("synod.stdout", "ALL"));
+      String replica = System.getProperty("synod.id");
+      new DefaultLog(context, Objects.requireNonNullElse(replica, "?"))
+          .configure(
+              Optional.ofNullable(replica).map(id -> System.getProperty("synod.logs")),
+              System.getProperty("synod.stdout", "ALL"));
       Runtime.getRuntime().addShutdownHook(new Thread(context::stop, "logback-shutdown"));
     }
   }
 
-  /** Returns -1 for a name that is no readable file. Logback also takes URLs and resources. */
-  static long checksum(String file) {
-    try {
-      CRC32 checksum = new CRC32();
-      checksum.update(Files.readAllBytes(Path.of(file)));
-      return checksum.getValue();
-    } catch (IOException | InvalidPathException e) {
-      return -1;
-    }
+  private static boolean hasOwnConfiguration() {
+    return Optional.ofNullable(System.getProperty(FILE_PROPERTY))
+            .filter(DefaultLog::exists)
+            .isPresent()
+        || isResource("logback.xml")
+        || isResource("logback-test.xml");
   }
 
-  void configure(String directory, String outputLevel) {
+  /** Logback takes a file, a resource or a URL. A single letter before a colon is a drive. */
+  static boolean exists(String name) {
+    return new File(name).isFile() || isResource(name) || name.matches("[A-Za-z]{2,}:.*");
+  }
+
+  private static boolean isResource(String name) {
+    return DefaultLog.class.getClassLoader().getResource(name) != null;
+  }
+
+  void configure(Optional<String> directory, String outputLevel) {
     setLevel(Level.INFO, "synod");
     setLevel(Level.WARN, Logger.ROOT_LOGGER_NAME, "akka", "io.netty");
+    // Synod reports a dead peer once, and Artery would report each attempt to connect. Akka's
+    // membership is for display only.
     setLevel(Level.ERROR, "akka.remote.artery", "akka.stream", "akka.cluster");
-    setLevel(Level.OFF, "akka.remote.PhiAccrualFailureDetector", "akka.io.TcpListener");
+    setLevel(Level.OFF, "akka.remote.PhiAccrualFailureDetector");
+    // The last line of the log reports a port in use. This logger would add a stack trace.
+    setLevel(Level.OFF, "akka.io.TcpListener");
     Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.addAppender(queued(file(directory + "/replica-" + replica)));
+    directory.ifPresent(logs -> root.addAppender(queued(file(logs + "/replica-" + replica))));
     root.addAppender(console(outputLevel));
   }
 
@@ -84,6 +94,7 @@ public final class ShippedLog {
     }
   }
 
+  /** The cap keeps a flood of lines from filling the disk of the replicated log. */
   private Appender<ILoggingEvent> file(String prefix) {
     var file = new RollingFileAppender<ILoggingEvent>();
     file.setContext(context);
@@ -101,6 +112,7 @@ public final class ShippedLog {
     return started(file);
   }
 
+  /** The event loop logs too, and must not wait for a disk that hangs. */
   private Appender<ILoggingEvent> queued(Appender<ILoggingEvent> file) {
     AsyncAppender queue = new AsyncAppender();
     queue.setContext(context);
@@ -131,10 +143,7 @@ public final class ShippedLog {
     return started(encoder);
   }
 
-  /**
-   * As in a file, a part that cannot start is left out. For example, the path may be no valid
-   * pattern.
-   */
+  /** A part that cannot start is left out. For example, the path may be no valid pattern. */
   private <T extends ContextAware & LifeCycle> T started(T part) {
     part.setContext(context);
     try {

@@ -1,7 +1,8 @@
 package synod.logging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Logger;
@@ -11,29 +12,32 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ShippedLogTest {
-  private static final String FILE = "conf/logback.xml";
+class DefaultLogTest {
+  private static final String FILE = "docs/logback.xml";
 
   @TempDir Path directory;
 
   @Test
-  void standsForTheShippedFileAndForNoEditedOne() throws IOException {
-    String edited = Files.readString(Path.of(FILE)).replace(">14<", ">15<");
-    Path own = Files.writeString(directory.resolve("own.xml"), edited);
-
-    assertEquals(ShippedLog.checksum(FILE), ShippedLog.CHECKSUM, "change ShippedLog with " + FILE);
-    assertNotEquals(ShippedLog.CHECKSUM, ShippedLog.checksum(own.toString()));
+  void aFileAResourceOrAUrlReplacesIt() {
+    assertTrue(DefaultLog.exists(FILE));
+    assertTrue(DefaultLog.exists("logback-test.xml"));
+    assertTrue(DefaultLog.exists(Path.of(FILE).toUri().toString()));
   }
 
   @Test
-  void hasTheSameLevelsAndAppendersAsTheFile() throws Exception {
+  void theNameOfAMissingFileDoesNotReplaceIt() {
+    assertFalse(DefaultLog.exists(directory.resolve("logback.xml").toString()));
+    assertFalse(DefaultLog.exists("C:\\missing\\logback.xml"));
+  }
+
+  @Test
+  void theTemplateInTheManualHasItsLevelsAndAppenders() throws Exception {
     LoggerContext fromFile = new LoggerContext();
     fromFile.putProperty("synod.id", "7");
     fromFile.putProperty("synod.logs", directory.toString());
@@ -43,7 +47,7 @@ class ShippedLogTest {
     List<Object> expected = settingsOf(fromFile);
 
     LoggerContext fromCode = new LoggerContext();
-    new ShippedLog(fromCode, "7").configure(directory.toString(), "ALL");
+    new DefaultLog(fromCode, "7").configure(Optional.of(directory.toString()), "ALL");
 
     assertEquals(expected, settingsOf(fromCode));
   }
