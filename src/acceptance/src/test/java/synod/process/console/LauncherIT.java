@@ -204,7 +204,8 @@ class LauncherIT {
             .matches("(?s).*exec [^\\n]*console.jsa.*"));
 
     Files.write(copy.resolve("target/console.jsa"), new byte[] {1});
-    assertTrue(launch(0, List.of("archives")).contains("done in"));
+    String made = launch(0, List.of("archives"));
+    assertTrue(made.matches("preparing quick starts .*JDK\\)\n.*done in .*\n"), made);
   }
 
   private boolean startsWith(String option, String... environment)

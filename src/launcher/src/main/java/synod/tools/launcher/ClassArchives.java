@@ -131,9 +131,8 @@ final class ClassArchives {
   }
 
   private void make(Duration startLimit) throws IOException {
-    System.out.print(
-        "preparing quick starts (class-data archives, once for each build and JDK) ... ");
-    System.out.flush();
+    // A whole line, because the journal of systemd holds a part of one back.
+    System.out.println("preparing quick starts (class-data archives, once for each build and JDK)");
     long began = System.nanoTime();
     String madeFor = wanted(); // a build may replace the jar meanwhile
     ArchiveIndex.delete(directory);
@@ -148,7 +147,7 @@ final class ClassArchives {
       // A key or a signal may end the launcher meanwhile.
       Runtime.getRuntime().addShutdownHook(new Thread(training::close, "end-the-training"));
       if (!training.run(startLimit)) {
-        System.out.println("not possible now: the next start tries again");
+        System.out.println("preparing quick starts: not possible now; the next start tries again");
         return;
       }
       for (String name : NAMES) {
@@ -158,8 +157,8 @@ final class ClassArchives {
     ArchiveIndex.write(directory, madeFor, NAMES);
     System.out.println(
         Files.exists(directory.resolve(REPLICA))
-            ? "done in " + Serving.since(began)
-            : "not possible with this JDK: starts will be slower");
+            ? "preparing quick starts: done in " + Serving.since(began)
+            : "preparing quick starts: not possible with this JDK, so starts will be slower");
   }
 
   /** With all that is in it. */
