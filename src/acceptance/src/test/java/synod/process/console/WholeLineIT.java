@@ -194,6 +194,7 @@ class WholeLineIT {
 
   @Test
   void aCheckoutKnowsItsVersion() throws Exception {
-    assertEquals("synod " + Version.read() + "\n", launch(0, "version"));
+    String version = launch(0, "version");
+    assertTrue(version.matches("synod " + Version.read() + "( \\(.+\\))?\n"), version);
   }
 }

@@ -3,7 +3,6 @@ package synod.tools.launcher;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -13,12 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import synod.base.TextInput;
 import synod.base.UserText;
 import synod.config.BadSettings;
 import synod.config.Settings;
-import synod.diagnostics.Version;
 import synod.storage.DataDirectory;
 import synod.system.PrivateFiles;
 import synod.tools.console.shell.Await;
@@ -143,23 +140,6 @@ record Installation(
     return Optional.ofNullable(System.getProperty("synod.called"))
         .map(called -> isCalledByScript() ? UserText.quoteForShell(called) : called)
         .orElseGet(this::name);
-  }
-
-  /**
-   * The version and, as far as the build knows, the commit. What people install has a file with
-   * both, and a jar that Maven has made has one with the version.
-   */
-  String version() throws IOException {
-    Properties known = new Properties();
-    Path release = home.resolve("release");
-    if (Files.exists(release)) {
-      try (InputStream text = Files.newInputStream(release)) {
-        known.load(text);
-      }
-    }
-    String version = known.getProperty("VERSION", Version.read());
-    String commit = known.getProperty("COMMIT", "");
-    return "synod " + version + (commit.isEmpty() ? "" : " (commit " + commit + ")");
   }
 
   /** Whether {@code run-cluster.sh} has started this JVM. */

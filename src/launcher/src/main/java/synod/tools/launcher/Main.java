@@ -99,7 +99,8 @@ public final class Main {
           Logs.print(installation, replicas(), operands.isEmpty() ? "" : id(operands.get(0)));
       case "clean" -> clean(options.flag(Clean.YES));
       case "help" -> help(operands.isEmpty() ? "" : operands.get(0));
-      case "version" -> System.out.println(installation.version());
+      case "version" ->
+          System.out.println(new BuildInfo(installation.home(), installation.jar()).line());
       // For the build of the container image.
       case "archives" -> prepareArchives();
       // For run-cluster.sh, which builds only while nothing runs.
