@@ -7,59 +7,66 @@ import synod.config.BadSettings;
 import synod.config.Settings;
 
 /**
- * Chooses when the JVM optimizes a replica's code. Most of it runs once a slot, and is slow while
- * it gathers its profile. But optimizing it takes several seconds of a core.
+ * Chooses when and how thoroughly the JVM optimizes a replica's code. Most of it runs once a slot,
+ * and is slow while it gathers its profile. But optimizing it takes several seconds of a core.
  */
 enum CompilerOptions {
-  /** Optimizes as soon as it has a profile, on a core that nothing else needs. */
-  SPARE_CORES(600, 200, 2_000),
-
-  /**
-   * Leaves out the loops that are hot only briefly. Waiting for more calls would keep locks slow
-   * for longer.
-   */
-  FEW_CORES(600, 600, 15_000),
+  /** Optimizes early and thoroughly. */
+  OWN_CORES,
 
   /**
    * Optimizes less thoroughly, since several JVMs compile the same code on the same cores. The
    * replica is fast much sooner, but its warm code takes more processor time.
    */
-  SHARED_CORES(2_000, 2_000, 40_000),
-
-  /** For the several replicas of {@code start}, whose first seconds matter most. */
-  QUICK_START(15_000, 2_000, 50_000);
-
-  /** The event loop, the acceptor and the two compilers can each keep a core busy. */
-  private static final int ENOUGH_CORES = 4;
+  SHARED_CORES;
 
   /** With fewer cores for each replica of a host, the compilers take time from the event loops. */
-  private static final int OWN_CORES = 2;
+  private static final int MIN_OWN_CORES = 2;
 
   private static final List<String> ALWAYS =
       List.of(
           // A loop of the start needs no optimizing compiler.
           "-XX:Tier4BackEdgeThreshold=150000",
-          // The time of that compiler grows faster than the code that it inlines. With these
-          // bounds a replica is warm much sooner, and then as fast as without them.
-          "-XX:InlineSmallCode=1000",
-          "-XX:FreqInlineSize=120",
-          // The first compiler inlines less, too, which saves a twentieth of a start.
+          // The first compiler inlines less, which saves a twentieth of a start.
           "-XX:C1MaxInlineSize=8",
-          // It takes a method after 128 calls instead of 256. Much code runs only once a slot,
-          // so the first seconds under load are about a third faster.
+          "-XX:CompileCommand=quiet");
+
+  private static final List<String> ON_OWN_CORES =
+      List.of(
+          // The first compiler takes a method after 128 calls instead of 256. Much code runs only
+          // once a slot, so the first seconds under load are about a third faster.
           "-XX:Tier3InvocationThreshold=100",
           "-XX:Tier3MinInvocationThreshold=50",
           "-XX:Tier0InvokeNotifyFreqLog=5",
           "-XX:Tier3InvokeNotifyFreqLog=8",
+          // The optimizing compiler takes it after 600 calls instead of 5,000.
+          "-XX:Tier4InvocationThreshold=600",
+          // The time of that compiler grows faster than the code that it inlines. With these
+          // bounds a replica is warm much sooner, and then as fast as without them.
+          "-XX:InlineSmallCode=1000",
+          "-XX:FreqInlineSize=120");
+
+  private static final List<String> ON_SHARED_CORES =
+      List.of(
+          // The methods of libraries stay in the interpreter for longer. Many run a few hundred
+          // times during a start, and then never again.
+          "-XX:Tier3InvocationThreshold=500",
+          "-XX:Tier3MinInvocationThreshold=200",
+          "-XX:Tier3CompileThreshold=6000",
+          "-XX:Tier0InvokeNotifyFreqLog=8",
+          "-XX:Tier3InvokeNotifyFreqLog=10",
+          "-XX:Tier4InvocationThreshold=2000",
+          "-XX:Tier4MinInvocationThreshold=2000",
+          "-XX:Tier4CompileThreshold=40000",
+          // Synod's own methods get a quarter of all thresholds, since most run only once a slot.
+          // Keep to one pattern: the JVM matches it whenever it considers a method for compiling.
+          "-XX:CompileCommand=CompileThresholdScaling,synod.*::*,0.25",
           // The optimizing compiler would leave out the branches that have never run. An election
-          // takes them, so a new leader would have to discard its compiled code.
+          // takes them, so a new leader would have to compile its code again. On own cores that
+          // costs less than these two options, which make warm scripts about a sixth slower.
           "-XX:PerMethodTrapLimit=0",
           "-XX:PerBytecodeTrapLimit=0",
-          "-XX:CompileCommand=quiet");
-
-  /** Less inlining, and fewer passes over loops. */
-  private static final List<String> CHEAP =
-      List.of(
+          // Less inlining, and fewer passes over loops.
           "-XX:MaxInlineLevel=3",
           "-XX:InlineSmallCode=500",
           "-XX:FreqInlineSize=50",
@@ -71,29 +78,11 @@ enum CompilerOptions {
           "-XX:-SplitIfBlocks",
           "-XX:-OptoRegScheduling");
 
-  /** Prefixes of further classes whose methods are only inlined on shared cores. */
-  private static final List<String> ONLY_INLINED =
-      List.of(
-          "akka.io.",
-          "akka.protobufv3.",
-          "akka.util.",
-          "com.fasterxml.",
-          "java.",
-          "jdk.",
-          "scala.",
-          "sun.management.",
-          "sun.nio.",
-          "sun.security.ec.",
-          "sun.security.util.",
-          "sun.security.x509.",
-          "synod.diagnostics.",
-          "synod.replica.Housekeeping",
-          "synod.ring.");
-
   /**
    * Prefixes of classes that are hot only during a start, or in the first election. They load
    * classes, link lambdas, parse settings and set up Akka's remoting. The optimizing compiler still
-   * inlines their methods into hot callers.
+   * inlines their methods into hot callers. This saves a fifth of the processor time of a start,
+   * also on own cores.
    */
   private static final List<String> ONLY_AT_THE_START =
       List.of(
@@ -120,30 +109,24 @@ enum CompilerOptions {
           "sun.invoke.",
           "sun.util.");
 
-  /**
-   * Keeps the methods of libraries in the interpreter for longer. Many run a few hundred times
-   * during a start, and then never again. Synod's own methods get a quarter of all thresholds,
-   * since most of them run only once a slot. Keep to one pattern: the JVM matches it whenever it
-   * considers a method for compiling.
-   */
-  private static final List<String> COMPILED_LATER =
+  /** Prefixes of further classes whose methods are only inlined on shared cores. */
+  private static final List<String> ONLY_INLINED =
       List.of(
-          "-XX:Tier3InvocationThreshold=500",
-          "-XX:Tier3MinInvocationThreshold=200",
-          "-XX:Tier3CompileThreshold=6000",
-          "-XX:Tier0InvokeNotifyFreqLog=8",
-          "-XX:Tier3InvokeNotifyFreqLog=10",
-          "-XX:CompileCommand=CompileThresholdScaling,synod.*::*,0.25");
-
-  private final int calls;
-  private final int minCalls;
-  private final int callsAndLoops;
-
-  CompilerOptions(int calls, int minCalls, int callsAndLoops) {
-    this.calls = calls;
-    this.minCalls = minCalls;
-    this.callsAndLoops = callsAndLoops;
-  }
+          "akka.io.",
+          "akka.protobufv3.",
+          "akka.util.",
+          "com.fasterxml.",
+          "java.",
+          "jdk.",
+          "scala.",
+          "sun.management.",
+          "sun.nio.",
+          "sun.security.ec.",
+          "sun.security.util.",
+          "sun.security.x509.",
+          "synod.diagnostics.",
+          "synod.replica.Housekeeping",
+          "synod.ring.");
 
   /** {@code cores}: those of the machine, or the limit of the container. */
   static CompilerOptions of(Installation installation, String id, int cores) {
@@ -152,14 +135,11 @@ enum CompilerOptions {
         told.isEmpty()
             ? isCrowded(replicasOnHost(installation, id), cores)
             : !told.matches("(?i)false|no|off|0");
-    if (isShared) {
-      return SHARED_CORES;
-    }
-    return cores < ENOUGH_CORES ? FEW_CORES : SPARE_CORES;
+    return isShared ? SHARED_CORES : OWN_CORES;
   }
 
   private static boolean isCrowded(long replicas, int cores) {
-    return replicas > 1 && cores < OWN_CORES * replicas;
+    return replicas > 1 && cores < MIN_OWN_CORES * replicas;
   }
 
   private static long replicasOnHost(Installation installation, String id) {
@@ -180,13 +160,9 @@ enum CompilerOptions {
 
   List<String> options() {
     List<String> options = new ArrayList<>(ALWAYS);
-    options.add("-XX:Tier4InvocationThreshold=" + calls);
-    options.add("-XX:Tier4MinInvocationThreshold=" + minCalls);
-    options.add("-XX:Tier4CompileThreshold=" + callsAndLoops);
+    options.addAll(this == OWN_CORES ? ON_OWN_CORES : ON_SHARED_CORES);
     List<String> notOptimized = new ArrayList<>(ONLY_AT_THE_START);
     if (this == SHARED_CORES) {
-      options.addAll(CHEAP);
-      options.addAll(COMPILED_LATER);
       notOptimized.addAll(ONLY_INLINED);
     }
     // The optimizing compiler gives up at once, and leaves the method to the first compiler.

@@ -78,9 +78,7 @@ final class Jvm {
       Installation installation, HeapOptions.Share share, String id, List<String> properties)
       throws IOException {
     CompilerOptions compilers =
-        share.equals(HeapOptions.Share.ALONE)
-            ? CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors())
-            : CompilerOptions.QUICK_START;
+        CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors());
     List<String> line = new ArrayList<>(replica(installation, share, compilers));
     if (OperatingSystem.hasShell()) {
       line.add(heap(installation).adviceWhenFull(share));

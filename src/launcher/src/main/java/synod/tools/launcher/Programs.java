@@ -240,7 +240,7 @@ record Programs(Installation installation) {
   private List<String> large(String... defaults) {
     List<String> options =
         new ArrayList<>(
-            Jvm.replica(installation, HeapOptions.Share.ALONE, CompilerOptions.SPARE_CORES));
+            Jvm.replica(installation, HeapOptions.Share.ALONE, CompilerOptions.OWN_CORES));
     options.addAll(List.of(defaults));
     options.addAll(Jvm.userOptions(installation));
     return options;

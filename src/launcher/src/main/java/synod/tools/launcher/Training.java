@@ -159,7 +159,7 @@ final class Training implements AutoCloseable {
             Jvm.replica(
                 installation,
                 memory -> Math.min(memory / 2, TRAINING_HEAP),
-                CompilerOptions.QUICK_START));
+                CompilerOptions.SHARED_CORES));
     options.addAll(layout);
     return options;
   }

@@ -28,16 +28,15 @@ class CompilerOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1, 4, '', SPARE_CORES",
-    "1, 3, '', FEW_CORES",
-    "1, 1, '', FEW_CORES",
+    "1, 4, '', OWN_CORES",
+    "1, 1, '', OWN_CORES",
     "1, 64, true, SHARED_CORES",
     "2, 3, '', SHARED_CORES",
-    "2, 3, false, FEW_CORES",
-    "2, 3, 0, FEW_CORES",
-    "2, 3, No, FEW_CORES",
+    "2, 3, false, OWN_CORES",
+    "2, 3, 0, OWN_CORES",
+    "2, 3, No, OWN_CORES",
     "1, 64, 1, SHARED_CORES",
-    "2, 64, '', SPARE_CORES"
+    "2, 4, '', OWN_CORES"
   })
   void onlyAReplicaWithCoresOfItsOwnOptimizesThoroughly(
       String id, int cores, String variable, CompilerOptions expected) throws IOException {
