@@ -57,7 +57,7 @@ public enum Account {
     this.whenFull = whenFull;
   }
 
-  /** How many of the {@link #PARTS} are its own. */
+  /** Its quota, as a number of {@link #PARTS}. */
   public int parts() {
     return parts;
   }

@@ -23,7 +23,7 @@ import synod.base.Bytes;
  *       what can neither wait nor be refused. So clients that can wait never cause a disconnection.
  *   <li>Clients that wait for an account are resumed in the order in which they asked.
  *   <li>If more than all memory is in use, the clients that hold the most are disconnected.
- *   <li>While a client waits or is refused, so are the largest of those that have stalled.
+ *   <li>While a client waits or is refused, the largest stalled clients are disconnected too.
  * </ol>
  */
 @SuppressWarnings("EnumOrdinal") // the order is not stored
@@ -44,16 +44,19 @@ public final class Accounts {
   private long total;
   private long ceiling = Long.MAX_VALUE;
 
-  /** The answers that commands in flight are expected to get. They take no memory yet. */
+  /** The expected size of the answers to the commands in flight. They take no memory yet. */
   private long expected;
 
   /** The part of {@link Account#ANSWERS} that was expected, and so has waited for its memory. */
   long foreseen;
 
-  /** The most that a client was refused since the last sweep. */
+  /** The largest request for memory that was refused since the last sweep, in bytes. */
   private long refused;
 
-  /** The client that held the most at the last search. A request may ask for each argument. */
+  /**
+   * The client that held the most at the last search. It is cached, because one request may ask for
+   * memory for each of its arguments.
+   */
   private @Nullable ClientMemory large;
 
   private @Nullable ClientMemory resumed;
@@ -112,7 +115,7 @@ public final class Accounts {
     return used[account.ordinal()];
   }
 
-  /** Within this part an account goes before those that borrow. */
+  /** The quota of an account. Within it, the account has priority over those that borrow. */
   public long own(Account account) {
     return own[account.ordinal()];
   }
@@ -126,7 +129,10 @@ public final class Accounts {
     return size - size / 8;
   }
 
-  /** Commands have copies at all replicas, and encoded bytes lie outside the heap. */
+  /**
+   * The most that an account may hold, even by borrowing. Commands are limited because all replicas
+   * keep copies of them, and output because its encoded bytes lie outside the heap.
+   */
   private long most(Account account) {
     return switch (account) {
       case COMMANDS -> Math.min(size / Account.PARTS * account.parts(), ceiling / 2);
@@ -158,18 +164,18 @@ public final class Accounts {
     return lacks;
   }
 
-  /** So much stays free for answers that are larger than expected. */
+  /** The reserve for answers that are larger than expected. */
   private long margin() {
     return size / 4;
   }
 
-  /** A command with an answer of about so many bytes begins, or ends if they are negative. */
+  /** Adds the expected size of an answer when its command begins. Negative bytes remove it. */
   public void expectAnswer(long bytes) {
     expected += bytes;
     add(Account.ANSWERS, 0); // the queue may go on
   }
 
-  /** Whether a client that could wait may have so many bytes. */
+  /** Whether to grant these bytes to a client that is able to wait for them. */
   boolean admits(Account account, long bytes) {
     if (account != Account.ANSWERS) {
       return hasCapacity(account, bytes);
@@ -210,7 +216,10 @@ public final class Accounts {
     }
   }
 
-  /** {@code claim}: what the client would hold with these bytes. */
+  /**
+   * Whether to grant bytes beyond the capacity, because the client is small or another one holds at
+   * least twice as much. {@code claim} is what the client would hold with these bytes.
+   */
   boolean grantsAtExpense(long claim, long bytes) {
     if (claim <= ClientMemory.SMALL) {
       return true;

@@ -9,10 +9,10 @@ import synod.base.Bytes;
 /** What one client holds in the {@link Accounts}. */
 @SuppressWarnings("EnumOrdinal") // the order is not stored
 public final class ClientMemory {
-  /** A client may hold so many bytes under any load. */
+  /** The bytes that a client may hold under any load. */
   public static final int SMALL = 16 << 10;
 
-  /** A place in a queue of shared messages. */
+  /** The bytes of one entry in a queue of shared messages. */
   private static final int REFERENCE = 8;
 
   private final Accounts accounts;
@@ -42,7 +42,10 @@ public final class ClientMemory {
      */
     boolean isStalled();
 
-    /** The old records that its slow reads keep. Those of a newer read are among them. */
+    /**
+     * The bytes of the old records that its slow reads keep. They include those that any newer read
+     * keeps.
+     */
     long frozenBytes();
 
     /** Closes the connection, and lets go of its {@link SharedBytes}. */
@@ -127,7 +130,7 @@ public final class ClientMemory {
     add(account, bytes - held[account.ordinal()]);
   }
 
-  /** So many more bytes of its answers were {@linkplain Accounts#expectAnswer expected}. */
+  /** Counts these bytes of its answers as {@linkplain Accounts#expectAnswer expected}. */
   public void foresee(long bytes) {
     if (!isClosed) {
       foreseen += bytes;
@@ -204,7 +207,10 @@ public final class ClientMemory {
     return accounts.isNext(this, account) && accounts.admits(account, bytes);
   }
 
-  /** The same. If not, the client joins the account's queue, and is resumed at its head. */
+  /**
+   * Like {@link #isAdmitted}. Otherwise the client joins the account's queue, and is resumed when
+   * it reaches the head.
+   */
   public boolean admitOrQueue(Account account, long bytes) {
     boolean isAdmitted = isAdmitted(account, bytes);
     if (!isAdmitted && !isClosed) {

@@ -13,14 +13,14 @@ import synod.base.Rules;
  * @param history what the change history for watches takes now, in bytes
  */
 public record HeapPlan(long heap, long state, long history) {
-  /** The collector of a large heap divides it into regions of so many bytes. */
+  /** The size of the regions into which the collector divides a large heap, in bytes. */
   public static final long REGION = 8 << 20;
 
   private static final long ARRAY_HEADER = 16;
   private static final long PROCESS = 30 << 20;
   private static final long MIN_HISTORY = 1 << 20;
 
-  /** With a quarter of the heap, this is what the other parts need beside a full state. */
+  /** Beside a full state, the other parts need a quarter of the heap plus this many bytes. */
   private static final long BESIDE_A_FULL_STATE = 384 << 20;
 
   private static final Prices.Heap PRICES = Rules.NEWEST.prices().heap();
@@ -59,7 +59,10 @@ public record HeapPlan(long heap, long state, long history) {
     return PRICES.ofSnapshot(heap, state);
   }
 
-  /** A snapshot is given up beyond this. Beside a small state it may exceed its part. */
+  /**
+   * A snapshot is abandoned when its backlog exceeds this. If the state is small, the backlog may
+   * be larger than {@link #snapshot}.
+   */
   public long largestBacklog() {
     return Math.max(snapshot(), scale() / 5);
   }

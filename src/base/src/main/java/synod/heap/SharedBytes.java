@@ -17,7 +17,7 @@ public final class SharedBytes {
     this.content = content;
   }
 
-  /** These bytes in an envelope. Other envelopes may have the same content. */
+  /** These bytes with an envelope of this size around them. Envelopes share their content. */
   public SharedBytes within(long envelope) {
     return new SharedBytes(envelope, this);
   }
@@ -26,7 +26,7 @@ public final class SharedBytes {
     return bytes + (content == null ? 0 : content.size());
   }
 
-  /** Adds 1 or -1 to the holders. Returns by how much the memory in use changes. */
+  /** Adds 1 or -1 to the holders. Returns the change of the memory in use, in bytes. */
   long count(int sign) {
     holders += sign;
     boolean changes = holders == (sign > 0 ? 1 : 0);

@@ -8,7 +8,7 @@ import synod.base.Bytes;
 
 /**
  * The long strings that are being sent as replies. Each read copies its value out of the store, so
- * only the content shows that a crowd reads the same.
+ * only a comparison of the content shows that many clients read the same value.
  */
 final class SharedStrings {
   private final Accounts accounts;

@@ -24,10 +24,13 @@ public class Budget {
   /** No string and no table is larger, whatever the budget. */
   private static final long MAX_OBJECT_BYTES = 1 << 30;
 
-  /** The steps between two reports. */
+  /** A lap: the number of steps between two reports to the listener. */
   private static final long LAP = 1 << 18;
 
-  /** A loan is for many values. One array of its size might find no place in the heap. */
+  /**
+   * The largest single allocation. Borrowed memory is meant for many values, since the heap may
+   * have no contiguous space for one array of that size.
+   */
   private final long largest;
 
   private long limit;
@@ -38,10 +41,13 @@ public class Budget {
 
   private final Prices prices;
 
-  /** Each access to a table needs this price. */
+  /** Copied from the prices, because each access to a table reads it. */
   final int freeProbes;
 
-  /** The steps that are left in this lap, and after it. A step then needs one comparison. */
+  /**
+   * The steps that are left in this {@link #LAP}, and after it. With this split, one comparison
+   * checks both the limit and whether a report is due.
+   */
   private long steps;
 
   private long laterSteps;
@@ -52,10 +58,13 @@ public class Budget {
   private int depth;
   private int numbers;
 
-  /** With less depth left, a function is called on the heap. The rest is for functions in Java. */
+  /**
+   * If less depth than this is left, Lua functions are called on the heap. The reserve is for
+   * functions in Java.
+   */
   int reserve;
 
-  /** So many loops have begun. */
+  /** The number of loops that have begun. */
   long loops;
 
   public Budget(long steps, long memory, int depth, Rules rules) {
@@ -103,7 +112,7 @@ public class Budget {
     listener.accept(steps());
   }
 
-  /** The run may take so many steps more, or fewer if the number is negative. */
+  /** Adds steps to the budget. A negative number removes them. */
   public final void grant(long more) {
     maxSteps += more;
     laterSteps += more;
@@ -113,7 +122,10 @@ public class Budget {
     }
   }
 
-  /** The lender gets the bytes that the run lacks. It returns as many or more, or else 0. */
+  /**
+   * Sets the source of further memory. It is called with the bytes that the run lacks, and returns
+   * at least as many, or 0 to refuse.
+   */
   public final void borrowFrom(LongUnaryOperator other) {
     lender = other;
   }
@@ -124,8 +136,8 @@ public class Budget {
   }
 
   /**
-   * Takes the steps of an operation off the budget that was free before {@link Level#ARGUMENTS}:
-   * what is copied, searched, converted or compiled beside the nodes of the program.
+   * Charges steps for copying, searching, converting or compiling. Such work is free below {@link
+   * Level#ARGUMENTS}.
    */
   public final void charge(long count) {
     if (rules.chargesForCopies()) {
@@ -133,7 +145,7 @@ public class Budget {
     }
   }
 
-  /** Takes the steps off the budget that it takes to read a text as a number. */
+  /** Charges the steps for reading a text as a number. */
   final void chargeParsing(Bytes text) {
     if (rules.chargesForCopies()) {
       int cost = Numerals.costOfParsing(text);
@@ -141,7 +153,7 @@ public class Budget {
     }
   }
 
-  /** Takes the steps off the budget that it takes to write a number as text. */
+  /** Charges the steps for writing a number as text. */
   public final void chargeFormatting(double number) {
     int cost = Numerals.costOfFormatting(number);
     charge(cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
@@ -210,7 +222,7 @@ public class Budget {
     depth += frames;
   }
 
-  /** A table or a function has been paid for. */
+  /** Called for each new table or function, after its memory was charged. */
   void made(Collector.Traced value) {}
 
   /** Numbers tables and functions in the order of their creation. */

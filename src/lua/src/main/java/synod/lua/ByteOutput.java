@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
-/** Collects the bytes of a new string. A run pays for the memory before it is allocated. */
+/** Collects the bytes of a new string. The run is charged for the memory before it is allocated. */
 public final class ByteOutput {
   private final @Nullable Budget budget;
   private byte[] bytes = new byte[32];

@@ -18,19 +18,19 @@ import synod.lua.FunctionCode.Frame;
  * all of these are older than the loop. So each loop is a generation of its own.
  *
  * <ol>
- *   <li>All that the run had paid for when the loop began stays paid.
+ *   <li>All memory that was charged before the loop began stays charged.
  *   <li>A newer value stays if the loop's variables reach it, or an older function, or an older
  *       table that has changed since.
  *   <li>A string counts once for each reference. Whether two are one object may differ between
  *       replicas.
- *   <li>The run never pays more than without this class.
+ *   <li>The run is never charged more than it would be without this class.
  * </ol>
  */
 final class Collector {
   private final Budget run;
   private final Prices.Scripts prices;
 
-  /** The tables and functions that the run pays for, the oldest first. */
+  /** The tables and functions that the run is charged for, the oldest first. */
   private final List<Traced> made = new ArrayList<>();
 
   private boolean isOn;
@@ -60,13 +60,16 @@ final class Collector {
     }
   }
 
-  /** The run has made a value that no trace can look into. */
+  /** Ends all collecting, because the run has made a value that cannot be traced. */
   void stop() {
     isOn = false;
     made.clear();
   }
 
-  /** The loops that begin meanwhile may hand their values to the host, which keeps them. */
+  /**
+   * Loops that begin during a pause free nothing, because they may hand their values to the host,
+   * which keeps them.
+   */
   void pause(boolean pauses) {
     isPaused = pauses;
   }
@@ -115,7 +118,7 @@ final class Collector {
     }
   }
 
-  /** Adds up the bytes of all that some values reach. */
+  /** Adds up the bytes that are reachable from some values. */
   final class Trace {
     private final Deque<Traced> open = new ArrayDeque<>();
     private long bytes;

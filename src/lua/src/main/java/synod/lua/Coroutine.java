@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value of the type thread. A run has no second Java stack on which a function could pause, so a
  * coroutine keeps a stack of its own: for each unfinished node and call, what is left to do. A
- * {@link Walk} fills that stack, and {@link #resume} works it off until it is empty or the
+ * {@link Walk} fills that stack, and {@link #resume} runs its entries until it is empty or the
  * coroutine yields.
  *
  * <ol>
@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *       5.1, nothing can yield inside {@code pcall}, a metamethod or the iterator of a loop.
  *   <li>Only one call of a coroutine is on the Java stack at a time. So while it runs, only its
  *       largest function counts towards the depth of the run.
- *   <li>While it is suspended, the run has paid for the memory of its stack. While it runs, at most
- *       {@link #UNPAID_CALLS} calls are not paid.
+ *   <li>While it is suspended, the run is charged for the memory of its whole stack. While it runs,
+ *       at most {@link #UNPAID_CALLS} calls are not charged yet.
  * </ol>
  *
  * <p>Source: Lua 5.1 Reference Manual, 2.11.
@@ -36,7 +36,7 @@ public final class Coroutine implements Lua.Numbered {
 
   private static final int UNPAID_CALLS = 64;
 
-  /** The number of a coroutine that is no value of the script. */
+  /** The number of a coroutine that only serves {@link #callOnHeap}, and that no script sees. */
   private static final int UNSEEN = 0;
 
   public enum Status {
@@ -51,13 +51,13 @@ public final class Coroutine implements Lua.Numbered {
   interface Next {
     Object with(Object result);
 
-    /** An error has come in place of the result. Returns the error for the entry below. */
+    /** Called with an error instead of a result. Returns the error for the entry below. */
     default LuaException failed(LuaException error) {
       return error;
     }
   }
 
-  /** {@code size}: the entries from here down, and the values that they keep. */
+  /** {@code size} counts this entry, those below it, and the values that they keep. */
   private record Entry(Next next, long size, @Nullable Entry below) {}
 
   private final LuaRun run;
@@ -66,7 +66,7 @@ public final class Coroutine implements Lua.Numbered {
   private @Nullable Entry top;
   private long paidSize;
 
-  /** The frames of Java that its largest function so far takes. */
+  /** The Java frames that the largest function so far has needed. */
   private int frames;
 
   private int calls;
@@ -155,7 +155,7 @@ public final class Coroutine implements Lua.Numbered {
     return result;
   }
 
-  /** Pays for the largest stack that it has had while it was suspended. */
+  /** Charges the run for the largest stack that it has had while it was suspended. */
   private void payForStack() {
     long unpaid = Math.max(0, size() - paidSize);
     run.allocate(unpaid * run.prices().scripts().coroutineBytes());
@@ -170,7 +170,9 @@ public final class Coroutine implements Lua.Numbered {
     return error;
   }
 
-  /** The next result goes to {@code next}, which keeps so many values until then. */
+  /**
+   * The next result goes to {@code next}. {@code values} is how many values that keeps meanwhile.
+   */
   void push(Next next, int values) {
     top = new Entry(next, size() + 1 + values, top);
   }

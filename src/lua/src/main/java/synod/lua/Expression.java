@@ -52,7 +52,10 @@ public abstract class Expression extends Node {
             : "attempt to " + operation + " " + kind() + " '" + name() + "' (" + type + ")");
   }
 
-  /** The values of a list, after some free places. Only its last expression may give several. */
+  /**
+   * The values of a list, in an array that begins with some unused elements. Only its last
+   * expression may give several.
+   */
   static Object[] list(Frame frame, Expression[] list, int free) {
     int last = list.length - 1;
     if (last < 0 || !list[last].isOpen()) {
@@ -78,7 +81,7 @@ public abstract class Expression extends Node {
     return values;
   }
 
-  /** For {@link Node#with}. */
+  /** Replaces each expression of a list, for {@link Node#with}. */
   static Expression[] each(Expression[] list, UnaryOperator<Expression> operand) {
     Expression[] others = new Expression[list.length];
     Arrays.setAll(others, index -> operand.apply(list[index]));
@@ -176,7 +179,7 @@ public abstract class Expression extends Node {
     private final Position position;
 
     /**
-     * @param keys the keys of the values; those in the list have their numbers
+     * @param keys the key of each value; a value without a key in the text has its position
      * @param rest the last item if it may give several values, or nothing
      * @param listed how many of the values have no key in the text
      */

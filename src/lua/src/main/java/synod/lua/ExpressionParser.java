@@ -12,14 +12,17 @@ abstract class ExpressionParser extends TokenReader {
   /** How deep a program may nest, so that the parser does not overflow the Java stack. */
   private static final int DEEPEST = 60;
 
-  /** How high a tree may grow, also without nesting as in 1 + 1 + 1, for the stack of a run. */
+  /**
+   * The greatest height of a tree, so that a run does not overflow the Java stack. A chain such as
+   * 1 + 1 + 1 adds height without nesting.
+   */
   private static final int HIGHEST = 200;
 
   private static final int UNARY = 8;
   private static final int CONCATENATION = 5;
   private static final int POWER = 10;
 
-  /** The nodes of the current block so far; {@link Statement.Block} pays for them. */
+  /** The nodes of the current block so far; {@link Statement.Block} charges for them. */
   int cost;
 
   Scope scope;

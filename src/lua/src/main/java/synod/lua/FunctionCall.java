@@ -77,7 +77,9 @@ final class FunctionCall extends Expression {
     }
   }
 
-  /** The error of the function, as it leaves this call. */
+  /**
+   * Returns the function's error as the caller sees it. An open error may get this call's position.
+   */
   LuaException leftBy(LuaException error) {
     return error.leaving(position, callee);
   }
@@ -134,8 +136,9 @@ final class FunctionCall extends Expression {
   }
 
   /**
-   * A call that is ready. The statement {@code return f(x)} returns it, and it happens after the
-   * frame of the caller is gone. So such calls can follow each other without end.
+   * A tail call whose function and arguments are evaluated. The statement {@code return f(x)}
+   * returns it, and it runs after the caller's frame is gone. So a chain of tail calls needs no
+   * stack.
    */
   static final class Pending {
     final Object function;

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.lua.FunctionCode.Frame;
 
-/** The loops. Each iteration pays for the body and the condition when it enters the body. */
+/** The loops. Each iteration is charged for the body and the condition when it enters the body. */
 abstract class Loop extends Statement {
   final Block body;
 

@@ -9,8 +9,8 @@ import synod.base.Bytes;
  * {@link LuaTable}, {@link LuaFunction} and {@link Coroutine}. {@link #NULL} is the one other
  * value, {@code cjson.null}.
  *
- * <p>Several values, as a call returns them, are an {@code Object[]}. One value may stand for
- * itself. Such an array never changes after it has been passed on.
+ * <p>Several values, as a call returns them, are an {@code Object[]}. A single value needs no
+ * array. Such an array never changes after it has been passed on.
  */
 public final class Lua {
   public static final Object NIL = Special.NIL;

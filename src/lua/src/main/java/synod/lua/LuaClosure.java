@@ -40,7 +40,7 @@ public final class LuaClosure extends Collector.Traced implements LuaFunction {
     return code;
   }
 
-  /** Runs the function, and then the calls that it ends with, one after the other. */
+  /** Runs the function, and then its chain of tail calls. */
   @Override
   public Object call(LuaRun run, Object[] arguments) {
     if (run.isDeep()) {

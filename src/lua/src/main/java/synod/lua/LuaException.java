@@ -6,9 +6,9 @@ import synod.lua.Node.Position;
 /**
  * An error in a script. Its value is any value of Lua, mostly a text that begins with a position.
  *
- * <p>A function in Java does not know the line that calls it. It throws an error that is open, and
- * the call adds the position on the way out. {@code error(message, 2)} stays open for one call
- * more.
+ * <p>A function in Java does not know the line that calls it. It throws an <em>open</em> error,
+ * which has no position yet, and the call adds the position on the way out. {@code error(message,
+ * 2)} stays open for one call more.
  */
 public final class LuaException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -73,7 +73,7 @@ public final class LuaException extends RuntimeException {
     return new LuaException(join(position.toString(), text), 0, 0, innermost);
   }
 
-  /** The error as a function in Java sees it that has called the failing function. */
+  /** The error for a caller that is a function in Java. No later call adds a position. */
   public LuaException closed() {
     return level == 0 ? this : new LuaException(value(), 0, 0, line);
   }

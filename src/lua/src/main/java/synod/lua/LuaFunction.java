@@ -1,6 +1,9 @@
 package synod.lua;
 
-/** A function that a script can call. Functions in Java are lambdas; their texts are all alike. */
+/**
+ * A function that a script can call. Functions in Java are lambdas, and {@code tostring} gives the
+ * same text for all of them.
+ */
 @FunctionalInterface
 public interface LuaFunction {
   /**

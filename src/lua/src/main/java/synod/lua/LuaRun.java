@@ -50,7 +50,10 @@ public final class LuaRun extends Budget {
     collector.add(value);
   }
 
-  /** From now on no loop gives memory back: the run has a coroutine, or code of its own making. */
+  /**
+   * From now on no loop gives memory back: the run has a coroutine, or code that it has compiled
+   * itself.
+   */
   public void keepAllMemory() {
     collector.stop();
   }
@@ -73,7 +76,7 @@ public final class LuaRun extends Budget {
     return new LuaClosure(this, script.code(), LuaClosure.NO_CELLS);
   }
 
-  /** Sets the object through which functions in Java that all runs share reach this run's data. */
+  /** All runs share the functions in Java. These reach the data of this run through this object. */
   public void setHost(Object other) {
     host = other;
   }

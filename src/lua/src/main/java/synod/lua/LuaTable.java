@@ -9,8 +9,8 @@ import synod.base.Prices;
  * A table: a list for the keys 1 to its capacity, and entries in the order of their insertion for
  * all other keys. So the order of a traversal depends on the operations only.
  *
- * <p>Both parts grow when a new key finds no room, to the sizes that Lua 5.1 chooses. The operator
- * {@code #} therefore finds the same end as Lua in most lists with holes.
+ * <p>Both parts are resized when a new key does not fit, to the sizes that Lua 5.1 chooses. The
+ * operator {@code #} therefore finds the same end as Lua in most lists with holes.
  *
  * <p>A removed entry keeps its key until the entries are rebuilt, which only a new key can cause. A
  * traversal can therefore remove keys.
@@ -32,7 +32,7 @@ public final class LuaTable extends Collector.Traced {
   /** The entries are those of the origin, and are copied before their first change. */
   private boolean sharesEntries;
 
-  /** So many loops of the run had begun at its last change. */
+  /** The number of loops that the run had begun at the table's last change. */
   private long loopsAtChange;
 
   @Nullable LuaTable metatable;
@@ -42,7 +42,7 @@ public final class LuaTable extends Collector.Traced {
     this(budget, 0, 0);
   }
 
-  /** A table with room for a list and for other keys. */
+  /** A table with capacity for a list and for other keys. */
   public LuaTable(Budget budget, int listed, int others) {
     budget.allocate(budget.prices().scripts().tableBytes());
     this.budget = budget;
@@ -315,8 +315,8 @@ public final class LuaTable extends Collector.Traced {
 
   /**
    * The next place in a traversal that holds a value, or -1 after the last. The first traversed
-   * place comes after -1. A change of the table may move what is at a place. Free places cost, too:
-   * a table keeps its size when it becomes empty.
+   * place comes after -1. A change of the table may move what is at a place. Free places are
+   * charged too, because a table keeps its size when it becomes empty.
    */
   public int next(Budget payer, int place) {
     int end = list.length + entries.used();

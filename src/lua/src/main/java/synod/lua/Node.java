@@ -4,7 +4,7 @@ import java.util.function.UnaryOperator;
 
 /** A part of a program. The tree of nodes never changes after the parser has built it. */
 abstract class Node {
-  /** The nodes below this one on the longest way down, which bounds the depth of the stack. */
+  /** The height of the tree below this node. It bounds the depth of the stack. */
   private final int height;
 
   private final boolean hasCall;
@@ -39,8 +39,8 @@ abstract class Node {
   }
 
   /**
-   * The same node with other operands, which it asks for in the order of their evaluation. A node
-   * with operands overrides either this method or {@link #walk}.
+   * Returns a copy of this node with replaced operands. It passes them to the function in the order
+   * of their evaluation. A node with operands overrides either this method or {@link #walk}.
    */
   Node with(UnaryOperator<Expression> operand) {
     return this;

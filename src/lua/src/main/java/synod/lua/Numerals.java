@@ -31,7 +31,7 @@ public final class Numerals {
     }
   }
 
-  /** Most numbers are not longer, and quickly read. */
+  /** Texts up to this length are read quickly, and most numbers are that short. */
   private static final int SHORT = 15;
 
   private static final Pattern DECIMAL =
@@ -82,9 +82,9 @@ public final class Numerals {
   }
 
   /**
-   * The value of some digits with a point among them and a minus before them, or NaN. Both numbers
-   * of the division are exact, so that its result is the nearest one (Clinger, How to read floating
-   * point numbers accurately, 1990).
+   * The value of digits with an optional point and minus sign, or NaN for any other text. Both
+   * numbers of the division are exact, so that its result is the nearest one (Clinger, How to read
+   * floating point numbers accurately, 1990).
    */
   private static double plain(byte[] text, int start, int end) {
     boolean isNegative = start < end && text[start] == '-';
@@ -143,7 +143,7 @@ public final class Numerals {
     return (isNegative(number) ? "-" : "") + general(number, precision, false);
   }
 
-  /** Whether C prints a sign. All values that are no number look alike, "-nan" as on x86-64. */
+  /** Whether C prints a sign. Each NaN is printed as "-nan", as on x86-64. */
   public static boolean isNegative(double number) {
     return number < 0 || Double.isNaN(number) || 1 / number < 0;
   }

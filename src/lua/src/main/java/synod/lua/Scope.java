@@ -20,7 +20,7 @@ final class Scope {
   private final List<Declared> captured = new ArrayList<>();
   private final List<Capture> captures = new ArrayList<>();
 
-  /** The names of the outer functions, which stay the same until this one ends. */
+  /** The number of names in the outer functions. It is constant until this function ends. */
   private final int outerNames;
 
   private int locals;

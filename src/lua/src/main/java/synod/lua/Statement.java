@@ -245,7 +245,9 @@ abstract class Statement extends Node {
     }
   }
 
-  /** Statements in a row. Entering the block pays for all its nodes but those of inner blocks. */
+  /**
+   * Statements in a row. Entering the block charges for all its nodes but those of inner blocks.
+   */
   static final class Block extends Statement {
     private final Statement[] statements;
     private final int cost;

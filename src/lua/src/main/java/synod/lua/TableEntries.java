@@ -7,13 +7,13 @@ import java.util.Arrays;
  * keeps its key, and its value is nil.
  */
 final class TableEntries {
-  /** Has no room, so it never changes. */
+  /** Its capacity is 0, so it never changes. */
   static final TableEntries NONE = new TableEntries(0);
 
   /** How many entries there may be; a power of two, or 0. */
   private final int capacity;
 
-  /** Keys and values take turns. There is room for twice the capacity, also for removed keys. */
+  /** Keys and values alternate. It holds twice the capacity, so that removed keys fit too. */
   private Object[] content;
 
   /** For each hash, the entry plus one. At most half of the places are in use. */
@@ -48,12 +48,12 @@ final class TableEntries {
     return capacity;
   }
 
-  /** The entries with the removed ones. */
+  /** The number of entries, including the removed ones. */
   int used() {
     return used;
   }
 
-  /** The entries without the removed ones. */
+  /** The number of entries, excluding the removed ones. */
   int live() {
     return live;
   }
@@ -66,7 +66,7 @@ final class TableEntries {
     return live >= capacity;
   }
 
-  /** Whether removed entries take all the room that is left. */
+  /** Whether removed entries fill the rest of {@link #content}. */
   boolean needsCleaning() {
     return used == 2 * capacity;
   }
@@ -84,7 +84,7 @@ final class TableEntries {
     content[2 * entry + 1] = value;
   }
 
-  /** Adds a key that is not here yet, if there is room. */
+  /** Adds a key that is not here yet. The caller has checked the capacity. */
   void add(Object key, int hash, Object value) {
     if (sharesIndex) {
       content = Arrays.copyOf(content, 4 * capacity);
@@ -103,7 +103,8 @@ final class TableEntries {
   }
 
   /**
-   * The entry of the key, or -1. A script can choose keys with the same hash, and pays for them.
+   * The entry of the key, or -1. A script can choose keys with the same hash, so collisions are
+   * charged.
    */
   int find(Budget payer, Object key, int hash) {
     int place = hash & (places.length - 1);

@@ -8,7 +8,7 @@ import synod.base.Rules;
 
 /**
  * A table with which each run begins. It is made once for each {@link Level}, since making it takes
- * longer than a short script. A run pays for its copy as if it had made the table itself.
+ * longer than a short script. A run is charged for its copy as if it had made the table itself.
  */
 public final class TableTemplate {
   private final List<Made> byLevel;
@@ -32,7 +32,7 @@ public final class TableTemplate {
   /**
    * Returns a table that belongs to this run alone.
    *
-   * @throws BudgetExceeded if the run cannot pay for it
+   * @throws BudgetExceeded if the copy exceeds the run's budget
    */
   public LuaTable copyFor(Budget run) {
     Made made = byLevel.get(run.rules.level() - Level.FIRST);

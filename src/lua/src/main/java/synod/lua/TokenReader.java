@@ -16,7 +16,7 @@ abstract class TokenReader {
   private final String chunk;
   private @Nullable Token ahead;
 
-  /** Pays for the compilation. */
+  /** Is charged for the compilation. */
   final Budget budget;
 
   TokenReader(Bytes source, String chunk, Budget budget) {
@@ -49,7 +49,7 @@ abstract class TokenReader {
     return advance();
   }
 
-  /** Expects what closes something that was opened on an earlier line. */
+  /** Expects a closing token such as {@code end}. An error names the opening token and its line. */
   final void expect(String kind, String opening, int line) {
     if (!token.is(kind) && line != token.line()) {
       throw error("'" + kind + "' expected (to close '" + opening + "' at line " + line + ")");

@@ -93,7 +93,7 @@ abstract class Variable extends Expression {
     }
   }
 
-  /** What it costs to compare a long name that the program has in its text. */
+  /** The steps for comparing a long name from the text of the program. */
   private static int costOf(Object name) {
     return name instanceof Bytes text && text.size() > LONG ? text.size() / LONG : 0;
   }
@@ -157,7 +157,7 @@ abstract class Variable extends Expression {
       this.cost = isName ? costOf(((Constant) key).value) : 0;
     }
 
-    /** A constant key stays the same, and its name may be long. */
+    /** Copies a node. It reuses what is known about a constant key, which may be long. */
     private Index(Index original, Expression table, Expression key) {
       super(original.name(), table, key);
       this.table = table;

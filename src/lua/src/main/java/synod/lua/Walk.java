@@ -84,7 +84,7 @@ final class Walk {
         });
   }
 
-  /** Evaluates expressions in order, and goes on with others that only repeat their values. */
+  /** Evaluates expressions in order, and continues with their values as {@link Known} nodes. */
   Object operands(Expression[] operands, Function<Expression[], Object> next) {
     frame.run.step((1L + operands.length) * frame.run.prices().scripts().walk());
     return operandsFrom(0, operands.clone(), next);

@@ -24,7 +24,10 @@ final class BaseLibrary {
   /** Frames of Java that the parser takes at most. */
   private static final int PARSER = 500;
 
-  /** Before {@link Level#ARGUMENTS}: so many that the functions in commands have always failed. */
+  /**
+   * The value below {@link Level#ARGUMENTS}. It exceeds the depth of a command's script, so
+   * compiling in a script always failed.
+   */
   private static final int OLD_PARSER = 1200;
 
   private static final LuaFunction NEXT = BaseLibrary::next;
@@ -150,7 +153,7 @@ final class BaseLibrary {
     }
   }
 
-  /** An error puts its text together, with the line at which it happened. */
+  /** Charges for building the text of an error, which includes its position. */
   static void payFor(LuaRun run, LuaException error) {
     run.charge(
         run.prices().scripts().error()

@@ -66,7 +66,10 @@ final class MathLibrary {
         });
   }
 
-  /** Processors subtract some bits at a time, so it takes long if one number is much larger. */
+  /**
+   * Processors compute a remainder a few bits at a time, so it is slow if one number is much larger
+   * than the other.
+   */
   private static Object remainder(LuaRun run, Object[] arguments) {
     double divisor = LuaArguments.number(run, arguments, 2);
     double number = first(run, arguments);

@@ -34,13 +34,13 @@ final class StringLibrary {
     return library;
   }
 
-  /** A copy of a part of the bytes, which the run pays for. */
+  /** A copy of a part of the bytes, which is charged to the run. */
   static Bytes slice(LuaRun run, byte[] source, int start, int end) {
     run.allocate(run.prices().scripts().stringBytes() + (long) end - start);
     return Bytes.of(Arrays.copyOfRange(source, start, end));
   }
 
-  /** The position that counts from the start, where a negative one counts from the end. */
+  /** Converts a negative position, which counts from the end, to one that counts from the start. */
   private static long position(long position, int size) {
     return position >= 0 ? position : Math.max(0, size + position + 1);
   }

@@ -147,7 +147,7 @@ final class Struct {
     return output.toBytes();
   }
 
-  /** The arguments with nil for a missing one, which the errors of Redis call nil too. */
+  /** Pads the arguments with nil, because the errors of Redis call a missing argument nil. */
   private static Object[] orNil(Object[] arguments, int argument) {
     if (argument <= arguments.length) {
       return arguments;

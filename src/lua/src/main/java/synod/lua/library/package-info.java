@@ -3,8 +3,7 @@
  * cmsgpack} and {@code struct} as in Redis.
  *
  * <p>The interpreter does not know this package. The caller gives each run an environment of {@link
- * synod.lua.library.Library}. A function pays for its steps and its memory from the budget of the
- * run.
+ * synod.lua.library.Library}. A function charges its steps and its memory to the budget of the run.
  */
 @NullMarked
 package synod.lua.library;

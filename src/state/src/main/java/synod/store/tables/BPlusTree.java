@@ -14,7 +14,7 @@ import synod.store.tables.Tables.Part;
  * keys, and a changed value leaves no garbage in the old generation.
  *
  * <p>After any history, the tree takes at most a quarter more memory than the {@link Footprint} of
- * its records (rule 35). Three invariants see to that:
+ * its records (rule 35). Three invariants ensure that:
  *
  * <ol>
  *   <li>No node is empty, and no two neighbours under one parent {@linkplain InnerNode#areThin are
@@ -53,7 +53,7 @@ final class BPlusTree {
    */
   private long ownSince;
 
-  /** The memory of all leaves and pages that were left to frozen trees. */
+  /** The memory of all leaves and pages that this tree has replaced and frozen trees may keep. */
   private long unshared;
 
   /** Creates an empty tree. */
@@ -62,14 +62,14 @@ final class BPlusTree {
     this.memory = ((LeafNode) root).memory();
   }
 
-  /** Hears of the changes that concern a {@linkplain #lend lent} tree. */
+  /** Is notified of the changes that concern a {@linkplain #lend lent} tree. */
   interface Listener {
     Listener NONE = new Listener() {};
 
     /** A generation is about to change this leaf for the first time. */
     default void beforeChange(LeafNode leaf) {}
 
-    /** Such a leaf has given up pages of the long value that it had then, with so much memory. */
+    /** A leaf has replaced pages of the long value that it had before its first change. */
     default void leftPages(long bytes) {}
   }
 
@@ -82,7 +82,7 @@ final class BPlusTree {
     long footprint();
   }
 
-  /** Sees the records from one position to before another, before they leave their leaf. */
+  /** Is called before a range of records leaves its leaf. The end of the range is exclusive. */
   interface Removal {
     Removal UNSEEN = (leaf, first, end) -> {};
 
@@ -101,8 +101,8 @@ final class BPlusTree {
   }
 
   /**
-   * The same, but this tree changes its leaves in place. So its {@link Listener} must {@link #drop}
-   * each leaf from the result.
+   * Like {@link #freeze}, but this tree goes on changing its leaves in place. So its {@link
+   * Listener} must {@link #drop} each leaf from the result.
    */
   BPlusTree lend() {
     BPlusTree lent = new BPlusTree(Listener.NONE);
@@ -144,7 +144,7 @@ final class BPlusTree {
     return leafOf(new byte[0]);
   }
 
-  /** Has the records of a frozen tree from now on, and shares its nodes. */
+  /** Replaces all records by those of a frozen tree, whose nodes it shares. */
   void restore(BPlusTree frozen) {
     edits++;
     root = frozen.root;
@@ -262,7 +262,7 @@ final class BPlusTree {
     return steps;
   }
 
-  /** Valid for one scan. */
+  /** Returns a cursor that is valid for one scan. */
   TreeScan scan(Tables.Visitor visitor) {
     steps++;
     int before = edits;
@@ -365,7 +365,10 @@ final class BPlusTree {
     }
   }
 
-  /** The value is a short head and a tail, if any. With a tail it is too large to share a leaf. */
+  /**
+   * The value consists of a short head and an optional tail. A value with a tail is too large to
+   * share a leaf.
+   */
   void put(Bytes key, Bytes head, @Nullable LongValue tail, Removal gone) {
     steps++;
     int valueBytes = head.size() + (tail == null ? 0 : tail.length());
@@ -388,7 +391,7 @@ final class BPlusTree {
    * Replaces a short value without a search, if its record is still at this place and has the same
    * length. Then no count of the tree changes.
    *
-   * @return whether it has
+   * @return whether it has replaced the value
    */
   boolean overwrite(Place place, Bytes key, Bytes value) {
     LeafNode leaf = place.leaf();
@@ -403,7 +406,7 @@ final class BPlusTree {
   /**
    * Makes a leaf a part of the tree if its records fit between two others, or at an end.
    *
-   * @return whether they do
+   * @return whether it has adopted the leaf
    */
   boolean adopt(LeafNode more) {
     byte[] first = more.key(0);
@@ -468,7 +471,7 @@ final class BPlusTree {
     return inner.splitIfFull(isLast);
   }
 
-  /** Removes the records from one key to another, with both. It changes each leaf once. */
+  /** Removes the records from one key to another, both inclusive. It changes each leaf once. */
   void remove(Bytes first, Bytes last, Removal gone) {
     if (remove(ownRoot(), first.array(), last.array(), gone)) {
       root = root instanceof LeafNode ? root : LeafNode.empty();
@@ -510,7 +513,7 @@ final class BPlusTree {
     return inner.count() == 0;
   }
 
-  /** The children from one position to another have changed, and may be thin beside a neighbour. */
+  /** Merges each child of a changed range with a neighbour if the two are thin. */
   private void mergeThin(InnerNode inner, int first, int last) {
     int at = Math.max(0, first - 1);
     for (int end = last; at <= end && at + 1 < inner.count(); ) {
@@ -524,7 +527,7 @@ final class BPlusTree {
     }
   }
 
-  /** A child takes all that the next one has. */
+  /** Merges the next child into this one. */
   private void merge(InnerNode inner, int child) {
     merges++;
     Node lower = ownChild(inner, child);

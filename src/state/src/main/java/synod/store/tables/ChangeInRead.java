@@ -1,6 +1,6 @@
 package synod.store.tables;
 
-/** Ends a read at its first change of a table, which it shares with the slots. */
+/** Ends a read that tries to change a table. Reads share their tables with the slots. */
 public final class ChangeInRead extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -61,7 +61,7 @@ public final class CommandClock {
     return now + ahead;
   }
 
-  /** The time by which keys have ended for good. */
+  /** The time of the slot. A key that has expired by then cannot return. */
   public long ofSlot() {
     return now;
   }

@@ -18,7 +18,7 @@ import synod.store.encoding.ByteWriter;
  *   value   empty
  * </pre>
  *
- * <p>The overdue keys of an import stay in the index. Slots pass them once, and return to them
+ * <p>The overdue keys of an import stay in the index. Slots skip them once, and return to them
  * after {@link #rewind}.
  */
 public final class ExpiryIndex {
@@ -66,7 +66,7 @@ public final class ExpiryIndex {
     return hasBacklog;
   }
 
-  /** Keys that earlier slots have passed may be removed now. */
+  /** Keys that earlier slots have skipped may be removed now. */
   public void rewind() {
     first.earliest = 0;
     others.earliest = 0;
@@ -89,7 +89,7 @@ public final class ExpiryIndex {
   /**
    * Passes the expired keys of each table to {@code remove}, the earliest first.
    *
-   * @param remove removes or passes the key with this name, or returns false to stop here
+   * @param remove removes or skips the key with this name, or returns false to stop here
    */
   public void removeExpired(long now, BiPredicate<Space, Bytes> remove) {
     removeExpired(first, now, remove);

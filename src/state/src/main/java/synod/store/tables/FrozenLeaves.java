@@ -26,12 +26,12 @@ public final class FrozenLeaves implements AutoCloseable {
   private volatile long backlog;
   private boolean isOvertaken;
 
-  /** What the waiting copies take without their long values, and what those take. */
+  /** The memory of the unread copies: without their long values, and of those values. */
   private long copiedBytes;
 
   private long longBytes;
 
-  /** At most so much of {@link #longBytes} is not in the tables any more. */
+  /** An upper bound of the part of {@link #longBytes} that only the copies still hold. */
   private long keptBytes;
 
   /** The {@link Tables#footprint} at the beginning, and after the last slot. */
@@ -124,7 +124,7 @@ public final class FrozenLeaves implements AutoCloseable {
     hasOldKeys = true;
   }
 
-  /** A slot has ended, and the state takes so many bytes. */
+  /** Called after each slot, with the new footprint of the state. */
   synchronized void committed(long footprint) {
     state = footprint;
     if (hasOldKeys) {
@@ -155,7 +155,7 @@ public final class FrozenLeaves implements AutoCloseable {
     backlog = copiedBytes + keptBytes + (hasOldKeys ? surplusOfOldKeys() : 0);
   }
 
-  /** The old keys may take the memory that new ones have not taken yet. */
+  /** The memory of the dropped keys beyond the amount by which the state has shrunk. */
   private long surplusOfOldKeys() {
     long old = longBytes - keptBytes;
     for (BPlusTree tree : unread.values()) {
@@ -164,7 +164,7 @@ public final class FrozenLeaves implements AutoCloseable {
     return Math.max(0, old - Math.max(0, stateBefore - state));
   }
 
-  /** The bytes that wait for the reader, and for which the state has not made room. */
+  /** The bytes that wait for the reader, less the memory that the state has freed for them. */
   public long backlog() {
     return backlog;
   }

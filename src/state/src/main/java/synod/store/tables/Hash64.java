@@ -58,7 +58,7 @@ public final class Hash64 {
     return mix(mix(mix(hash, header), length), sum);
   }
 
-  /** What a sum of the hashes of records gains if a key gets another value, or none. */
+  /** The change of a sum of record hashes when a key gets another value, or is deleted. */
   static long change(long seed, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
     long hash = mix(seed, key);
     if (before.isPresent()) {
@@ -85,7 +85,7 @@ public final class Hash64 {
     return after.isPresent() ? mix(hash, after.head()) : 0;
   }
 
-  /** Reads both records piece by piece, since their pages do not begin with a word. */
+  /** Reads both records piece by piece, since their pages are not aligned to words. */
   private static long difference(long hash, KeyRecord plus, KeyRecord minus) {
     byte[] first = new byte[PIECE];
     byte[] second = new byte[PIECE];

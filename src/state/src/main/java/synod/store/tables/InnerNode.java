@@ -14,16 +14,19 @@ import synod.store.tables.BPlusTree.Node;
 final class InnerNode implements Node {
   private static final int MAX_CHILDREN = 64;
 
-  /** One put can make three leaves of one. */
+  /** One put can split a leaf into three. */
   private static final int CAPACITY = MAX_CHILDREN + 2;
 
-  /** Two leaves with at most this {@link Footprint} become one. It does not split soon. */
+  /**
+   * Two leaves with at most this {@link Footprint} are merged. The result is too small to split
+   * soon.
+   */
   private static final int MERGED_FOOTPRINT = LeafNode.MAX_BYTES;
 
   /** The same for the children of two inner nodes. */
   private static final int MERGED_CHILDREN = MAX_CHILDREN * 3 / 4;
 
-  /** A separator of up to so many bytes may outlive its key. */
+  /** A separator of up to this many bytes may outlive its key. */
   private static final int SHORT_SEPARATOR = 64;
 
   private static final byte[] NO_KEY = {};
@@ -70,7 +73,7 @@ final class InnerNode implements Node {
     children[at] = copy;
   }
 
-  /** The new root, after the old one has got these neighbours. */
+  /** Returns a new root for the old root and the nodes that have split off from it. */
   static InnerNode above(Node lower, List<? extends Node> uppers) {
     InnerNode root = new InnerNode();
     root.children[0] = lower;
@@ -94,7 +97,7 @@ final class InnerNode implements Node {
     return size;
   }
 
-  /** Whether a child and the next one have to become one. */
+  /** Whether a child and the next one are so small that they must be merged. */
   boolean areThin(int at) {
     return children[at] instanceof InnerNode lower
         ? lower.count + ((InnerNode) children[at + 1]).count <= MERGED_CHILDREN
@@ -254,9 +257,7 @@ final class InnerNode implements Node {
     }
   }
 
-  /**
-   * A child takes the place and the children of the next one. A leaf must have taken its records.
-   */
+  /** Merges the next child into this one. For leaves, the caller has already moved the records. */
   void mergeWithNext(int at) {
     if (children[at] instanceof InnerNode lower && children[at + 1] instanceof InnerNode upper) {
       lower.append(upper, lowest[at + 1]);

@@ -11,8 +11,8 @@ import synod.store.tables.Tables.Part;
 /**
  * The record of a key in the layout of {@link StoredValue}, or {@link #NONE}. It never changes.
  *
- * <p>The value of a long string stays in the pages that the tables have. So a slot copies nothing
- * of it to find, rename, expire or delete the key, and only the pages that it changes otherwise.
+ * <p>The value of a long string stays in the pages that the tables have. So a slot copies none of
+ * them to find, rename, expire or delete the key. A write copies only the pages that it changes.
  */
 public final class KeyRecord {
   public static final KeyRecord NONE = new KeyRecord(Bytes.EMPTY, null);
@@ -58,7 +58,7 @@ public final class KeyRecord {
         : new KeyRecord(StoredValue.encode(version, expiry, value), null);
   }
 
-  /** A string whose value is the present beginning of a buffer. */
+  /** A string whose value is the first bytes of a buffer, as they are now. */
   public static KeyRecord ofString(Bytes header, PagedBuffer value, int length) {
     return length > LongValue.PAGE
         ? of(header, value.freeze(length))

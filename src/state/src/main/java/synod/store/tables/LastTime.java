@@ -10,13 +10,13 @@ package synod.store.tables;
 public record LastTime(long micros, long at) {
   static final LastTime NONE = new LastTime(0, 0);
 
-  /** If the time of day falls by more, this follows it at once. */
+  /** If the time of day falls by more than this many µs, the answers fall with it. */
   private static final long MAX_AHEAD = 10_000_000;
 
   /**
    * The next answer. Many commands have the same ms, and the time of day may fall when another
-   * leader stamps it. Then this goes on at half the speed until it is right again: it never stands
-   * still.
+   * leader stamps it. The answers then advance at half speed until the time of day has caught up.
+   * They never stand still.
    *
    * @param now the time of the log in ms
    * @param timeOfDay in ms since 1970

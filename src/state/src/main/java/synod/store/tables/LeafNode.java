@@ -33,7 +33,7 @@ final class LeafNode implements BPlusTree.Node {
   /** A larger leaf is split, unless it has only one record. */
   static final int MAX_BYTES = 4096;
 
-  /** A smaller record wastes next to nothing of a region. */
+  /** Smaller records waste so little of a heap region that it is ignored. */
   private static final int LARGE_RECORD = 2 * MAX_BYTES;
 
   /** A page shrinks when it could hold its content, a quarter more, and this many bytes. */
@@ -59,7 +59,7 @@ final class LeafNode implements BPlusTree.Node {
   /** Null if the leaf had no long value when its generation began. */
   private @Nullable SharedPages shared;
 
-  /** All keys begin with the same so many bytes. Their heads follow. */
+  /** The length of the prefix that all keys share. The head of a key begins after it. */
   private int prefix;
 
   /** See {@link BPlusTree#freeze}. */
@@ -104,7 +104,7 @@ final class LeafNode implements BPlusTree.Node {
     return isOne ? Optional.of(leaf) : Optional.empty();
   }
 
-  /** The length of {@link #entries} for so many records, with some room to grow. */
+  /** The length of {@link #entries} for this many records, with some spare capacity. */
   private static int lengthFor(int records) {
     return records + records / 8 + 3;
   }
@@ -156,7 +156,10 @@ final class LeafNode implements BPlusTree.Node {
     }
   }
 
-  /** Takes the records of a leaf with higher keys. That is empty then, so no {@link Place} fits. */
+  /**
+   * Takes the records of a leaf with higher keys. That leaf becomes empty, so no {@link Place} in
+   * it stays valid.
+   */
   void append(LeafNode other) {
     int end = bytes();
     page = Arrays.copyOf(page, end + other.bytes());
@@ -256,7 +259,7 @@ final class LeafNode implements BPlusTree.Node {
     return bytes() + (longValue == null ? 0 : longValue.length());
   }
 
-  /** The heap memory that the leaf takes, with room for its first key in the parent. */
+  /** The heap memory that the leaf takes, including the copy of its first key in the parent. */
   long memory() {
     int separator = count == 0 ? 0 : (int) INT.get(page, 0);
     long arrays = page.length + (long) entries.length * Long.BYTES;

@@ -17,7 +17,7 @@ public final class LimitExceeded extends RuntimeException {
     this.refusal = refusal;
   }
 
-  /** The command is too large, whenever it comes. */
+  /** The command is too large, even alone in its slot. */
   static LimitExceeded ofMemory(long maxBytes) {
     return new LimitExceeded(RefusalCode.MANY_CHANGES.with(maxBytes));
   }

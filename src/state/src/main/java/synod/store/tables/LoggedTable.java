@@ -116,7 +116,7 @@ public final class LoggedTable {
     return tables.rank(table, key);
   }
 
-  /** The key that has so many records before it. There must be one. */
+  /** The key with this rank. It must exist. */
   public Bytes keyAt(long rank) {
     if (rank < 0 || rank >= size()) {
       throw new IndexOutOfBoundsException(rank);
@@ -172,7 +172,7 @@ public final class LoggedTable {
     replace(key, Optional.empty());
   }
 
-  /** Deletes the records from one key to another, with both. */
+  /** Deletes the records from one key to another, both inclusive. */
   public void cut(Bytes first, Bytes last) {
     long before = size();
     if (first.equals(last)) {
@@ -214,7 +214,10 @@ public final class LoggedTable {
     keys.forEach(this::delete);
   }
 
-  /** A command without room for the copies is refused. They would end every replica. */
+  /**
+   * Reserves memory for the copies of a long key that a removal makes. Without that memory the
+   * command is refused, since the copies would exhaust the heap of every replica.
+   */
   private void holdCopiesOf(Bytes removed) {
     if (removed.size() > undo.prices().heap().longName() && undo.isActive()) {
       undo.budget().hold((long) undo.prices().heap().copiesOfName() * removed.size());

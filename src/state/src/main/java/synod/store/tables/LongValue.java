@@ -22,7 +22,7 @@ public final class LongValue {
 
   private final byte[][] pages;
 
-  /** So many bytes of the first page precede the value. */
+  /** The number of bytes in the first page that precede the value. */
   private final int skipped;
 
   private final int length;
@@ -58,7 +58,9 @@ public final class LongValue {
     return length;
   }
 
-  /** The memory of the references to the pages of so many bytes. Each version has its own. */
+  /**
+   * The memory of the references to the pages of a value of this length. Each version has its own.
+   */
   public static int bytesOfReferences(int length) {
     return Long.BYTES * pagesFor(length);
   }
@@ -77,7 +79,10 @@ public final class LongValue {
     return bytes;
   }
 
-  /** Reads all pages, unless this value or one that it was made from has done so. */
+  /**
+   * The {@link WordSum}. It reads all pages, unless this value or one that it was made from already
+   * knows the sum.
+   */
   long sum() {
     if (sum.isEmpty()) {
       setSum(WordSum.of(pages, skipped, 0, length));

@@ -13,13 +13,13 @@ import synod.commands.Database;
  * Undo} keeps.
  */
 public final class MemoryBudget {
-  /** {@link #watcher} hears of each further step of this size. */
+  /** The {@link #watcher} is notified each time the slot has grown by this many bytes. */
   private static final long STEP = 2L << 20;
 
-  /** A slot that has taken so many steps may take long. */
+  /** After this many steps, a slot counts as long. */
   private static final long LONG_WORK = Database.MAX_WORK / 4;
 
-  /** The watcher hears of each further so many steps: about a millisecond. */
+  /** The watcher is notified each time the slot has done this many steps: about a millisecond. */
   private static final long SOME_WORK = Database.MAX_WORK / 100;
 
   private final Prices prices;
@@ -40,7 +40,7 @@ public final class MemoryBudget {
   private long beforeCommand;
   private long maxNeeded;
 
-  /** The steps so far, paid or not. Some count twice, and they may differ between replicas. */
+  /** The steps so far, charged or not. Some count twice, and they may differ between replicas. */
   private long steps;
 
   private long expected;
@@ -52,7 +52,7 @@ public final class MemoryBudget {
     this.prices = prices;
   }
 
-  /** Sees a slot grow. It may end the replica, and decides nothing else. */
+  /** Is notified as a slot grows. It may end the replica, but never affects a result. */
   public interface Watcher {
     void grown(MemoryBudget slot);
 
@@ -68,8 +68,8 @@ public final class MemoryBudget {
   }
 
   /**
-   * A slot that removes data may need up to so many bytes beyond its limit. Otherwise a large value
-   * that has filled the store could not leave it.
+   * Lets a slot that removes data exceed its limit by these bytes. Otherwise a large value that has
+   * filled the store could not leave it.
    */
   public void reserveForRemovals(long bytes) {
     reserve = bytes;
@@ -107,13 +107,13 @@ public final class MemoryBudget {
     }
   }
 
-  /** The slot takes so many steps now. The watcher hears of much work while it is done. */
+  /** Adds steps of the slot. The watcher learns of long work while that is still in progress. */
   public void worked(long more) {
     steps += more;
     progress(steps, more);
   }
 
-  /** The same for all steps so far that {@link #worked} gets later. */
+  /** Reports steps ahead of time. {@code all} is the total that {@link #worked} will get later. */
   public void expect(long all) {
     progress(steps + all, Math.max(0, all - expected));
     expected = all;
@@ -155,7 +155,7 @@ public final class MemoryBudget {
     return bytes;
   }
 
-  /** So many of the {@linkplain #hold held} bytes stay in memory even if their command fails. */
+  /** Marks some {@linkplain #hold held} bytes as staying in memory even if their command fails. */
   public void keep(long bytes) {
     held -= bytes;
     loaded += bytes;
@@ -165,12 +165,12 @@ public final class MemoryBudget {
     loaded -= bytes;
   }
 
-  /** The slot keeps so many bytes more, or fewer, until it ends. */
+  /** Adds to the bytes that the slot keeps until it ends. Negative bytes are released. */
   public void hold(long bytes) {
     held += bytes;
   }
 
-  /** From now on a script holds so many bytes beyond its limits. A failure does not reset them. */
+  /** Sets the bytes that a script holds beyond its limits. A failure does not reset them. */
   public void setLent(long bytes) {
     lent = bytes;
   }
@@ -180,7 +180,7 @@ public final class MemoryBudget {
     growth += footprint(keyBytes, next) - footprint(keyBytes, last);
   }
 
-  /** So many records with these lengths come, or go if the number is negative. */
+  /** Counts new records with these lengths, or deleted ones if the number is negative. */
   public void count(int records, int keyBytes, int valueBytes) {
     growth += records == 0 ? 0 : records * Footprint.of(keyBytes, valueBytes);
   }
@@ -219,7 +219,7 @@ public final class MemoryBudget {
     return loaded;
   }
 
-  /** The slot has dropped what it has loaded and held since it had these amounts. */
+  /** Resets the loaded and held bytes to earlier values, because the slot has dropped the rest. */
   void release(long lastLoaded, long lastHeld) {
     loaded = lastLoaded;
     held = lastHeld;
@@ -234,7 +234,7 @@ public final class MemoryBudget {
     beforeCommand = needed();
   }
 
-  /** Throws {@link LimitExceeded} if the slot and so many bytes for undoing are too much. */
+  /** Throws {@link LimitExceeded} if the slot and its undo log together exceed the limit. */
   void check(long undoBytes) {
     long all = needed() + lent + undoBytes;
     if (all > maxNeeded) {

@@ -15,7 +15,7 @@ public final class PagedBuffer {
   private final int skipped;
   private final Object origin;
 
-  /** The pages that no value has. */
+  /** The pages that it shares with no {@link LongValue}, and so may change in place. */
   private final BitSet own = new BitSet();
 
   private byte[][] pages;
@@ -37,7 +37,7 @@ public final class PagedBuffer {
     return part;
   }
 
-  /** Copies some bytes, and so many of this buffer after them. */
+  /** Returns {@code head} followed by the first {@code length} bytes of this buffer. */
   Bytes after(Bytes head, int length) {
     byte[] all = Arrays.copyOf(head.array(), head.size() + length);
     LongValue.copy(pages, skipped, all, head.size(), length);
@@ -62,7 +62,7 @@ public final class PagedBuffer {
     }
   }
 
-  /** A page that grows gets room to double, so that appending takes linear time. */
+  /** A page that grows doubles its capacity, so that appending takes linear time. */
   private byte[] ownPage(int number, int minLength) {
     if (number >= pages.length) {
       int count = pages.length;
@@ -80,7 +80,8 @@ public final class PagedBuffer {
   }
 
   /**
-   * The first bytes, at least one, as a value that no later write changes. It has no spare room.
+   * The first bytes, at least one, as a value that no later write changes. It has no spare
+   * capacity.
    */
   LongValue freeze(int length) {
     int end = skipped + length;

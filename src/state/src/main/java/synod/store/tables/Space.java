@@ -44,7 +44,7 @@ public record Space(int id) {
     return isFirst() || of(stored).id == id;
   }
 
-  /** What the digest of the state gains if a key gets another record. */
+  /** The change of the state's digest when a key gets another record. */
   public long digestChange(Bytes stored, KeyRecord before, KeyRecord after) {
     return Hash64.change(isFirst() ? 0 : Table.OTHER_DATA.seed(), stored, before, after);
   }
@@ -56,7 +56,7 @@ public record Space(int id) {
         : tables.rank(Table.OTHER_DATA, end()) - rankOfFirst(tables);
   }
 
-  /** The name of the key that has so many others of this space before it. */
+  /** The name of the key with this rank in this space. */
   public Bytes nameAt(Tables tables, long rank) {
     return nameOf(tables.keyAt(table(), rankOfFirst(tables) + rank));
   }

@@ -182,7 +182,7 @@ public final class SpaceDirectory {
     }
   }
 
-  /** A dropped space has so many keys left. Without any, it is free. */
+  /** Sets how many keys a dropped space has left. Without any, the space is free. */
   public void setKeysLeft(Space space, long keys) {
     set(DROPPED, space.id(), keys, 0);
     if (keys == 0) {

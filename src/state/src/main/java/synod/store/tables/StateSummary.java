@@ -167,7 +167,10 @@ public record StateSummary(
     return record.done();
   }
 
-  /** The oldest format that holds this summary, so that the version of its level can read it. */
+  /**
+   * The oldest format that can hold this summary, so that the release that introduced its level can
+   * read it.
+   */
   private int format() {
     if (hasNewestFormat()) {
       return FORMAT;

@@ -17,8 +17,8 @@ import synod.store.encoding.ByteWriter;
  *   'o', age, cursor   nothing
  * </pre>
  *
- * <p>The age is the version of the command that has made the cursor. The oldest records make room
- * for new ones. A lost record costs a search, or at worst a second pass.
+ * <p>The age is the version of the command that has made the cursor. New records evict the oldest
+ * ones. A lost record costs a search, or at worst a second pass.
  */
 public final class StoredCursors implements Cursors {
   private static final Bytes BY_AGE = Bytes.utf8("o");
@@ -53,7 +53,7 @@ public final class StoredCursors implements Cursors {
     };
   }
 
-  /** A script that scans in a loop leaves one record at most, and so drives out no others. */
+  /** A script that scans in a loop leaves one record at most, and so evicts no others. */
   @Override
   public Optional<Bytes> find(long cursor) {
     long before = table.work();

@@ -267,7 +267,7 @@ public final class StoredValue {
     return Optional.of(Bytes.of(Arrays.copyOf(first, startOfValue(first))));
   }
 
-  /** Where the value of a string begins. The first {@link #MAX_HEADER} bytes of the record tell. */
+  /** Where the value of a string begins. It needs only the first {@link #MAX_HEADER} bytes. */
   public static int startOfString(Bytes record) {
     if (!isString(record)) {
       throw CommandError.wrongType();

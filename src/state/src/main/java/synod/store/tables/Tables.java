@@ -41,10 +41,13 @@ public final class Tables {
   /** The tree has an older summary of the same length, so the sizes of the state are exact. */
   private boolean isSummaryDirty;
 
-  /** Each write asks for them, so they are counted at each commit and read without the lock. */
+  /** Each write needs these sizes, so they are counted at each commit and read without the lock. */
   private volatile Sizes sizes = new Sizes();
 
-  /** The same without the {@link #edited} tables. A commit looks at no other tree. */
+  /**
+   * The sizes of the tables that are unchanged since the last commit. A commit then has to visit
+   * only the {@link #edited} trees.
+   */
   private final Sizes ofUnedited = new Sizes();
 
   /** A bit for each table that may have changed since the last commit. */
@@ -67,7 +70,7 @@ public final class Tables {
     /** Returns whether to continue. */
     boolean visit(Bytes key, Bytes value);
 
-    /** The same for a long value, which {@code head} and {@code tail} are together. */
+    /** The same for a long value, which consists of {@code head} and {@code tail}. */
     default boolean visit(Bytes key, Bytes head, LongValue tail) {
       return visit(key, tail.after(head));
     }
@@ -104,7 +107,7 @@ public final class Tables {
     trees[table.ordinal()] = tree;
   }
 
-  /** Each change of a tree gets it here. The caller holds the lock. */
+  /** Returns a tree for a change. All changes must use this method. The caller holds the lock. */
   @SuppressWarnings("NonAtomicVolatileUpdate")
   private BPlusTree edit(Table table) {
     BPlusTree tree = tree(table);
@@ -204,7 +207,7 @@ public final class Tables {
   }
 
   /**
-   * The same for reads that hold up the next slot for so many steps of a script at most.
+   * The same for reads that hold up the next slot for at most this many steps of a script.
    *
    * @throws TooLongForLock if they go on after that
    */
@@ -224,8 +227,8 @@ public final class Tables {
   }
 
   /**
-   * Returns the present state as tables of their own. It costs the same for any size, and their
-   * reader holds up no slot. They keep the leaves that change later: see {@link #unshared}.
+   * Returns a copy-on-write view of the present state, in constant time. Its reader holds up no
+   * slot. The view keeps the old version of each leaf that changes later: see {@link #unshared}.
    */
   public synchronized Tables freeze() {
     requireWhole();
@@ -260,7 +263,7 @@ public final class Tables {
     return lacksKeys;
   }
 
-  /** A sum that grows by each leaf and page that only frozen tables may still have, in bytes. */
+  /** A running total of the bytes of all replaced leaves and pages that frozen tables may keep. */
   public long unshared() {
     return sizes.unshared;
   }
@@ -319,7 +322,7 @@ public final class Tables {
   /**
    * What large records would take in addition in a heap of {@linkplain synod.heap.HeapPlan#REGION
    * regions}, if each were one array. It is the same for equal states. Version 0.3 kept them so,
-   * and the eviction of level 9 gives way for it.
+   * and level 9 evicts keys to leave this memory free.
    */
   public long regionWaste() {
     return sizes.regionWaste;
@@ -472,7 +475,9 @@ public final class Tables {
     return Optional.ofNullable(old[0]);
   }
 
-  /** Deletes the records from one key to another, with both, and hands them over leaf by leaf. */
+  /**
+   * Deletes the records from one key to another, both inclusive, and hands them over leaf by leaf.
+   */
   synchronized void cut(Table table, Bytes first, Bytes last, Consumer<Records> gone) {
     BPlusTree tree = edit(table);
     long before = tree.size();
@@ -482,7 +487,7 @@ public final class Tables {
     edits += before - tree.size();
   }
 
-  /** Takes back a {@link #cut}. A few records do not get a leaf of their own. */
+  /** Undoes a {@link #cut}. Only a large run of records gets its own leaf. */
   synchronized void putBack(Records records) {
     if (records.packed().size() > LeafNode.MAX_BYTES / 2) {
       adopt(records);

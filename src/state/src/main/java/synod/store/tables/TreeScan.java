@@ -10,7 +10,7 @@ import synod.store.tables.BPlusTree.Node;
  * Visits the records of a {@link BPlusTree} in order. Leaves have no links to their neighbours, so
  * that trees can share them. A scan therefore finds each leaf from the root.
  *
- * @param visited hears of each visit, and returns whether the tree is still unchanged
+ * @param visited is called for each visit, and returns whether the tree is still unchanged
  */
 record TreeScan(Node root, Tables.Visitor visitor, BooleanSupplier visited) {
   /**

@@ -33,7 +33,7 @@ public final class Undo {
 
   private int depth;
 
-  /** How many actions there ever were, and how many when the innermost two effects began. */
+  /** The number of actions added so far, and its values when the innermost two effects began. */
   private long added;
 
   private long startOfInner;
@@ -44,10 +44,12 @@ public final class Undo {
   /** The price of the changes so far, beside their old values. */
   private long charged;
 
-  /** The bytes of the values that the command has put into tables, less those that it took out. */
+  /**
+   * The bytes of the values that the command has put into tables, minus those that it has removed.
+   */
   private long balance;
 
-  /** For old values, which stay in memory until the end of the command. */
+  /** The limit for old values, which stay in memory until the end of the command. */
   private long maxBytes = CommandLimits.INITIAL.maxMemory();
 
   /** Charges the changes of one table, after the tree has them, and adds them to the log. */
@@ -60,7 +62,7 @@ public final class Undo {
 
   /** Chooses the charges of a table, before its first change. */
   public interface Tariff {
-    /** A command pays for what the log keeps. */
+    /** A command is charged for what the log keeps. */
     Tariff OF_LOG = (tables, table, undo) -> undo.new LogCharges();
 
     /** For a read, which shares the tables with the slots. */
@@ -205,12 +207,15 @@ public final class Undo {
     checkBudget();
   }
 
-  /** Throws {@link LimitExceeded} if the slot has no room for itself and this log. */
+  /** Throws {@link LimitExceeded} if the slot and this log together exceed the slot's memory. */
   public void checkBudget() {
     budget.check(bytes + charged + (long) bytesPerAction * count);
   }
 
-  /** The same for the one action that pays for a change, however many take it back. */
+  /**
+   * Like {@link #add}, and charges the price of a change. If several actions undo one change, only
+   * one of them is added this way.
+   */
   public void addCharged(int price, long size, Runnable action) {
     charged += price;
     add(size, action);
@@ -232,9 +237,9 @@ public final class Undo {
   }
 
   /**
-   * Like {@link #addCharged}, for an action that only the present effect needs: an earlier one
-   * {@link #isOfOuterEffect of the outer effect} takes back the same. So its old value can go
-   * sooner.
+   * Like {@link #addCharged}, for an action that only the present effect needs, because an earlier
+   * action {@link #isOfOuterEffect of the outer effect} restores the same record. Its old value is
+   * freed as soon as the present effect succeeds.
    */
   public void addPassing(int price, long size, Runnable action) {
     Passing entry = new Passing(price, size, action);

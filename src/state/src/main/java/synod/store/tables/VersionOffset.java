@@ -18,7 +18,7 @@ public final class VersionOffset {
     this.record = new LoggedTable(tables, Table.VERSION_OFFSET, undo);
   }
 
-  /** The slot whose number the versions of this slot of the log have. */
+  /** Adds the offset to a slot of the log. The result is the slot number in its versions. */
   public static long addTo(long slot, Tables state) {
     if (state.size(Table.VERSION_OFFSET) == 0) {
       return slot;
@@ -26,12 +26,15 @@ public final class VersionOffset {
     return slot + ByteReader.longAt(state.get(Table.VERSION_OFFSET, Bytes.EMPTY).orElseThrow(), 0);
   }
 
-  /** No version that a state has given is greater, and no later one is lower. */
+  /**
+   * A version that is at least as high as all that a state has given, and at most as high as all
+   * later ones.
+   */
   public static long bound(Tables state) {
     return StoredValue.versionBefore(addTo(StateSummary.read(state).applied() + 1, state));
   }
 
-  /** Returns what that adds to the digest. */
+  /** Deletes the offset, and returns the change of the digest. */
   public static long forget(Tables state) {
     VersionOffset offset = new VersionOffset(state, new Undo());
     offset.record.deleteAll();

@@ -20,14 +20,17 @@ final class WordSum {
 
   private WordSum() {}
 
-  /** Of a value that stands in an array, from one index to before another. */
+  /** The sum of a value in an array, from one index to before another. */
   static long of(byte[] array, int from, int to) {
     int words = (to - from) / Long.BYTES;
     byte[] rest = Arrays.copyOfRange(array, from + words * Long.BYTES, to);
     return ofWords(array, from, words, 0) + ofWords(Arrays.copyOf(rest, Long.BYTES), 0, 1, words);
   }
 
-  /** Of the words that contain a range of a value. It begins after {@code skipped} bytes. */
+  /**
+   * The sum of the words that overlap a range of a value. The value begins after {@code skipped}
+   * bytes of the pages.
+   */
   static long of(byte[][] pages, int skipped, int from, int to) {
     int start = from & -Long.BYTES;
     int end = (to + Long.BYTES - 1) & -Long.BYTES;
