@@ -35,10 +35,10 @@ public final class ClientService {
 
   private static final Duration SWEEP = Duration.ofMillis(500);
 
-  /** So long a stop waits for the last replies. */
+  /** How long a stop waits for the last replies. */
   private static final Duration LAST_REPLIES = Duration.ofSeconds(1);
 
-  /** So long it then waits until the log has the reports on pops. An election fits into it. */
+  /** How long it then waits until the log has the reports on pops. This covers an election. */
   private static final Duration LAST_REPORTS = Duration.ofSeconds(3);
 
   private final EventLoop loop;
@@ -112,7 +112,7 @@ public final class ClientService {
         .addListener(ChannelFutureListener.CLOSE);
   }
 
-  /** Does all that depends on time. */
+  /** Runs the periodic work, such as checks of timeouts. */
   private void sweep() {
     nextSweep = loop.after(SWEEP, this::sweep);
     long now = loop.now();
@@ -145,7 +145,7 @@ public final class ClientService {
         .thenRun(parts::close);
   }
 
-  /** Completes in a task of its own, when the step has ended or its time is over. */
+  /** Completes in a separate task, when the step has ended or timed out. */
   private CompletableFuture<Void> atMost(Duration time, CompletableFuture<Void> step) {
     CompletableFuture<Void> end = new CompletableFuture<>();
     EventLoop.Timer limit = loop.after(time, () -> end.complete(null));

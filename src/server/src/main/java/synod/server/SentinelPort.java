@@ -33,10 +33,10 @@ import synod.server.tracking.Tracking;
  *
  * <p>Invariants: 1. no command in its table reads or changes the store; 2. its subscribers get only
  * the events of a sentinel; 3. its connections and their memory count apart from those of the
- * client port, so a stranger takes nothing from the clients there.
+ * client port, so unauthenticated clients cannot use up the resources of that port.
  */
 final class SentinelPort implements Dispatcher, AutoCloseable {
-  /** A client without a user would be closed when its time to log in is over. */
+  /** The user of all its clients. Without a user, they would be closed by the login timeout. */
   private static final Optional<User> GUEST = Optional.of(User.create(User.DEFAULT));
 
   private final ConnectionHandler.Shared shared;

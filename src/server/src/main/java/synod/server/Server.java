@@ -24,16 +24,20 @@ import synod.transport.Tls;
 /** Listens for Redis clients on TCP, and gives their sockets to a {@link ClientService}. */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
 public final class Server implements AutoCloseable {
-  /** The most bytes of one read. After each read the server checks its limits. */
+  /** The maximum size of one read. After each read the server checks its limits. */
   private static final int MAX_READ = 32 * 1024;
 
-  /** Events that a client follows can fill all buffers, and replies come after them. */
+  /**
+   * Limits the unsent bytes in the kernel. A feed of events could otherwise fill a large buffer,
+   * and delay the replies behind it.
+   */
   private static final int MAX_UNSENT = 128 * 1024;
 
   /**
-   * Beyond it the kernel ignores a new connection, and its client tries again after a second. So
-   * 4,000 clients that come at once need three retries at most. But this queue keeps its order, and
-   * the clients that have given up. With a longer one, a slow event loop would meet only those.
+   * The length of the kernel's queue of new connections. Beyond it the kernel ignores a connection,
+   * and its client retries after a second. So 4,000 clients that come at once need three retries at
+   * most. The queue is first in, first out, and keeps clients that have given up. If it were
+   * longer, a slow event loop would accept only those.
    */
   private static final int BACKLOG = 1024;
 
@@ -85,7 +89,7 @@ public final class Server implements AutoCloseable {
     return open(settings, loop, replica, Host.NONE);
   }
 
-  /** The same in a process whose other settings can change, too. */
+  /** Starts a server that can also change the settings of the process around it. */
   public static Server open(
       ServerSettings settings, EventLoopThread loop, Replica replica, Host host) {
     String name =

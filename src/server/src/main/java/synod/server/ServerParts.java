@@ -87,8 +87,8 @@ import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
 
 /**
- * Makes the parts of a server that all connections share, and gives each the others that it needs.
- * A {@link ClientService} runs them.
+ * Creates and wires up the parts of a server that all connections share. A {@link ClientService}
+ * runs them.
  */
 final class ServerParts implements AutoCloseable {
   private final ServerSettings settings;
@@ -311,7 +311,7 @@ final class ServerParts implements AutoCloseable {
     return running;
   }
 
-  /** Does all that depends on time. {@code now}: by the clock of the loop. */
+  /** Runs the periodic work, such as checks of timeouts. {@code now}: by the clock of the loop. */
   void sweep(long now) {
     stats.sampleRates(now);
     stats.peakMemory(state.footprint());

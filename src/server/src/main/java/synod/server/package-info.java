@@ -10,8 +10,8 @@
  * bytes <- ReplyEncoder <- ConnectionWriter
  * }</pre>
  *
- * {@link synod.server.ServerParts} makes what all connections share, and gives each class the
- * others that it needs. Each package uses only those below it in this list:
+ * {@link synod.server.ServerParts} creates and wires up the parts that all connections share. Each
+ * package uses only those below it in this list:
  *
  * <pre>
  *   net          sockets, the order of requests and replies
@@ -22,6 +22,7 @@
  *   admin        members, upgrade, backup, repair
  *   pubsub       channels and watched keys
  *   data         reads and writes, transactions, sessions, blocking commands
+ *   scripts      the budgets and trials of scripts
  *   tracking     the caches of clients
  *   auth         log-ins and rights
  *   audit        the log of what operators do
@@ -29,7 +30,7 @@
  * </pre>
  *
  * <p>{@link synod.Main} opens a {@link synod.server.Server}. The classes of these packages are
- * public for each other, and are no interface for applications.
+ * public for each other, and are not an interface for applications.
  *
  * <p>Everything in these packages belongs to the event loop of the replica, and needs no lock.
  * Other threads get values that nobody changes, and post their results to the loop: {@link
@@ -47,8 +48,8 @@
  *   <li>{@code slow-reads} runs long reads on a frozen state, and returns through {@code
  *       Call.compute}.
  *   <li>{@code passwords} hashes passwords, and returns through {@code Logins}.
- *   <li>Java's common pool reads the log for {@code SYNOD LOG} and {@code SYNOD EXPLAIN}, and the
- *       keys of a cluster slot. It returns through {@code Call.answerAsync}.
+ *   <li>The pool of the event loop reads the log for {@code SYNOD LOG} and {@code SYNOD EXPLAIN},
+ *       and the keys of a cluster slot. It returns through {@code Call.answerAsync}.
  *   <li>{@code settings} reads the configuration file again, and returns through {@code
  *       RunningSettings.reload}.
  *   <li>{@code metrics} writes the file of metrics, and asks the loop for its text.

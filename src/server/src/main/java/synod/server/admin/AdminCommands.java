@@ -24,7 +24,7 @@ import synod.server.call.Outcomes;
 public final class AdminCommands {
   private static final String QUARANTINED = "quarantined";
 
-  /** The states of an acceptor whose disk no quorum counts on. */
+  /** The states of an acceptor that does not count towards any quorum. */
   private static final List<String> WITHOUT_VOTE = List.of("diverged", QUARANTINED, "learning");
 
   private final Administration replica;

@@ -32,7 +32,7 @@ import synod.store.tables.StateSummary;
  *
  * <p>A backup begins with a linearizable read, so it has all writes that were acknowledged before
  * the request. If no quorum confirms the read, the state here may be all that is left. The backup
- * is then made all the same, and has the field {@code warning}.
+ * is then made anyway, and has the field {@code warning}.
  */
 public final class BackupCommands {
   private static final Logger LOG = LoggerFactory.getLogger(BackupCommands.class);

@@ -22,8 +22,8 @@ import synod.server.call.Outcomes;
  * <ul>
  *   <li>{@code LEASES}: whether the cluster reads under leases.
  *   <li>{@code UPGRADE}: the {@link Level} of the log. After an upgrade, replicas of the new
- *       version keep to the level of the one before, so that it can return. {@code UPGRADE FINISH}
- *       ends that.
+ *       version stay at the level of the previous version, so that a rollback is possible. {@code
+ *       UPGRADE FINISH} ends that.
  * </ul>
  */
 public final class EpochCommands {
@@ -75,7 +75,7 @@ public final class EpochCommands {
     }
   }
 
-  /** It succeeds if the cluster has the choice already, so that a script can repeat it. */
+  /** Also succeeds if the cluster has this setting already, so that a script can repeat it. */
   private void turn(Call call, boolean on) {
     Epoch now = replica.members();
     int level = replica.level();
@@ -103,7 +103,7 @@ public final class EpochCommands {
     }
   }
 
-  /** With nothing to finish it succeeds too, so that one script serves for all upgrades. */
+  /** Also succeeds if there is nothing to finish, so that one script works for all upgrades. */
   private void finish(Call call) {
     if (replica.level() >= Level.NEWEST) {
       call.answer(Reply.OK);

@@ -44,14 +44,14 @@ record MemberArguments(
   private static final Set<String> KEYWORDS =
       Set.of("NON-VOTING", "LEARNER", "VOTER", "PRIORITY", "ANNOUNCE", "QUORUMS", "EPOCH", DRY_RUN);
 
-  /** A member as the operator describes it. What is empty stays as it is. */
+  /** A member as the operator describes it. An empty field keeps its present value. */
   record Named(
       ReplicaId id,
       Optional<Address> address,
       Optional<Boolean> votes,
       Optional<Integer> priority,
       Optional<Announced> announced) {
-    /** Whether nothing but the id was said. */
+    /** Whether only the id was given. */
     boolean isPlain() {
       return address.isEmpty() && votes.isEmpty() && priority.isEmpty() && announced.isEmpty();
     }
@@ -132,7 +132,10 @@ record MemberArguments(
       return hasValue() && !isNumber();
     }
 
-    /** A keyword is no value. The console appends {@code EPOCH} even to an incomplete line. */
+    /**
+     * A keyword is never taken as a value. The console appends {@code EPOCH} even to an incomplete
+     * line.
+     */
     private boolean hasValue() {
       return at < arguments.size()
           && !KEYWORDS.contains(arguments.get(at).toUpperCase(Locale.ROOT));
@@ -166,7 +169,10 @@ record MemberArguments(
           number("the client port of replica " + id, 1, MAX_PORT));
     }
 
-    /** Akka writes addresses as URIs: with another host, a member would never get a token. */
+    /**
+     * Akka writes addresses as URIs. A member whose host is not valid in a URI would never get the
+     * ring's token.
+     */
     private static boolean isHost(String host) {
       String inUri = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
       try {

@@ -30,7 +30,7 @@ import synod.server.call.ServerSettings;
  *
  * <pre>
  *   SYNOD MEMBERS                 fields and values, a field member.ID for each member, and one
- *                                 newcomer.ID for each replica that learns here and is none yet
+ *                                 newcomer.ID for each replica that learns here and is not a member yet
  *   SYNOD MEMBER ADD member...    the arguments of a member: see {@link MemberArguments}
  *   SYNOD MEMBER REMOVE id...
  *   SYNOD MEMBER REPLACE id...    they go on with the disks that they have now
@@ -39,12 +39,15 @@ import synod.server.call.ServerSettings;
  *   SYNOD QUORUMS phase1 phase2
  * </pre>
  *
- * <p>A change is answered when it is in force, which takes up to 15 s: by lines that say what it
- * does, and then {@code OK}.
+ * <p>A change is answered when it is in force, which takes up to 15 s. The reply has lines that
+ * describe the change, and then {@code OK}.
  */
 public final class MemberCommands {
 
-  /** Clients ask for the members once a second. Until then, those that leave must run on. */
+  /**
+   * Clients ask for the members once a second. A removed member must keep running until they have
+   * asked, so the reply is delayed by this time.
+   */
   private static final Duration UNTIL_CLIENTS_KNOW = Duration.ofSeconds(2);
 
   private final Administration replica;
@@ -105,7 +108,7 @@ public final class MemberCommands {
         at.clientPort());
   }
 
-  /** Nothing if clients use the address that replicas use. */
+  /** Empty if clients use the address that replicas use. */
   private String announced(Member member) {
     Epoch.Announced at = replica.announced(member);
     return at.equals(Epoch.Announced.at(member.address()))
@@ -126,7 +129,7 @@ public final class MemberCommands {
         member.votes() ? "yes" : "no");
   }
 
-  /** Whether this replica has no vote, whatever its disk is like. */
+  /** Whether this replica has no vote, regardless of the state of its disk. */
   public static boolean isNonVoting(Diagnostics replica) {
     return !replica.members().voters().replicas().contains(replica.self());
   }
@@ -169,7 +172,10 @@ public final class MemberCommands {
     change(call, what, arguments);
   }
 
-  /** The change would wait in vain, since a refused replica cannot tell its disk. */
+  /**
+   * Fails early for a replica whose link is refused. It cannot report the identity of its disk, so
+   * the change would time out.
+   */
   private void requireAccepted(MemberArguments arguments) {
     Map<ReplicaId, String> refused = replica.status().refused();
     for (ReplicaId id : arguments.ids()) {

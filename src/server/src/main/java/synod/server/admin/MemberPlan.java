@@ -18,9 +18,9 @@ import synod.server.admin.MemberArguments.Named;
 import synod.server.call.Outcomes;
 
 /**
- * The members and quorums that an operator asks for, made from those of now. It refuses what can be
- * known to be wrong without asking another replica. Whether the members answer and have caught up
- * is asked later, by {@code gateway.MemberChange}.
+ * The members and quorums that an operator asks for, derived from the present ones. It refuses the
+ * mistakes that it can detect without asking another replica. Whether the members answer and have
+ * caught up is asked later, by {@code gateway.MemberChange}.
  *
  * @param next the epoch to ask for
  * @param text what changes and what it costs, one sentence a line
@@ -60,7 +60,7 @@ record MemberPlan(Epoch next, List<String> text) {
     }
   }
 
-  /** The other ones of {@code members} may be asked. */
+  /** An error that advises asking another one of {@code members}. */
   private static CommandError elsewhere(ReplicaId here, String why, List<ReplicaId> members) {
     String ids = ReplicaId.join(", ", members.stream().filter(id -> !id.equals(here)).toList());
     return new CommandError(
@@ -164,7 +164,7 @@ record MemberPlan(Epoch next, List<String> text) {
       }
     }
 
-    /** What was not said stays as it is, and a new member votes. */
+    /** Omitted properties keep their values. A new member is a voter by default. */
     private Member member(Named named) {
       Optional<Member> before = now.member(named.id());
       return new Member(
@@ -201,8 +201,8 @@ record MemberPlan(Epoch next, List<String> text) {
     }
 
     /**
-     * A member that stays hears sooner that the change is in force. Without one in reach, a replica
-     * removes itself.
+     * Refuses to remove this replica if it reaches a member that stays. That member learns sooner
+     * that the change is in force, so the operator should ask it instead.
      */
     private void checkStays(List<ReplicaId> next) {
       List<ReplicaId> staying = now.ids().stream().filter(next::contains).toList();
@@ -256,7 +256,10 @@ record MemberPlan(Epoch next, List<String> text) {
       return member.address().host().matches("localhost|::1|127([.][0-9]+){3}");
     }
 
-    /** Majorities of the new voters, unless given or as many vote as before. */
+    /**
+     * The given quorums, or the present ones if the number of voters is unchanged, or else
+     * majorities of the new voters.
+     */
     private Quorums quorums(List<Member> members) {
       int voters = (int) members.stream().filter(Member::votes).count();
       boolean asBefore = voters == now.voters().replicas().size();

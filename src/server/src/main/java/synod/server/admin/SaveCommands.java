@@ -40,7 +40,7 @@ public final class SaveCommands {
   private Instant savedAt;
   private long savedChanges;
 
-  /** Redis runs saves and rewrites apart, and reports each in {@code INFO}. */
+  /** Redis treats saves and rewrites as separate jobs, and reports each in {@code INFO}. */
   private static final class Job {
     private boolean isRunning;
     private boolean hasFailed;
@@ -145,8 +145,8 @@ public final class SaveCommands {
   }
 
   /**
-   * The read brings all acknowledged writes here. Without a quorum the snapshot is made all the
-   * same, as a backup is. {@code then} gets the reason if there is no snapshot.
+   * A linearizable read first brings this replica up to date. Without a quorum the snapshot is made
+   * anyway, as a backup is. {@code then} gets the reason if there is no snapshot.
    */
   private void begin(Call call, Job job, Consumer<Optional<String>> then) {
     if (job.isRunning) {

@@ -60,7 +60,7 @@ record Act(
       Result result = Result.of(reply);
       String detail = reply instanceof Reply.Failure error ? error.text() : note;
       boolean hasSecrets = spec.has(Trait.HAS_SECRETS, arguments);
-      // Of a command that has failed, any argument may be a password, and its error may repeat it.
+      // In a failed command, any argument may be a password, and the error may repeat it.
       boolean hidesAll = hasSecrets && result != Result.DONE;
       return new Act(
           author,

@@ -41,7 +41,10 @@ public final class AuditLog implements AutoCloseable {
     this.commands = commands;
   }
 
-  /** Follows a call that is about to run, or to be refused. A stranger can do nothing. */
+  /**
+   * Follows a call that is about to run, or to be refused. It ignores clients that have not logged
+   * in, since they can do nothing.
+   */
   public void watch(Call call) {
     Client client = call.client();
     if (client.user().isEmpty()) {

@@ -14,7 +14,7 @@ final class LineQuota {
   static final int BURST = 100;
   static final long PERIOD = TimeUnit.MINUTES.toNanos(1);
 
-  /** Beyond so many kinds, further users share theirs. */
+  /** Beyond this many kinds, further users share their quotas. */
   private static final int MAX_KINDS = 256;
 
   private static final String OTHERS = "(others)";
@@ -24,7 +24,7 @@ final class LineQuota {
 
   private record Kind(String user, String command, Act.Result result) {}
 
-  /** So many acts have had no line. */
+  /** The number of acts that were not logged, and the last of them. */
   record Omitted(long count, Act last) {}
 
   private static final class Account {
@@ -59,7 +59,10 @@ final class LineQuota {
     return false;
   }
 
-  /** Gives each kind its line of the minute: the count of what was omitted, or room for an act. */
+  /**
+   * Gives each kind one more line a minute. The line reports the omitted acts if there are any, and
+   * otherwise remains available for the next act.
+   */
   void sweep(long now) {
     accounts
         .values()

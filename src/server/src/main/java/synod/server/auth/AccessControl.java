@@ -25,8 +25,8 @@ import synod.transport.Clock;
  *
  * <p>Invariant: a client has the rights that its user has at this replica now. The replica may lag,
  * so a request for data is checked twice. A read is checked again once it is confirmed ({@link
- * #refusalOfBegun}), and a write where it is applied ({@link #userOfWrite}). Both then meet every
- * change that was acknowledged before they began. Log-ins and the commands of the server wait
+ * #refusalOfBegun}), and a write where it is applied ({@link #userOfWrite}). Both checks then see
+ * every change that was acknowledged before they began. Log-ins and the commands of the server wait
  * before their check instead: see {@link RightsHold}.
  *
  * <p>These are checked only against what the replica has applied:
@@ -140,7 +140,7 @@ public final class AccessControl {
     return new Reply.Failure(client.login().isAnonymous() ? Denial.NO_LOGIN : Denial.NO_USER);
   }
 
-  /** Empty if the user has been deleted or off since, even if it is back. */
+  /** Empty if the user has been deleted or turned off meanwhile, even if it was enabled again. */
   private Optional<User> findEnabled(User before, Client client) {
     return users
         .find(before.name(), client.isLocal())

@@ -29,12 +29,12 @@ import synod.store.log.Command;
 
 /**
  * {@code ACL}: users as Redis has them. {@code SETUSER} computes the new rules here, and replaces
- * the old ones in the state if they are still the same. Otherwise it begins anew.
+ * the old ones in the state if they are still the same. Otherwise it retries.
  */
 public final class AclCommands {
   private static final Answer CHANGED = new Answer.Replied(Reply.of(true));
 
-  /** Others would have to change the same user as often at the same time. */
+  /** Reached only if other clients change the same user this often meanwhile. */
   private static final int MAX_TRIES = 20;
 
   private static final int MAX_BITS = 4096;
@@ -123,7 +123,10 @@ public final class AclCommands {
         });
   }
 
-  /** A user that is missing or off has no connections. The slot exceeds its earlier generations. */
+  /**
+   * A user that is missing or off has no connections, so it can begin a new generation. The applied
+   * slot serves as its number, because it exceeds all earlier ones.
+   */
   private long generationAfter(User before) {
     boolean isNew = !before.login().isOn() && replica.level() >= Level.USER_GENERATIONS;
     return isNew ? replica.applied() : before.generation();
@@ -153,7 +156,10 @@ public final class AclCommands {
         });
   }
 
-  /** The version before would give such a user other rights, or none. */
+  /**
+   * Refuses rules above the cluster's level. The previous version would give such a user other
+   * rights, or none.
+   */
   private void requireLevel(User user, Set<String> commands) {
     int level = replica.level();
     if (level > 0 && level < Level.SELECTORS && !user.rights().arePlain(commands)) {
@@ -225,7 +231,10 @@ public final class AclCommands {
     return new Reply.Pairs(fields);
   }
 
-  /** Some clients of Redis find the fields by their position, so Valkey's comes only if needed. */
+  /**
+   * Some clients of Redis find the fields by their position, so the field that Valkey adds appears
+   * only if needed.
+   */
   private static List<Reply> describe(Selector selector) {
     List<String> fields = new ArrayList<>(List.of("commands", selector.commandRules()));
     fields.addAll(List.of("keys", selector.keyRules(), "channels", selector.channelRules()));

@@ -24,7 +24,7 @@ final class FailedLogins {
   private static final long MAX_DELAY_MS = 5000;
   private static final int MAX_DOUBLINGS = 16;
 
-  /** An origin without a failure for so long starts anew. */
+  /** An origin is forgotten after this time without a failure. */
   private static final long MEMORY_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -77,7 +77,9 @@ final class FailedLogins {
     return find(origin, now).map(failures -> failures.waitMs(now)).orElse(0L);
   }
 
-  /** The same, and later guesses wait behind this one, unless it would wait too long. */
+  /**
+   * Like {@link #waitMs}, and queues later guesses behind this one, unless it would wait too long.
+   */
   long reserve(Origin origin) {
     long now = clock.now();
     Optional<Failures> found = find(origin, now);
@@ -94,8 +96,9 @@ final class FailedLogins {
   }
 
   /**
-   * Whether a password that was right before may be compared at once. Otherwise a stranger could
-   * tell it by the time of the answer, and try thousands a second.
+   * Whether a password that was right before may be compared at once. If that were always allowed,
+   * an attacker could recognise the password by the latency of the reply, and try thousands a
+   * second.
    */
   boolean isTrusted(Origin origin) {
     return !checked.containsKey(origin) && find(origin, clock.now()).isEmpty();

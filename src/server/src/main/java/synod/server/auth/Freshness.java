@@ -11,7 +11,9 @@ import synod.server.call.CommandSpec;
 
 /** How recent the users of a replica must be before it checks the right to a request. */
 enum Freshness {
-  /** The request concerns only its connection, or tells what the port of the sentinel tells all. */
+  /**
+   * The request concerns only its connection, or asks for what the sentinel port tells any client.
+   */
   ANY,
   /** The store checks the right again. Only a provisional log-in has to wait for a quorum. */
   OF_LOGIN,

@@ -16,10 +16,10 @@ import synod.transport.Clock;
  * those that still wait, but are not starved: their requests still have to run.
  */
 final class LoginQueue<T extends LoginQueue.Entry> {
-  /** The first log-ins of 300 users fit into it. */
+  /** Long enough to check the first log-ins of 300 users. */
   static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** While other clients wait, one check in so many is for clients that have left. */
+  /** While other clients wait, one check in this many is for clients that have left. */
   private static final int ABANDONED_SHARE = 4;
 
   private final Clock clock;

@@ -63,7 +63,7 @@ public final class Logins implements AutoCloseable {
   private final WrongPasswords wrong = new WrongPasswords();
   private final LoginQueue<Check> queue;
 
-  /** It has one check at most. The others wait in the queue, which decides their order. */
+  /** It runs one check at a time. The others wait in the queue, which decides their order. */
   private final EventLoop.Worker worker;
 
   /** The checks that further clients can join. */
@@ -104,7 +104,7 @@ public final class Logins implements AutoCloseable {
   }
 
   private record Guess(Origin origin, boolean isLocal, String digest) {
-    /** The digest is as good as the password. */
+    /** Omits the digest, which is as secret as the password. */
     @Override
     public String toString() {
       return origin.toString();
@@ -159,7 +159,7 @@ public final class Logins implements AutoCloseable {
       then.accept(true);
       return;
     }
-    // A connection has one attempt at most, so half of these are of clients that have left.
+    // A connection has one attempt at most, so half of these belong to departed clients.
     if (attempts > 2L * connections.max()) {
       throw new CommandError(TOO_MANY);
     }
@@ -196,7 +196,7 @@ public final class Logins implements AutoCloseable {
     startChecks();
   }
 
-  /** Known passwords wait in the queue too, or a stranger could compare thousands at once. */
+  /** Known passwords wait in the queue too, or an attacker could compare thousands at once. */
   private void startChecks() {
     while (!isHashing) {
       Optional<Check> next = queue.poll();
@@ -256,7 +256,8 @@ public final class Logins implements AutoCloseable {
   }
 
   /**
-   * A user that seems to be wrong may be newer than the state of this replica.
+   * Answers the attempts of a check. A log-in that seems wrong may rely on a change of the user
+   * that this replica has not applied yet.
    *
    * @param matched the user, if the password is right
    * @param known the users when the check started
@@ -354,7 +355,7 @@ public final class Logins implements AutoCloseable {
     return user.filter(found -> found.login().needsNoPassword()).isPresent();
   }
 
-  /** The answer for an unknown user must not come sooner. */
+  /** An unknown user gets a decoy, so that the latency of the reply does not reveal it. */
   private static List<String> hashesOf(Optional<User> user) {
     return user.map(found -> found.login().passwords()).orElse(Passwords.DECOYS);
   }

@@ -29,8 +29,8 @@ import synod.base.Bytes;
  */
 public final class Passwords {
   /**
-   * Each check tries so many. More would protect weak passwords better if a backup is stolen, but a
-   * client that moves to another replica has to wait for a check there.
+   * The iterations of each hash. More would protect weak passwords better if a backup is stolen,
+   * but a client that moves to another replica has to wait for a check there.
    */
   private static final int ITERATIONS = 100_000;
 
@@ -54,7 +54,7 @@ public final class Passwords {
     return bytes;
   }
 
-  /** A new password with so many bits. */
+  /** A new password with this many random bits. */
   String generate(int bits) {
     int digits = (bits + 3) / 4;
     return HEX.formatHex(randomBytes((digits + 1) / 2)).substring(0, digits);

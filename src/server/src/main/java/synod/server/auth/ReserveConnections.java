@@ -30,7 +30,7 @@ import synod.transport.Clock;
  * </ol>
  */
 public final class ReserveConnections implements Connections.Reserve, Hold {
-  /** For a client that has not yet shown what it is. */
+  /** The idle timeout before a client has shown that it is an operator or a health check. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The same with TLS. A program may load its certificates only after it has connected. */
@@ -38,7 +38,7 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
 
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A later request is refused. */
+  /** Requests on a reserve connection that is older than this are refused. */
   private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final Reply FULL = new Reply.Failure(Connections.FULL);
@@ -124,8 +124,9 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
   }
 
   /**
-   * One that is closing, or else one of the address with the most connections. The newer half of
-   * those is spared, since their first requests may not have been read yet.
+   * Chooses the connection that a new one displaces: one that is closing, or else one of the
+   * address with the most connections. The newer half of those is spared, since their first
+   * requests may not have been read yet.
    */
   private Entry displaced() {
     for (Entry entry : entries.values()) {
@@ -142,7 +143,10 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
     return older.stream().filter(Entry::isIdle).findFirst().orElse(older.get(0));
   }
 
-  /** A client that has been served would take the error for the reply to its next request. */
+  /**
+   * Sends the error of the limit only to a client that has not been served. Any other would take it
+   * for the reply to its next request.
+   */
   private void close(Entry entry) {
     if (!entry.isServed && !entry.isClosing()) {
       entry.sendError.run();

@@ -107,7 +107,7 @@ public final class RightsHold implements Hold, AutoCloseable {
         : failureOf(call);
   }
 
-  /** The first test lets ordinary reads and writes pass. */
+  /** The freshness that the request still has to wait for. Ordinary reads and writes need none. */
   private Freshness missing(Call call) {
     Client client = call.client();
     confirm(client);

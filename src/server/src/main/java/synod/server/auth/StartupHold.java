@@ -12,7 +12,7 @@ import synod.server.call.StoreEvents;
 import synod.store.log.Outcome;
 
 /**
- * Holds commands back until this replica has caught up after its start. Before, it may not know
+ * Holds commands back until this replica has caught up after its start. Until then, it may not know
  * that a user was deleted, or that there is a password now. Commands that need no other replica run
  * at once, since an operator needs them when too few replicas run.
  */
@@ -52,7 +52,7 @@ public final class StartupHold implements Hold {
     if (isDone || needsNoOther(call) || failureOf(call).isPresent()) {
       return true;
     }
-    // A replica that serves no client refuses at once, and a connection at work is not woken.
+    // A replica that serves no client refuses at once, and a running connection is not woken.
     return tryAgain() || failureOf(call).isPresent();
   }
 
@@ -82,7 +82,7 @@ public final class StartupHold implements Hold {
     return failure.filter(last -> last.settles(call)).map(Failure::outcome);
   }
 
-  /** Confirms that this replica is up to date, unless that is under way. */
+  /** Confirms that this replica is up to date, unless a confirmation is in flight. */
   public boolean tryAgain() {
     if (isReading || isDone) {
       return isDone;

@@ -23,7 +23,7 @@ import synod.server.call.Connection;
 import synod.server.call.Watch;
 
 /**
- * Decides whether one change of a user's rights takes a right that a connection uses between its
+ * Decides whether one change of a user's rights revokes a right that a connection uses between its
  * requests. Each request is checked when it starts, and a blocked one after each change.
  *
  * <p>A connection uses the right to each request whose messages it still receives. A watch of a

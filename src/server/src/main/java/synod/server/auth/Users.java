@@ -74,7 +74,7 @@ public final class Users implements StoreEvents.Listener {
     usersChanged();
   }
 
-  /** No change of a user is dropped. */
+  /** Does nothing, because {@link StoreEvents} never drops a change of the users. */
   @Override
   public void overflowed() {}
 

@@ -7,7 +7,7 @@ import synod.commands.Topic;
 
 /** The channels, patterns and keys that one client listens to. */
 public interface ClientSubscriptions {
-  /** Whether the memory of the server suffices for these further subscriptions. */
+  /** Whether the server has enough memory for these further subscriptions. */
   boolean hasRoomFor(List<Bytes> names);
 
   void subscribe(Topic topic);

@@ -33,8 +33,8 @@ public interface Connection {
   }
 
   /**
-   * Whether its requests still run. Those that have arrived outlast a reset by the client.
-   * Thread-safe.
+   * Whether its requests still run. Requests that have arrived still run after the client has reset
+   * the connection. Thread-safe.
    */
   boolean isOpen();
 
@@ -44,7 +44,7 @@ public interface Connection {
    */
   boolean takesReplies();
 
-  /** A guard acts on this connection. A repeat by the same guard is not counted. */
+  /** Records that a guard acts on this connection. A repeat by the same guard is not counted. */
   void guarded(Guards.Guard guard);
 
   /** Whether no further requests come: the client has closed its side, or the server ends. */

@@ -174,7 +174,10 @@ public final class Connections {
     }
   }
 
-  /** A tenth must be free: at the limit itself, each client that reconnects would log two lines. */
+  /**
+   * A tenth of the connections must be free. With the limit itself as the threshold, each client
+   * that reconnects would log two lines.
+   */
   private boolean isBelowLimit() {
     return ordinary <= max - (max + 9) / 10;
   }

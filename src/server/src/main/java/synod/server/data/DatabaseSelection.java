@@ -25,7 +25,7 @@ import synod.store.log.Command.CallLimits;
  * database into the log.
  *
  * <p>Invariant: below {@link Level#DATABASES} no command in the log has another database than 0, or
- * a number of databases. The version before could not decode it.
+ * a number of databases. The previous version could not decode it.
  */
 public final class DatabaseSelection {
   private static final Usage SELECT = DatabaseCommands.SELECT.usage();

@@ -18,17 +18,19 @@ import synod.server.call.Hold;
 import synod.server.call.Holds;
 
 /**
- * Sends clients away while this replica is cut off. To programs it then looks like a replica that
+ * Disconnects clients while this replica is cut off. To programs it then looks like a replica that
  * has ended, and operators can still use it.
  *
  * <p>A connection closes without a reply, since no error makes all libraries look for another
  * server: the cluster client of Jedis acts on none, and redis-py needs {@code READONLY} in one mode
- * and {@code CLUSTERDOWN} in the other. Those errors would also deny a write that may be done.
+ * and {@code CLUSTERDOWN} in the other. Those errors would also claim that a write has failed,
+ * although it may have taken effect.
  *
  * <p>Redisson is the exception. It waits three seconds for a reply even if the connection has
- * closed. So its requests wait during a doubt, and get an error before the connection closes if
- * they are not done. That includes a blocking command, which Redisson would send again on a new
- * connection ten times a second. It forgets that command if the master changes at such a moment.
+ * closed. So its requests wait while a partition is suspected, and get an error before the
+ * connection closes if they are not done. That includes a blocking command, which Redisson would
+ * send again on a new connection ten times a second. It forgets that command if the master changes
+ * at such a moment.
  */
 public final class CutOffHold implements Hold {
   /** Redisson tries again after this code, and redis-py takes it for a broken connection. */
@@ -114,7 +116,7 @@ public final class CutOffHold implements Hold {
     }
   }
 
-  /** An earlier copy of {@code SYNOD DO} may be done. */
+  /** {@code SYNOD DO} gets no such error, because an earlier copy may have taken effect. */
   private static boolean getsError(Call call) {
     return call.client().quirks().missesClosing()
         && call.command().usage().kind() != Kind.EXCLUSIVE

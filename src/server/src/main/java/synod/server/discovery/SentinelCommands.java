@@ -26,8 +26,8 @@ import synod.server.pubsub.PubSub;
  * {@code SENTINEL}: each replica is also a sentinel, which leads clients to the leader. The one
  * master that it watches has the name of the cluster.
  *
- * <p>The answers have all fields of Redis 7: some libraries need them. Those about the inner life
- * of a sentinel are 0. Source: Redis, Sentinel client spec.
+ * <p>The answers have all fields of Redis 7: some libraries need them. Those about the internals of
+ * a sentinel are 0. Source: Redis, Sentinel client spec.
  */
 public final class SentinelCommands {
   private final Diagnostics replica;
@@ -35,7 +35,7 @@ public final class SentinelCommands {
   private final String cluster;
   private final SentinelEvents events;
 
-  /** From the client port of a member to the port at which it answers as this sentinel does. */
+  /** The offset from a member's client port to the port on which these commands are served. */
   private final int portOffset;
 
   public SentinelCommands(

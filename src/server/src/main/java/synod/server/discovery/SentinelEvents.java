@@ -30,7 +30,10 @@ final class SentinelEvents {
   /** Whether a client has got the stand-in since the last {@code +switch-master}. */
   private boolean isStandInNew;
 
-  /** They have got the stand-in, and not subscribed yet. Jedis asks first, and then subscribes. */
+  /**
+   * The clients that have got the stand-in, and have not subscribed yet. Jedis asks first, and then
+   * subscribes.
+   */
   private final Set<Connection> misled = new LinkedHashSet<>();
 
   SentinelEvents(
@@ -47,8 +50,8 @@ final class SentinelEvents {
   }
 
   /**
-   * A client is told the master of this topology. A stand-in gets no event of its own: during an
-   * election each replica would call all clients to itself.
+   * Records that a client was told the master of this topology. No event announces a stand-in,
+   * since during an election each replica would then direct all clients to itself.
    */
   void hasNamedMaster(Topology topology, Connection to) {
     if (topology.hasLeader()) {

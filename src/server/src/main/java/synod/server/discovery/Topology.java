@@ -18,9 +18,9 @@ import synod.server.call.ServerSettings;
  * each replica names itself: it takes every command, and holds it until there is a leader. So a
  * client whose master is gone can go on at once.
  *
- * <p>A replica that is not {@linkplain Contact#IN_TOUCH in touch} calls itself down, and not the
- * others. Redisson would forget those, and never ask them again. So one that hears nobody, as after
- * a long slot, calls nobody down.
+ * <p>A replica that is not {@linkplain Contact#IN_TOUCH in touch} reports itself as down, and not
+ * the others. Redisson would forget those, and never ask them again. For the same reason, a replica
+ * that hears no peer, as after a long slot, reports none as down.
  *
  * @param nodes in the order of the ring, without hidden members
  * @param hasLeader whether the master leads
@@ -96,7 +96,7 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
     return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
   }
 
-  /** A replica that is hidden or no member must not name itself. */
+  /** The stand-in of a replica that must not name itself, because it is hidden or not a member. */
   private static Node anyUp(List<Node> nodes) {
     return nodes.stream().filter(Node::isUp).findFirst().orElse(nodes.get(0));
   }

@@ -21,14 +21,16 @@ import synod.transport.EventLoop;
  * would overwrite what these clients have written elsewhere since.
  *
  * <p>The end of a connection comes after its requests. So during a {@link Wakeup} writes wait, and
- * the connections read on. That works with any kind of socket. A client that has only closed its
- * side looks like one that has gone, so this hold {@linkplain #blocks blocks} its next write.
+ * the connections keep reading. That works with any kind of socket. A client that has only closed
+ * its side looks like one that has gone, so this hold {@linkplain #blocks blocks} its next write.
  *
  * <p>A large request may take longer to arrive than the wake-up lasts. So the next large write of a
  * connection that was sending then waits once more, to see whether the end follows it.
  */
 public final class WakeupHold implements Hold {
-  /** Behind so much input, the end of a connection may still wait at the client's machine. */
+  /**
+   * After this much input, the end of the connection may still be queued at the client's machine.
+   */
   private static final int LONG_INPUT_BYTES = 32 << 10;
 
   /** The end follows the last byte of a request within a round trip. */

@@ -121,7 +121,7 @@ public final class ClientInfo {
 
   Map<String, Object> errors() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    // As in Redis, these characters would make another line of it.
+    // As in Redis, these characters would break the line.
     stats
         .errors()
         .forEach((code, n) -> lines.put("errorstat_" + code.replaceAll("[#:]", "_"), "count=" + n));

@@ -41,7 +41,7 @@ import synod.transport.Clock;
 public final class CommandMonitor implements StoreEvents.Listener {
   /**
    * A command in the slow log, with truncated arguments and the time of its arrival. {@code
-   * isCostly}: it has worked, and not only waited.
+   * isCostly}: its own execution was slow, rather than its wait.
    */
   record SlowCommand(
       long id,
@@ -150,8 +150,9 @@ public final class CommandMonitor implements StoreEvents.Listener {
   }
 
   /**
-   * So many arguments hold no password. A client may wrap a login in {@code SYNOD DO} by mistake.
-   * The counts of a {@code SYNOD CALL} may be wrong, so there any word may begin a command.
+   * The number of leading arguments that hold no password. A client may wrap a login in {@code
+   * SYNOD DO} by mistake. The counts of a {@code SYNOD CALL} may be wrong, so there any word may
+   * begin a command.
    */
   private int openArguments(Call call) {
     int first = DoCommand.nameOfCarried(call, commands).orElse(0);

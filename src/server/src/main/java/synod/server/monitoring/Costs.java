@@ -27,7 +27,7 @@ import synod.store.log.SessionId;
 /**
  * What the clients of this server, their commands and their keys have cost in the last minute. The
  * cost of a command is the time in which it was executed, and in which every other command waited.
- * Its latency would not tell: the victims of a slow command have the same.
+ * Latency would mislead, because the commands behind a slow one have the same latency.
  *
  * <p>A write is executed when its slot is applied, by the state machine, which knows no clients. So
  * the server looks up the time by the content of the command. Only those that take long are
@@ -43,10 +43,10 @@ public final class Costs implements KvStateMachine.Meter {
   /** The weight of the past in the average of the others. */
   private static final int AVERAGED = 64;
 
-  /** So many calls of a period are all counted. Of the quick ones after them, samples are. */
+  /** The first calls of a period are all counted. After this many, quick calls are sampled. */
   private static final int MAX_COUNTED = 2000;
 
-  /** A sample stands for so many calls. */
+  /** The number of calls that one sample represents. */
   private static final int CALLS_PER_SAMPLE = 64;
 
   private static final int MAX_REMEMBERED = 1000;
@@ -54,7 +54,7 @@ public final class Costs implements KvStateMachine.Meter {
   private static final int MAX_SUBJECTS = 3000;
 
   /**
-   * A period that has ended keeps so many subjects of each kind. A subject keeps its client in
+   * A period that has ended keeps this many subjects of each kind. A subject keeps its client in
    * memory, even after the connection has closed.
    */
   static final int MAX_PAST_SUBJECTS = 100;
@@ -75,7 +75,7 @@ public final class Costs implements KvStateMachine.Meter {
   private final ArrayDeque<Period> periods = new ArrayDeque<>();
   private final Map<Integer, Long> longWrites = new HashMap<>();
 
-  /** When the last long write was applied. A call that arrived later is none of them. */
+  /** When the last long write was applied. A call that arrived later cannot be a long write. */
   private long lastLongAt;
 
   /** Until then, quick calls are sampled. */
@@ -96,7 +96,8 @@ public final class Costs implements KvStateMachine.Meter {
   }
 
   /**
-   * What costs are counted for. {@code name}: a {@link Client}, the name of a command, or a key.
+   * An entity whose costs are counted. {@code name}: a {@link Client}, the name of a command, or a
+   * key.
    */
   record Subject(String kind, Object name) {}
 

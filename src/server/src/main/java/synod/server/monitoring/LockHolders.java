@@ -80,7 +80,7 @@ public final class LockHolders {
     }
   }
 
-  /** The newest is the last one to be forgotten. */
+  /** Adds or renews an entry. The oldest one is forgotten first. */
   private static <K> void put(Map<K, Holder> known, K key, Holder holder) {
     known.remove(key);
     known.put(key, holder);

@@ -457,7 +457,7 @@ public final class Metrics {
             .in(Category.DANGEROUS));
   }
 
-  /** All metrics of now. */
+  /** The present values of all metrics. */
   String read() {
     Reading now = new Reading(this, replica.status(), replica.upkeep());
     MetricsText text =

@@ -25,7 +25,7 @@ import synod.transport.WorkerThread;
  *       old {@code synod_alive_timestamp_seconds}.
  *   <li>The event loop makes the text, so the file grows old while the loop hangs.
  *   <li>No other thread waits for the disk with the file. A failure is logged once, and the replica
- *       serves on.
+ *       keeps serving.
  * </ol>
  */
 public final class MetricsFile implements AutoCloseable {

@@ -45,7 +45,7 @@ final class MetricsText {
     return this;
   }
 
-  /** {@code labels}: names and values of labels, in turns. */
+  /** {@code labels}: names and values of labels, alternating. */
   void sample(double value, String... labels) {
     line("", List.of(labels), number(value));
   }
@@ -100,7 +100,7 @@ final class MetricsText {
     return value.replace("\\", "\\\\").replace("\n", "\\n");
   }
 
-  /** People read it too, so it has neither an exponent nor a fraction of zeros. */
+  /** People read it too, so it has neither an exponent nor trailing zeros after a point. */
   private static String number(double value) {
     if (value == Double.POSITIVE_INFINITY) {
       return "+Inf";

@@ -78,7 +78,10 @@ final class NamedKeys {
     return target;
   }
 
-  /** The selected one if there is no such database, since the command then fails. */
+  /**
+   * The database that the argument names. If it names none, the command fails, so this returns the
+   * selected database.
+   */
   private int database(Bytes argument) {
     long number = Decimal.parse(argument).orElse(-1);
     return number >= 0 && number < databases ? (int) number : selected;

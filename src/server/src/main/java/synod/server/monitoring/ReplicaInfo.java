@@ -138,9 +138,9 @@ public final class ReplicaInfo {
   }
 
   /**
-   * The cluster client of redis-py 4 refuses a server that says 0. Programs that look for a cluster
-   * leave their database for number 0 if it says 1. No client of a cluster has selected another
-   * one.
+   * The section Cluster. The cluster client of redis-py 4 refuses a server with {@code
+   * cluster_enabled:0}. But with 1, programs that detect a cluster switch to database 0. A client
+   * that has selected another database is no cluster client, so it gets 0.
    */
   Map<String, Object> cluster(Call call) {
     boolean mayWantCluster = call.database() == 0 && !call.client().quirks().trustsClusterInfo();

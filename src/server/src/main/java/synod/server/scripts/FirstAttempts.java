@@ -23,10 +23,12 @@ import synod.transport.EventLoop;
  * others get the small one, and enter the log one at a time.
  */
 final class FirstAttempts {
-  /** With what its calls add, this is enough for about 15,000 simple commands. */
+  /**
+   * Together with the steps that each call adds, this is enough for about 15,000 simple commands.
+   */
   private static final long MIN_STEPS = 500_000;
 
-  /** About 100,000 such calls. */
+  /** Enough for about 100,000 simple commands. */
   private static final long MAX_STEPS = 25_000_000;
 
   static final Duration REFILL = Duration.ofSeconds(30);

@@ -17,7 +17,10 @@ import synod.store.log.Outcome.Cause;
  * replica has never seen one of them finish.
  */
 final class ScriptQueue<T extends ScriptRequest> {
-  /** Of different scripts that have not been seen to end. Each may be endless. */
+  /**
+   * The limit of different scripts whose clients have left, and that have never been seen to end.
+   * Each may be endless.
+   */
   private static final int MAX_ABANDONED = 16;
 
   private final List<T> waiting = new ArrayList<>();

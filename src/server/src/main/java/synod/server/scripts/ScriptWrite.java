@@ -68,7 +68,7 @@ final class ScriptWrite extends ScriptRequest {
     return needsTrial() || (hasScript && shared.firstAttempts.mustQueue(script));
   }
 
-  /** Sends it with the initial budget. {@link WriteOrder} hears if it is postponed. */
+  /** Sends it with the initial budget. {@link WriteOrder} is notified if it is postponed. */
   void send(long generation, Runnable afterOutcome) {
     if (terms.seed() != 0 && user.isPresent()) {
       long steps =
@@ -180,9 +180,9 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   /**
-   * The copy had the slot that postponed this write, so its answer is linearizable. Only the log
-   * can answer a numbered command: another replica may have sent a copy. Otherwise the log merely
-   * has to keep the script.
+   * Uses the answer of a trial. Its copy of the state included the slot that postponed this write,
+   * so the answer is linearizable. Only the log can answer a numbered command: another replica may
+   * have sent a copy. Otherwise the log merely has to keep the script.
    */
   private void answer(Answer answer, long steps) {
     Outcome done = new Outcome.Done(answer, steps);

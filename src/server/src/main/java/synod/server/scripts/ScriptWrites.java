@@ -27,7 +27,9 @@ public final class ScriptWrites {
   private final ReplicatedStore replica;
   private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
 
-  /** The log may have closed it for an earlier process. The first answer then tells that. */
+  /**
+   * The log may have closed this generation for an earlier process. The first answer shows that.
+   */
   private long generation = 1;
 
   public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
@@ -68,7 +70,7 @@ public final class ScriptWrites {
     replica.write(sent, piggybacked, then);
   }
 
-  /** Replicas of an earlier version could not decode them. */
+  /** Empty below {@link Level#SEEDED_GRANTS}, where replicas might be unable to decode terms. */
   ScriptGrant.Terms newTerms() {
     return replica.level() < Level.SEEDED_GRANTS
         ? ScriptGrant.Terms.NONE

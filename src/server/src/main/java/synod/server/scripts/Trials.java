@@ -91,7 +91,7 @@ public final class Trials implements AutoCloseable {
     return state().capacity().commands().maxSteps();
   }
 
-  /** {@code steps}: the request is expected to need at least so many. */
+  /** {@code steps}: the request is expected to need at least this many. */
   void add(ScriptRequest request, long steps) {
     (steps < stepsOfCommand() ? shortTrials : longTrials).add(request);
   }

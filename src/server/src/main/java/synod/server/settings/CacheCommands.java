@@ -26,7 +26,7 @@ import synod.store.log.EvictionPolicy;
 
 /**
  * Shows and changes the caches. Unlike other settings they are in the log, so one command changes
- * them at all replicas, and for good.
+ * them at all replicas, and permanently.
  *
  * <pre>
  *   SYNOD CACHES                                             the fields of each cache
@@ -156,7 +156,7 @@ public final class CacheCommands {
     write(call, new OfCaches.SetPolicy(policy), done);
   }
 
-  /** Whether the version before may still return, which cannot read these commands. */
+  /** Whether a rollback to a version that cannot read these commands is still possible. */
   boolean awaitsUpgrade() {
     return replica.level() != 0 && replica.level() < Level.CACHES;
   }

@@ -126,7 +126,7 @@ public final class ConfigCommands {
     return all;
   }
 
-  /** An OK would promise that the present values outlast a restart. */
+  /** Fails if a value differs from the file, since OK would promise that it outlasts a restart. */
   private void rewrite(Call call) {
     List<String> lost = settings.notInFile();
     if (!lost.isEmpty()) {

@@ -167,7 +167,7 @@ public final class RunningSettings {
     }
   }
 
-  /** As at a start, a value that is too large for this process gives way to the largest one. */
+  /** As at a start, a value that is too large for this process is lowered to the maximum. */
   private CompletableFuture<Change> take(SettingsFile.Reading file) {
     List<String> warnings = new ArrayList<>(file.warnings());
     LiveSettings wanted = file.live();
