@@ -20,6 +20,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   zones                the same with a delay between the servers; also needs root, gcc and ip
   links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
   overload [pooled|pipelined]  answers in time against the offered load; needs valkey-server
+  everyday [USE...]    what libraries and dashboards send unasked; needs valkey-server
   queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
@@ -36,6 +37,9 @@ which needs the program etcd. The last store is compared with the best of the ot
 
 A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
 40 million) or full (three replicas that may take 4 GiB each).
+
+A USE is alone, crowd or pipelines (each command by itself, beside 4,000 connections, or between
+writes), or caches, subscribe, pops, groups or channels. The default is all.
 
 Options of all benchmarks but counts, hits, jmh and scripts:
   --seconds N   length of a turn (not for young)
@@ -89,7 +93,7 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes | hits | sizes | overload) need valkey-server ;;
+  shapes | hits | sizes | overload | everyday) need valkey-server ;;
   zones) need valkey-server gcc ip ;;
   links)
     need gcc ip
@@ -106,7 +110,8 @@ case $benchmark in
     build redis zookeeper etcd jraft ratis
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
-  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | overload)
+  redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | \
+    overload | everyday)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

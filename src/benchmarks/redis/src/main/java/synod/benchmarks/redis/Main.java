@@ -17,6 +17,7 @@ final class Main {
           case "endless" -> new EndlessScripts();
           case "churn" -> new Churn();
           case "overload" -> new OverloadBenchmark();
+          case "everyday" -> new Everyday();
           case "sizes" -> new Sizes();
           case "young" -> new YoungReplicas();
           case "hits" -> new HitRate();
