@@ -180,6 +180,7 @@ public final class Pipeline {
       long bytes = reply.isPresent() ? ReplyCodec.size(reply.get()) : 0;
       long more = bytes - read.ownBytes;
       if (reply.isPresent() && (more <= SMALL_REPLY || fitsIntoHalf(more))) {
+        read.firstMissed = state.nextVersion();
         arrive(read, new Ready(reply.get()), bytes);
       } else {
         freeze(read, last, state);
@@ -201,6 +202,7 @@ public final class Pipeline {
       result = new Later(kept.get().state());
     }
     for (Read read = first; read != null; read = poll(piggybacked, last)) {
+      read.firstMissed = state.nextVersion();
       arrive(read, result, 0);
     }
   }
@@ -250,6 +252,7 @@ public final class Pipeline {
 
     private long time;
     private @Nullable Result resultInLog;
+    private long firstMissed = Long.MAX_VALUE;
 
     private Read(long number, Query query, CallLimits limits, Consumer<Outcome> then) {
       this.number = number;
@@ -278,6 +281,11 @@ public final class Pipeline {
       hasOutcome = true;
       time = Confirmation.timeOf(outcome);
       then.accept(outcome);
+    }
+
+    /** Whether its reply comes from a state before the applied change with this version. */
+    public boolean precedes(long version) {
+      return version >= firstMissed;
     }
 
     /**

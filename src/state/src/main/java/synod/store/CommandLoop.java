@@ -29,7 +29,7 @@ final class CommandLoop {
     this.slot = slot;
     this.keys = slot.keys();
     this.hooks = hooks;
-    this.interim = new InterimState(keys, reader);
+    this.interim = new InterimState(slot, reader);
     this.work = new WorkQuota(keys.rules());
     this.tellsCommands = hooks.wantCommands();
   }

@@ -8,6 +8,7 @@ import synod.commands.Reply;
 import synod.store.keys.Calls;
 import synod.store.keys.Keyspace;
 import synod.store.keys.Query;
+import synod.store.keys.StagedSlot;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandId;
 import synod.store.tables.TooLongForLock;
@@ -35,6 +36,7 @@ public final class InterimState {
 
   private static final int BYTES_PER_STEP = Rules.NEWEST.prices().steps().copiedBytesPerStep();
 
+  private final StagedSlot staged;
   private final Keyspace slot;
   private final TableReader reader;
   private long steps;
@@ -50,9 +52,15 @@ public final class InterimState {
     default void beforeSnapshot() {}
   }
 
-  InterimState(Keyspace slot, TableReader reader) {
-    this.slot = slot;
+  InterimState(StagedSlot staged, TableReader reader) {
+    this.staged = staged;
+    this.slot = staged.keys();
     this.reader = reader;
+  }
+
+  /** This state has exactly the changes with a lower version. */
+  public long nextVersion() {
+    return staged.versionOfNextCommand();
   }
 
   /** Runs a command that only reads. Empty if it needs a {@linkplain #freeze frozen} state. */

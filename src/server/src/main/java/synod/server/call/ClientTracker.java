@@ -2,6 +2,8 @@ package synod.server.call;
 
 import java.util.Collection;
 import synod.base.Bytes;
+import synod.gateway.Pipeline;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 
 /**
@@ -17,6 +19,9 @@ public interface ClientTracker {
 
   /** Tracks keys that were read. Their reply must be written in the same step of the event loop. */
   void track(Collection<Bytes> read);
+
+  /** The call has begun this read. A later write may give it a position in the log. */
+  void reads(Call call, Pipeline.Read read, Query query);
 
   /** The call is about to send this command to the log. */
   void writes(Call call, Command command);

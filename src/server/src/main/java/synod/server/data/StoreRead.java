@@ -65,6 +65,9 @@ public final class StoreRead {
           call.has(Trait.RUNS_SCRIPT) ? limits.with(Optional.of(trials.grantOfRead())) : limits;
       Pipeline.Read read = new StoreRead(call, query, granted, this).read;
       call.afterAnswer(read::end);
+      if (call.client().tracker().isPresent()) {
+        call.client().tracker().get().reads(call, read, query);
+      }
       replica.read(read);
     }
   }

@@ -234,14 +234,13 @@ final class Admission {
     return switch (order) {
       case LOCAL, PIGGYBACKED_READ -> true;
       case READ -> writes == 0;
-      case WRITE -> plainReads == 0 && (piggybackedReads == 0 || mayPassReads(call));
+      case WRITE -> plainReads == 0 && (piggybackedReads == 0 || mayPassReads());
       case SUBSCRIPTION, EXCLUSIVE -> piggybackedReads + plainReads + writes == 0;
     };
   }
 
-  /** Never with CLIENT TRACKING, which relies on the order of replies and invalidations. */
-  private boolean mayPassReads(Call write) {
-    return write.client().tracker().isEmpty() && pipeline.admitsWrite(shared.state());
+  private boolean mayPassReads() {
+    return pipeline.admitsWrite(shared.state());
   }
 
   private void count(Demand demand, int sign) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.table.RedisCommands;
@@ -23,6 +24,7 @@ final class TrackedWrite {
 
   private final Call call;
   private final Command command;
+  private final LongPredicate earlierReadShows;
   private final Set<Bytes> keys = new LinkedHashSet<>();
   private final Set<Bytes> reads = new LinkedHashSet<>();
 
@@ -33,7 +35,9 @@ final class TrackedWrite {
   private int runs;
   private long version;
 
-  TrackedWrite(Call call, Command command) {
+  /** {@code earlierReadShows}: see {@link PendingReads#overtake}. */
+  TrackedWrite(Call call, Command command, LongPredicate earlierReadShows) {
+    this.earlierReadShows = earlierReadShows;
     this.call = call;
     this.command = command;
     if (command instanceof Command.Call single) {
@@ -86,6 +90,16 @@ final class TrackedWrite {
         && call.answered()
         && call.failure().isEmpty()
         && call.commandId().isEmpty();
+  }
+
+  /** Whether the reply of an earlier read, which is not written yet, may show this version. */
+  boolean followsReadOf(long thatVersion) {
+    return earlierReadShows.test(thatVersion);
+  }
+
+  /** Whether a message about the key waits here. */
+  boolean holds(Bytes key) {
+    return changes.containsKey(key);
   }
 
   void changed(Bytes key, long toVersion) {

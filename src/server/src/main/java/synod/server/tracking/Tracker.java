@@ -12,18 +12,27 @@ import java.util.Set;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.usage.Trait;
+import synod.gateway.Pipeline;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.ClientTracker;
 import synod.server.tracking.TrackingOptions.Flag;
+import synod.store.keys.Query;
 import synod.store.log.Command;
 
 /**
  * The keys that one client may have in its cache.
  *
  * <p>Invariant: if a reply has the value of a tracked key, the message about the next change of the
- * key is written after that reply. A read runs in the step that tracks its keys and writes its
- * reply. A write holds the messages about its keys back: {@link TrackedWrite}.
+ * key is written after that reply, and before the reply of any read that shows the change.
+ *
+ * <ol>
+ *   <li>A read tracks its keys in the step that writes its reply.
+ *   <li>If it answers from an earlier position in the log, the messages about the changes since
+ *       then follow its reply at once: {@link PendingReads}.
+ *   <li>A write holds the messages about its keys back: {@link TrackedWrite}. If a read before it
+ *       may show the change, the message is sent both at once and after the write.
+ * </ol>
  */
 final class Tracker implements ClientTracker {
   private final Tracking.Tables tables;
@@ -35,6 +44,7 @@ final class Tracker implements ClientTracker {
   /** The least recently read comes first. */
   private Set<Bytes> keys = new LinkedHashSet<>();
 
+  private final PendingReads reads;
   private final Deque<TrackedWrite> writes = new ArrayDeque<>();
 
   /** The last of these writes that names each key. */
@@ -56,6 +66,7 @@ final class Tracker implements ClientTracker {
     this.client = client;
     this.own = own;
     this.tables = tables;
+    this.reads = new PendingReads(tables.read(), client.id());
   }
 
   // ---------------------------------------------------------------- options
@@ -151,8 +162,27 @@ final class Tracker implements ClientTracker {
   }
 
   @Override
+  public void reads(Call call, Pipeline.Read read, Query query) {
+    reads.add(read, tracksReads() || options.has(Flag.BCAST) ? query.keys() : List.of());
+    call.afterAnswer(this::answeredRead);
+  }
+
+  /** A message that the next write holds stays there, since {@code NOLOOP} may drop it. */
+  private void answeredRead() {
+    if (isClosed) {
+      return;
+    }
+    TrackedWrite next = writes.peek();
+    for (Bytes key : reads.endOldest()) {
+      if (next == null || !next.equals(lastWrites.get(key)) || !next.holds(key)) {
+        invalidate(key);
+      }
+    }
+  }
+
+  @Override
   public void writes(Call call, Command command) {
-    TrackedWrite write = new TrackedWrite(call, command);
+    TrackedWrite write = new TrackedWrite(call, command, reads.overtake());
     writes.add(write);
     for (Bytes key : write.keys()) {
       lastWrites.put(key, write);
@@ -196,25 +226,31 @@ final class Tracker implements ClientTracker {
 
   void changed(Bytes key, long version) {
     TrackedWrite last = lastWrites.get(key);
-    if (last == null) {
+    reads.changed(key, version);
+    if (last == null || last.followsReadOf(version)) {
       invalidate(key);
-    } else {
+    }
+    if (last != null) {
       last.changed(key, version);
     }
   }
 
   void allChanged() {
-    if (writes.isEmpty()) {
+    if (writes.isEmpty() || reads.areOvertaken()) {
       invalidateAll();
-    } else {
-      writes.getLast().allChanged();
     }
+    outdateReplies();
   }
 
   @Override
   public void distrust() {
     invalidateAll();
     tables.enforceLimits().run();
+    outdateReplies();
+  }
+
+  private void outdateReplies() {
+    reads.allChanged();
     if (!writes.isEmpty()) {
       writes.getLast().allChanged();
     }
@@ -248,6 +284,7 @@ final class Tracker implements ClientTracker {
 
   void close() {
     isClosed = true;
+    reads.close();
     List.copyOf(writes).forEach(this::end);
     List.copyOf(keys).forEach(this::forget);
     options.prefixes().forEach(prefix -> tables.prefixes().remove(prefix, client.id()));

@@ -59,6 +59,7 @@ public final class Tracking implements StoreEvents.Listener {
           new KeyIndex(),
           new KeyIndex(),
           new KeyIndex(),
+          new KeyIndex(),
           new LinkedHashMap<>(),
           this::enforceLimits);
 
@@ -66,6 +67,7 @@ public final class Tracking implements StoreEvents.Listener {
    * The tables in which all trackers register.
    *
    * @param keys that clients have read
+   * @param read keys of unanswered reads that a write has overtaken
    * @param written keys that unanswered writes name
    * @param noLoop the unanswered writes of clients with {@code NOLOOP}
    * @param enforceLimits a tracker runs it after it has added keys
@@ -73,6 +75,7 @@ public final class Tracking implements StoreEvents.Listener {
   record Tables(
       KeyIndex keys,
       KeyIndex prefixes,
+      KeyIndex read,
       KeyIndex written,
       Map<Command, Set<TrackedWrite>> noLoop,
       Runnable enforceLimits) {}
@@ -198,6 +201,7 @@ public final class Tracking implements StoreEvents.Listener {
     }
     Set<Long> clients = new LinkedHashSet<>();
     tables.keys().find(change.key(), clients);
+    tables.read().find(change.key(), clients);
     tables.written().find(change.key(), clients);
     tables.prefixes().findPrefixes(change.key(), clients);
     for (long id : clients) {
@@ -243,7 +247,10 @@ public final class Tracking implements StoreEvents.Listener {
   }
 
   private long bytesOfTables() {
-    return tables.keys().bytes() + tables.prefixes().bytes() + tables.written().bytes();
+    return tables.keys().bytes()
+        + tables.prefixes().bytes()
+        + tables.read().bytes()
+        + tables.written().bytes();
   }
 
   public int clients() {

@@ -126,13 +126,16 @@ final class RidingReadsTest extends SimulatedFixture {
   }
 
   @Test
-  void aWriteWaitsForTheReadsOfAClientWithACache() {
+  void aWriteAlsoOvertakesTheReadsOfAClientWithACache() {
     TestClient client = connect();
     client.call("HELLO", "3").reply();
     client.call("CLIENT", "TRACKING", "ON").reply();
     tap.hold();
     client.send("GET k\r\nSET k 1\r\n");
-    assertHeld(1);
+    assertHeld(2);
+    tap.releaseAll();
+
+    assertEquals("nil +OK push[invalidate, [k]]", String.join(" ", replies(client, 3)));
   }
 
   @Test

@@ -133,6 +133,46 @@ final class TrackingTest extends TrackingFixture {
     assertEquals(message("k"), cache.reply());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ON", "ON BCAST", "ON NOLOOP"})
+  void theMessageFollowsAReadThatAWriteHasOvertaken(String mode) {
+    ask(cache, "SET k old; CLIENT TRACKING " + mode);
+    tap.surroundNextWrite(own -> NOTHING, Command.Call.of("set", "k", "new"));
+    tap.hold();
+    cache.send("GET k\r\nDEL other\r\n");
+    tap.releaseAll();
+
+    List<String> all = received(cache);
+    assertEquals(List.of("old", message("k"), ":0"), all.subList(all.size() - 3, all.size()));
+  }
+
+  @Test
+  void aFlushInvalidatesAnOvertakenReadBeforeTheNextReply() {
+    ask(cache, "SET k old; CLIENT TRACKING ON");
+    tap.surroundNextWrite(own -> NOTHING, Command.Call.of("flushall"));
+    tap.hold();
+    cache.send("GET k\r\nDEL other\r\n");
+    tap.releaseAll();
+
+    assertEquals(List.of(ALL, "old", message("k"), ":0", ALL), received(cache));
+  }
+
+  @Test
+  void aReadDoesNotOvertakeAMessageThatALaterWriteHolds() {
+    ask(cache, "CLIENT TRACKING ON; GET a");
+    cache.send("MSET a 1 b 1\r\nGET b\r\nSET a 2\r\n");
+
+    assertEquals(List.of(message("a"), "+OK", "1", "+OK"), received(cache));
+  }
+
+  @Test
+  void aChangeThatAnOvertakenReadShowsInvalidatesNothing() {
+    ask(cache, "CLIENT TRACKING ON");
+    cache.send("SET k 1\r\nGET k\r\nSET other 1\r\n");
+
+    assertEquals(List.of("+OK", "1", "+OK"), received(cache));
+  }
+
   @Test
   void noLoopDoesNotHideTheSameCommandOfAnotherClient() {
     ask(cache, "CLIENT TRACKING ON NOLOOP; GET k");

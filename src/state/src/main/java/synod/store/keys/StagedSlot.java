@@ -125,6 +125,11 @@ public final class StagedSlot {
     return grant.isPresent() ? Grants.skip(session, grant.get(), keys) : Optional.empty();
   }
 
+  /** The changes so far have lower versions, and those of all later commands have no lower one. */
+  public long versionOfNextCommand() {
+    return StoredValue.version(slotOfVersions(), commands);
+  }
+
   /** Applies the next command of the gateway with this session. Returns the encoded answer. */
   public Bytes apply(long session, Command command) {
     keys.useVersion(StoredValue.version(slotOfVersions(), commands++));

@@ -20,7 +20,8 @@ import synod.tools.sim.world.World;
 /**
  * Clients that keep what they read until {@code CLIENT TRACKING} invalidates it. A writer gives all
  * keys the same new value at once. I39: a client never holds two different values, since no reply
- * overtakes an invalidation. In the end it holds the last one, or none.
+ * overtakes an invalidation. In the end it holds the last one, or none. The clients also send
+ * pipelines of reads and writes, whose reads are answered from earlier positions in the log.
  */
 final class TrackingClients implements Listeners.Listener {
   private static final List<String> KEYS = List.of("tracked:a", "tracked:b", "tracked:c");
@@ -73,6 +74,19 @@ final class TrackingClients implements Listeners.Listener {
       connection.send(List.of("GET", key), reply -> keep(key, reply));
     }
 
+    void sendPipeline() {
+      for (int left = 2 + random.nextInt(10); left > 0; left--) {
+        switch (random.nextInt(8)) {
+          case 0 -> write(connection);
+          case 1, 2, 3 -> connection.send("INCR", "tracked:count");
+          default -> read(anyKey());
+        }
+        if (random.nextInt(8) == 0) {
+          write(writer.to(connection.replica()));
+        }
+      }
+    }
+
     private void keep(String key, Reply value) {
       if (!Replies.isError(value)) {
         kept.put(key, value);
@@ -112,8 +126,13 @@ final class TrackingClients implements Listeners.Listener {
       case 0 -> cache.connection.close();
       case 1 -> Listeners.readLate(cache.connection, random);
       case 2, 3, 4, 5 -> at.map(writer::to).ifPresent(this::write);
-      default -> cache.read(KEYS.get(random.nextInt(KEYS.size())));
+      case 6, 7, 8, 9 -> cache.sendPipeline();
+      default -> cache.read(anyKey());
     }
+  }
+
+  private String anyKey() {
+    return KEYS.get(random.nextInt(KEYS.size()));
   }
 
   private void write(RedisConnection to) {
