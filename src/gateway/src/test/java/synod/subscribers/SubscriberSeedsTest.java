@@ -3,9 +3,10 @@ package synod.subscribers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -45,13 +46,13 @@ final class SubscriberSeedsTest {
 
   private record Client(Topic topic, long change) {}
 
-  /** A replica with its clients, and its report that is under way. */
+  /** A replica with its clients, and its reports in flight. */
   private final class Host {
     private final ReplicaId id;
     private final List<Client> clients = new ArrayList<>();
     private Reporter reporter;
-    private Optional<Command> sent = Optional.empty();
-    private Optional<Outcome> outcome = Optional.empty();
+    private final Deque<Reporter.Report> sent = new ArrayDeque<>();
+    private final Deque<Runnable> outcomes = new ArrayDeque<>();
     private boolean isReached = true;
 
     /** Its counts were ended, and it has not looked at its state since. */
@@ -79,24 +80,30 @@ final class SubscriberSeedsTest {
     void crash() {
       clients.clear();
       reporter = new Reporter(id);
-      sent = Optional.empty();
-      outcome = Optional.empty();
+      sent.clear();
+      outcomes.clear();
     }
 
-    /** Sends, applies or answers a report. {@code fault} 0 loses it, and 1 its answer. */
+    /**
+     * Sends, applies or answers a report. {@code fault} 0 loses it, 1 loses its answer, and 2 has
+     * its answer overtake the earlier ones.
+     */
     void advance(int fault) {
-      if (outcome.isPresent()) {
-        reporter.ended(outcome.get());
-        outcome = Optional.empty();
-      } else if (sent.isPresent()) {
-        Outcome done = fault == 0 ? UNKNOWN : new Outcome.Done(state.applyOne(sent.get()));
-        outcome = Optional.of(fault == 1 ? UNKNOWN : done);
-        sent = Optional.empty();
+      if (!outcomes.isEmpty() && (sent.isEmpty() || fault > 4)) {
+        outcomes.remove().run();
+      } else if (!sent.isEmpty()) {
+        Reporter.Report report = sent.remove();
+        Outcome done = fault == 0 ? UNKNOWN : new Outcome.Done(state.applyOne(report.command()));
+        Runnable answer = () -> reporter.ended(report, fault == 1 ? UNKNOWN : done);
+        if (fault == 2) {
+          outcomes.addFirst(answer);
+        } else {
+          outcomes.addLast(answer);
+        }
       } else {
-        long stored = state.machine().registrations().getOrDefault(id, 0L);
-        sent = reporter.next(stored);
-        isWrittenOff &=
-            sent.filter(report -> ((Command.Subscribers) report).registration() != 0).isPresent();
+        var next = reporter.next(state.machine().registrations().getOrDefault(id, 0L));
+        next.ifPresent(sent::add);
+        isWrittenOff &= next.filter(report -> report.command().registration() != 0).isPresent();
       }
     }
 
@@ -132,7 +139,7 @@ final class SubscriberSeedsTest {
     Host dead = hosts.get(0);
     dead.crash();
     hosts.forEach(host -> host.isReached = host != dead);
-    for (int round = 0; round < 40; round++) {
+    for (int round = 0; round < 80; round++) {
       pass(500);
       while (!lateEnds.isEmpty()) {
         end(0);
@@ -154,6 +161,8 @@ final class SubscriberSeedsTest {
       host.subscribe(TOPICS.get(random.nextInt(TOPICS.size())));
     } else if (choice < 35 && !host.clients.isEmpty()) {
       host.unsubscribe(random.nextInt(host.clients.size()));
+    } else if (choice < 45) {
+      host.reporter.nextAtOnce().ifPresent(host.sent::add);
     } else if (choice < 88) {
       host.advance(random.nextInt(8));
     } else if (choice < 89) {

@@ -25,6 +25,12 @@ public interface ClientSubscriptions {
   void confirm(Call call, List<Reply> confirmations);
 
   /**
+   * Sends the changes so far to the log, so that a write which starts now follows them. Returns
+   * false if the write has to wait for their confirmations instead.
+   */
+  boolean reportBeforeNextWrite();
+
+  /**
    * Begins a watch, whose messages follow the reply to the call. Returns false if some changes
    * since its first version are no longer known.
    */

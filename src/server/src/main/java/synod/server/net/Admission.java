@@ -2,6 +2,9 @@ package synod.server.net;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import synod.commands.usage.Category;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.gateway.Pipeline;
 import synod.gateway.WriteBudget;
 import synod.heap.Account;
@@ -10,6 +13,7 @@ import synod.server.call.Call;
 import synod.server.call.Hold;
 import synod.server.net.Demand.Effort;
 import synod.server.net.Demand.Order;
+import synod.server.pubsub.PubSubCommands;
 
 /**
  * The flow control of one connection: decides whether its next request starts, or why it waits.
@@ -70,6 +74,9 @@ final class Admission {
   private int writes;
   private int subscriptions;
   private int exclusives;
+
+  /** The reads and writes that {@link #isOnlyOfKeys} applies to. */
+  private int onlyOfKeys;
 
   /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
   private @Nullable Long queuedSince;
@@ -140,7 +147,7 @@ final class Admission {
       return null;
     }
     queuedSince = null;
-    count(demand, 1);
+    count(call, demand, 1);
     if (!isPlain) {
       longCommands.begin(call, demand.kind(), steps, answer);
     }
@@ -152,7 +159,7 @@ final class Admission {
 
   void end(Ticket ticket) {
     Demand demand = ticket.demand();
-    count(demand, -1);
+    count(ticket.call(), demand, -1);
     if (demand.effort() != Effort.PLAIN) {
       longCommands.end(demand.kind(), ticket.steps(), ticket.call());
     }
@@ -228,22 +235,41 @@ final class Admission {
    * reply is written or before the next write, so it still sees all earlier writes.
    */
   private boolean mayOverlap(Call call, Order order) {
-    if (exclusives > 0 || (subscriptions > 0 && order != Order.SUBSCRIPTION)) {
+    if (exclusives > 0 || (subscriptions > 0 && !mayFollowSubscriptions(call, order))) {
       return false;
     }
+    int ofReplica = piggybackedReads + plainReads + writes;
     return switch (order) {
       case LOCAL, PIGGYBACKED_READ -> true;
       case READ -> writes == 0;
-      case WRITE -> plainReads == 0 && (piggybackedReads == 0 || mayPassReads());
-      case SUBSCRIPTION, EXCLUSIVE -> piggybackedReads + plainReads + writes == 0;
+      case WRITE ->
+          plainReads == 0 && (piggybackedReads == 0 || pipeline.admitsWrite(shared.state()));
+      case SUBSCRIPTION ->
+          ofReplica == 0 || (ofReplica == onlyOfKeys && PubSubCommands.isIndependentOfKeys(call));
+      case EXCLUSIVE -> ofReplica == 0;
     };
   }
 
-  private boolean mayPassReads() {
-    return pipeline.admitsWrite(shared.state());
+  /** The subscriptions have changed here already, but the log may not count them yet. */
+  private static boolean mayFollowSubscriptions(Call call, Order order) {
+    return switch (order) {
+      case SUBSCRIPTION, PIGGYBACKED_READ -> true;
+      case WRITE -> call.connection().subscriptions().reportBeforeNextWrite();
+      case LOCAL -> !call.has(Trait.FOR_SUBSCRIBERS);
+      case READ, EXCLUSIVE -> false;
+    };
   }
 
-  private void count(Demand demand, int sign) {
+  /** Whether it is a command on data, which neither publishes nor asks about subscribers. */
+  private static boolean isOnlyOfKeys(Call call) {
+    Usage usage = call.command().usage();
+    return (usage.isIn(Category.WRITE) || usage.isIn(Category.READ))
+        && !usage.isIn(Category.SCRIPTING)
+        && !call.has(Trait.CARRIES_COMMANDS);
+  }
+
+  private void count(Call call, Demand demand, int sign) {
+    onlyOfKeys += demand.isForReplica() && isOnlyOfKeys(call) ? sign : 0;
     requests += sign;
     bytes += sign * demand.bytes();
     arguments += sign * demand.arguments();

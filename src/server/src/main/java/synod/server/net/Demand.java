@@ -33,7 +33,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     /** Any other read. It never overlaps a write. */
     READ,
     WRITE,
-    /** A change of subscriptions. Several may overlap, and share one round trip to the log. */
+    /** A change of subscriptions. Later requests need not wait until the log has counted it. */
     SUBSCRIPTION,
     EXCLUSIVE
   }

@@ -58,7 +58,12 @@ public final class PubSub implements StoreEvents.Listener {
     /** Passes on all that was set. */
     default void report() {}
 
-    /** The same, and runs the action once the other replicas count it. */
+    /** The same, so that the next write of this replica follows it. Returns false if it cannot. */
+    default boolean reportBeforeNextWrite() {
+      return true;
+    }
+
+    /** Passes it on, and runs the action once the other replicas count it. */
     default void whenCounted(Runnable then) {
       then.run();
     }

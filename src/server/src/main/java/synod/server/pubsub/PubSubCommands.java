@@ -28,8 +28,9 @@ import synod.server.data.StoreAccess;
 import synod.store.log.Command;
 
 /**
- * {@code SUBSCRIBE}, {@code PUBLISH} and {@code PUBSUB}. A subscription starts once the earlier
- * reads and writes of its connection are answered. Its first message follows its reply.
+ * {@code SUBSCRIBE}, {@code PUBLISH} and {@code PUBSUB}. The first message of a subscription
+ * follows its reply. A change of subscriptions starts once the earlier reads and writes of its
+ * connection are answered, unless it {@linkplain #isIndependentOfKeys is independent} of them.
  */
 public final class PubSubCommands {
   static final String NO_MEMORY =
@@ -37,6 +38,8 @@ public final class PubSubCommands {
 
   private static final String ONLY_FOR_SUBSCRIBERS =
       "only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
+
+  private static final Bytes RESERVED_CHANNELS = Bytes.utf8("__");
 
   private final PubSub pubSub;
   private final SubscriberCounts counts;
@@ -78,6 +81,16 @@ public final class PubSubCommands {
     }
     String name = call.quoted(0).toLowerCase(Locale.ROOT);
     return Optional.of(Reply.error("Can't execute '" + name + "': " + ONLY_FOR_SUBSCRIBERS));
+  }
+
+  /**
+   * Whether this change of subscriptions may start before earlier commands on keys have run. The
+   * end of a subscription may not: it would lose messages that were published before these
+   * commands. Neither may a subscription that could get their keyspace notifications.
+   */
+  public static boolean isIndependentOfKeys(Call call) {
+    return (call.is(0, "subscribe") || call.is(0, "ssubscribe"))
+        && call.from(1).stream().noneMatch(name -> name.startsWith(RESERVED_CHANNELS));
   }
 
   // ---------------------------------------------------------------- channels

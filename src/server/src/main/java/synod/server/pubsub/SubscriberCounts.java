@@ -74,15 +74,30 @@ public final class SubscriberCounts implements PubSub.Counter {
     if (!hasFailed && areShared()) {
       reporter
           .next(replica.state().registrations().getOrDefault(replica.self(), 0L))
-          .ifPresent(report -> store.write(report, events.after(this::ended)));
+          .ifPresent(this::send);
     }
     while (!waiters.isEmpty() && reporter.hasReported(waiters.element().change())) {
       waiters.remove().then().run();
     }
   }
 
-  private void ended(Outcome outcome) {
-    hasFailed = !reporter.ended(outcome);
+  @Override
+  public boolean reportBeforeNextWrite() {
+    if (!areShared()) {
+      return true;
+    }
+    for (var next = reporter.nextAtOnce(); next.isPresent(); next = reporter.nextAtOnce()) {
+      send(next.get());
+    }
+    return reporter.hasSent();
+  }
+
+  private void send(Reporter.Report report) {
+    store.write(report.command(), events.after(outcome -> ended(report, outcome)));
+  }
+
+  private void ended(Reporter.Report report, Outcome outcome) {
+    hasFailed = !reporter.ended(report, outcome);
     isStalled &= hasFailed;
     report();
   }

@@ -173,6 +173,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     }
   }
 
+  @Override
+  public boolean reportBeforeNextWrite() {
+    return pubSub.counter().reportBeforeNextWrite();
+  }
+
   private static boolean namesOnlySentinelEvents(Call call) {
     return call.size() > 1
         && call.from(1).stream()

@@ -91,6 +91,29 @@ final class SubscriberCountsTest extends SimulatedFixture {
   }
 
   @Test
+  void aWriteBehindASubscriptionFindsItCounted() {
+    TestClient client = connect();
+    client.ask("HELLO 3");
+    client.ask("SUBSCRIBE first");
+    client.send("SUBSCRIBE a\r\nSUBSCRIBE b\r\nPUBLISH b x\r\nPUBSUB NUMSUB b\r\n");
+
+    assertEquals("push[subscribe, a, :2]push[subscribe, b, :3]", client.reply() + client.reply());
+    assertEquals(":1", client.reply());
+  }
+
+  @Test
+  void aSubscriptionGetsNoNotificationOfAnEarlierWrite() {
+    TestClient client = connect();
+    client.ask("HELLO 3");
+    client.send("SET k 1\r\nSUBSCRIBE __keyspace@0__:k\r\nDEL k\r\n");
+
+    assertEquals("+OK", client.reply());
+    assertEquals("push[subscribe, __keyspace@0__:k, :1]", client.reply());
+    assertEquals(":1", client.reply());
+    assertEquals("push[message, __keyspace@0__:k, del]", client.reply());
+  }
+
+  @Test
   void withoutAQuorumOnlyTheFirstSubscriptionWaits() {
     tap.endWith(Outcome.NotDone.of(Outcome.Cause.NO_MEMBER));
     TestClient client = connect().call("SUBSCRIBE", "a");

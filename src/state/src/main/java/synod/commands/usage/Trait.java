@@ -42,7 +42,7 @@ public enum Trait {
   NEEDS_NO_LOGIN,
   /** A subscriber may use it in RESP2, where other replies could be taken for messages. */
   FOR_SUBSCRIBERS,
-  /** It begins or ends subscriptions. Such commands of a connection may overlap each other. */
+  /** It begins or ends subscriptions. Later requests need not wait for its reply. */
   SUBSCRIBES,
   /** It starts during {@code CLIENT PAUSE}, since a client needs it to end the pause. */
   PASSES_PAUSE,

@@ -19,7 +19,7 @@ import synod.tools.sim.world.World;
 /**
  * Subscribers of one channel at any replicas, and a publisher that sends one numbered message after
  * the other. I39: a subscriber gets no message twice. It gets each one in order that was published
- * after its confirmation, or is disconnected.
+ * after its confirmation, or is disconnected. See also {@link BriefSubscriber}.
  */
 final class Subscribers implements Listeners.Listener {
   private static final String CHANNEL = "numbers";
@@ -35,6 +35,7 @@ final class Subscribers implements Listeners.Listener {
   private final NavigableSet<Long> published = new TreeSet<>();
 
   private long lastSent;
+  private int briefs;
   private boolean isPublishing;
 
   private final class Subscriber {
@@ -103,6 +104,9 @@ final class Subscribers implements Listeners.Listener {
       at.ifPresent(replica -> subscribers.add(new Subscriber(network.connect(replica))));
     } else if (random.nextInt(10) == 0) {
       disturb(subscribers.get(random.nextInt(subscribers.size())).connection);
+    } else if (random.nextInt(8) == 0) {
+      at.map(network::connect)
+          .ifPresent(to -> new BriefSubscriber(to, "brief:" + briefs++, random).sendPipeline());
     } else if (!isPublishing) {
       at.map(publisher::to).ifPresent(this::publish);
     }
