@@ -39,11 +39,8 @@ final class Attempts {
   private final Consumer<Waiter> lookAgain;
   private final AttemptWindow window = new AttemptWindow();
 
-  /** The keys that may have data for a blocked client. */
-  private final Set<Offer> offered = new LinkedHashSet<>();
-
-  /** A key to check. {@code only} restricts the check to one source, such as a consumer group. */
-  private record Offer(DatabaseKey key, Optional<Wait.Source> only) {}
+  /** The lines whose sources may have data. */
+  private final Set<Line> offered = new LinkedHashSet<>();
 
   /**
    * {@code lookAgain} schedules another check for a client that keeps waiting, and whose keys have
@@ -68,7 +65,10 @@ final class Attempts {
 
   /** Notes that the key may have data. The caller must call {@link #serve} before its step ends. */
   void offer(DatabaseKey key) {
-    offered.add(new Offer(key, Optional.empty()));
+    for (Line line : lines.of(key)) {
+      line.isKnownEmpty = false;
+      offered.add(line);
+    }
   }
 
   /**
@@ -77,8 +77,10 @@ final class Attempts {
    * of other consumer groups that this client does not affect.
    */
   void offerKeysOf(Waiter waiter) {
-    for (Wait.Source source : waiter.sources()) {
-      offered.add(new Offer(waiter.keyOf(source), Optional.of(source)));
+    for (Line.Place place : waiter.places) {
+      if (!place.line().isKnownEmpty) {
+        offered.add(place.line());
+      }
     }
   }
 
@@ -88,18 +90,19 @@ final class Attempts {
    */
   void serve() {
     while (!offered.isEmpty()) {
-      Iterator<Offer> first = offered.iterator();
-      Offer offer = first.next();
-      DatabaseKey key = offer.key();
+      Iterator<Line> first = offered.iterator();
+      Line line = first.next();
       first.remove();
-      lines
-          .next(key, offer.only(), source -> supply(key.database(), source))
-          .forEach(this::attempt);
+      if (line.hasIdle()) {
+        long elements = supply(line);
+        line.isKnownEmpty = elements == 0;
+        lines.next(line, elements).forEach(this::attempt);
+      }
     }
   }
 
-  private long supply(int database, Wait.Source source) {
-    return host.state().inspect(database, source::supply);
+  private long supply(Line line) {
+    return line.isKnownEmpty ? 0 : host.state().inspect(line.key.database(), line.source::supply);
   }
 
   /**
@@ -173,9 +176,12 @@ final class Attempts {
 
   private long bytesPerElement(Waiter waiter) {
     long most = 0;
-    for (Wait.Source source : waiter.sources()) {
-      long bytes = host.state().inspect(waiter.request().database(), source::bytesPerElement);
-      most = Math.max(most, bytes);
+    for (Line.Place place : waiter.places) {
+      Line line = place.line();
+      if (!line.isKnownEmpty) {
+        most =
+            Math.max(most, host.state().inspect(line.key.database(), line.source::bytesPerElement));
+      }
     }
     return most;
   }
@@ -261,8 +267,7 @@ final class Attempts {
    * reserved for clients ahead of it count as data.
    */
   boolean areKeysEmpty(Waiter waiter) {
-    return waiter.sources().stream()
-        .allMatch(source -> supply(waiter.request().database(), source) == 0);
+    return waiter.places.stream().allMatch(place -> supply(place.line()) == 0);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import synod.commands.Reply;
+import synod.commands.table.Wait;
 import synod.waiting.WaitingClient.Denied;
 
 /**
@@ -39,9 +40,13 @@ final class OpenWaits {
     return all.isEmpty();
   }
 
-  void add(Waiter waiter) {
+  int size() {
+    return all.size();
+  }
+
+  void add(Waiter waiter, List<Wait.Source> sources) {
     all.put(waiter.client(), waiter);
-    lines.add(waiter);
+    lines.add(waiter, sources);
   }
 
   /** Whether the client waits, and has no attempt in flight. */

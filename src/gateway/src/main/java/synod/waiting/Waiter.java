@@ -1,12 +1,11 @@
 package synod.waiting;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.DatabaseKey;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
-import synod.store.StoreReader;
 import synod.waiting.WaitingClient.Presence;
 
 /** The state of one blocked command. */
@@ -16,11 +15,13 @@ final class Waiter {
 
   private final WaitingClient client;
   private final Wait wait;
-  private final List<Wait.Source> sources;
   private final List<Bytes> command;
 
   /** The log time at which the wait began, in ms. */
   private final long began;
+
+  /** One for each distinct source. */
+  final List<Line.Place> places;
 
   /** The client's position in the order of arrival at this replica. */
   long arrival;
@@ -47,17 +48,12 @@ final class Waiter {
 
   Optional<Timers.Timer> timeout = Optional.empty();
 
-  /**
-   * Creates the record of a client's wait. Throws a {@link synod.commands.CommandError} as {@link
-   * Wait#sources} does.
-   */
-  Waiter(WaitingClient client, Wait wait, StoreReader state) {
-    List<Wait.Source> all = state.inspect(wait.database(), wait::sources);
+  Waiter(WaitingClient client, Wait wait, List<Wait.Source> sources, long logTime) {
     this.client = client;
     this.wait = wait;
-    this.sources = all.stream().distinct().toList();
-    this.command = wait.command(all);
-    this.began = state.time();
+    this.places = new ArrayList<>(sources.size());
+    this.command = wait.command(sources);
+    this.began = logTime;
   }
 
   WaitingClient client() {
@@ -85,15 +81,6 @@ final class Waiter {
 
   Wait request() {
     return wait;
-  }
-
-  List<Wait.Source> sources() {
-    return sources;
-  }
-
-  /** Returns the key of one of this client's {@link #sources}, in the database of its request. */
-  DatabaseKey keyOf(Wait.Source source) {
-    return new DatabaseKey(wait.database(), source.key());
   }
 
   List<Bytes> command() {

@@ -1,5 +1,6 @@
 package synod.waiting;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.DatabaseKey;
@@ -137,8 +138,9 @@ public final class Waiters {
       return Optional.empty();
     }
     try {
-      Waiter waiter = new Waiter(client, request, host.state());
-      open.add(waiter);
+      List<Wait.Source> sources = host.state().inspect(request.database(), request::sources);
+      Waiter waiter = new Waiter(client, request, sources, host.state().time());
+      open.add(waiter, sources);
       planCheck();
       client.beginsToWait();
       return Optional.of(waiter);
@@ -196,6 +198,10 @@ public final class Waiters {
    */
   public boolean isUnused() {
     return !isCheckPlanned;
+  }
+
+  public int waitingClients() {
+    return open.size();
   }
 
   /** The number of keys for which clients wait. */

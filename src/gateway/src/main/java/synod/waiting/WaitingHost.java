@@ -10,7 +10,8 @@ import synod.store.log.Outcome;
 
 /**
  * What {@link Waiters} needs from its replica. Each callback is a step of the role: it runs once,
- * on the role's thread, and never inside another step.
+ * on the role's thread, and never inside another step. It follows the events of all slots that were
+ * applied before its outcome: the role knows from these alone that an empty key is still empty.
  */
 public interface WaitingHost {
   ReplicaId self();

@@ -1,25 +1,24 @@
 package synod.waiting;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import synod.base.DatabaseKey;
 import synod.commands.table.Wait.Source;
+import synod.waiting.Line.Place;
 import synod.waiting.WaitingClient.Presence;
 
 /**
  * Decides which blocked clients make the next attempts. Each source, such as a list or a consumer
- * group, has a queue (a <em>line</em>) in the order of arrival. A client keeps its position after a
- * failed attempt, and after it was skipped because its machine did not answer.
+ * group, has a {@link Line} in the order of arrival. A client keeps its position after a failed
+ * attempt, and after it was skipped because its machine did not answer.
  *
  * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
  * against another one backs off briefly before it tries for the next element. The back-off doubles
@@ -35,32 +34,17 @@ final class WaitingLines {
   private static final long FIRST_YIELD_MS = 3;
   private static final long MAX_YIELD_MS = 32 * FIRST_YIELD_MS;
 
-  private final Map<DatabaseKey, Map<Source, Line>> lines = new LinkedHashMap<>();
+  private final Map<DatabaseKey, OfKey> lines = new LinkedHashMap<>();
   private final Set<Waiter> silent = new LinkedHashSet<>();
   private final Timers timers;
   private final Consumer<DatabaseKey> offer;
   private long arrivals;
+  private long keysWithClients;
 
-  private static final class Line {
-    private final TreeSet<Waiter> idle =
-        new TreeSet<>(Comparator.comparingLong(each -> each.arrival));
-
-    /** The number of clients in this line, including those with an attempt in progress. */
-    private int clients;
-
-    /** The number of elements that are reserved for attempts in progress. */
-    private long reserved;
-
-    private boolean hasWon;
-    private boolean othersMissed;
-
-    /**
-     * The timer that ends the back-off, during which the next element is left to other replicas.
-     */
-    private Optional<Timers.Timer> yielding = Optional.empty();
-
-    private long yieldMs = FIRST_YIELD_MS;
-    private int emptySweeps;
+  /** The lines of one key. */
+  private static final class OfKey {
+    private final Map<Source, Line> bySource = new LinkedHashMap<>(2);
+    private int linesWithClients;
   }
 
   /**
@@ -86,61 +70,65 @@ final class WaitingLines {
   }
 
   long keysWithClients() {
-    return lines.values().stream()
-        .filter(ofKey -> ofKey.values().stream().anyMatch(line -> line.clients > 0))
-        .count();
+    return keysWithClients;
   }
 
-  private Map<Source, Line> linesOf(DatabaseKey key) {
-    return lines.getOrDefault(key, Collections.emptyMap());
-  }
-
-  private Line line(Waiter waiter, Source source) {
-    return lines
-        .computeIfAbsent(waiter.keyOf(source), key -> new LinkedHashMap<>())
-        .computeIfAbsent(source, same -> new Line());
+  Collection<Line> of(DatabaseKey key) {
+    OfKey ofKey = lines.get(key);
+    return ofKey == null ? List.of() : ofKey.bySource.values();
   }
 
   // ---------------------------------------------------------------- clients
 
-  void add(Waiter waiter) {
+  void add(Waiter waiter, List<Source> sources) {
     waiter.arrival = arrivals++;
-    for (Source source : waiter.sources()) {
-      Line line = line(waiter, source);
-      line.idle.add(waiter);
-      line.clients++;
-      line.emptySweeps = 0;
+    for (Source source : sources) {
+      DatabaseKey key = new DatabaseKey(waiter.request().database(), source.key());
+      OfKey ofKey = lines.computeIfAbsent(key, unseen -> new OfKey());
+      Line line = ofKey.bySource.get(source);
+      if (line == null) {
+        line = new Line(key, source, FIRST_YIELD_MS);
+        ofKey.bySource.put(source, line);
+      }
+      if (!line.endsWith(waiter)) {
+        waiter.places.add(line.join(waiter));
+        if (line.clients == 1 && ofKey.linesWithClients++ == 0) {
+          keysWithClients++;
+        }
+      }
     }
   }
 
   /** Removes a client from its lines. It must have no attempt in progress. */
   void remove(Waiter waiter) {
     silent.remove(waiter);
-    for (Source source : waiter.sources()) {
-      Line line = line(waiter, source);
-      line.idle.remove(waiter);
-      line.clients--;
-      if (line.clients == 0 && !line.hasWon) {
-        forget(waiter.keyOf(source), source);
+    for (Place place : waiter.places) {
+      place.setIdle(false);
+      if (--place.line().clients == 0) {
+        hasEmptied(place.line());
       }
     }
   }
 
-  private void forget(DatabaseKey key, Source source) {
-    Map<Source, Line> ofKey = linesOf(key);
-    ofKey.remove(source);
-    if (ofKey.isEmpty()) {
-      lines.remove(key);
+  private void hasEmptied(Line line) {
+    OfKey ofKey = Objects.requireNonNull(lines.get(line.key));
+    if (--ofKey.linesWithClients == 0) {
+      keysWithClients--;
+    }
+    if (!line.hasWon) {
+      ofKey.bySource.remove(line.source);
+    }
+    if (ofKey.bySource.isEmpty()) {
+      lines.remove(line.key);
     }
   }
 
   void beginAttempt(Waiter waiter) {
     waiter.isTrying = true;
     silent.remove(waiter);
-    for (Source source : waiter.sources()) {
-      Line line = line(waiter, source);
-      line.idle.remove(waiter);
-      line.reserved += waiter.request().demand();
+    for (Place place : waiter.places) {
+      place.setIdle(false);
+      place.line().reserved += waiter.request().demand();
     }
   }
 
@@ -150,42 +138,31 @@ final class WaitingLines {
    */
   void endAttempt(Waiter waiter, boolean hasWon) {
     waiter.isTrying = false;
-    for (Source source : waiter.sources()) {
-      Line line = line(waiter, source);
-      line.idle.add(waiter);
-      line.reserved -= waiter.request().demand();
-      line.hasWon = hasWon;
+    for (Place place : waiter.places) {
+      place.setIdle(true);
+      place.line().reserved -= waiter.request().demand();
+      place.line().hasWon = hasWon;
     }
   }
 
   // ---------------------------------------------------------------- elements
 
   /**
-   * Picks the next waiting clients for the key's unreserved elements, marks their attempts as
-   * begun, and returns those clients.
-   *
-   * @param only the one source to serve, or empty for all sources of the key
+   * Picks the next waiting clients for the unreserved ones of so many elements, marks their
+   * attempts as begun, and returns those clients.
    */
-  List<Waiter> next(DatabaseKey key, Optional<Source> only, ToLongFunction<Source> supply) {
+  List<Waiter> next(Line line, long elements) {
     List<Waiter> next = new ArrayList<>();
-    Map<Source, Line> ofKey = linesOf(key);
-    for (Source source : only.map(Collections::singleton).orElse(ofKey.keySet())) {
-      Line line = ofKey.get(source);
-      if (line == null || line.idle.isEmpty()) {
-        continue;
-      }
-      long elements = supply.applyAsLong(source);
-      if (elements == 0 && line.yielding.isPresent()) { // another replica has taken it
-        endYield(line, Math.max(FIRST_YIELD_MS, line.yieldMs / 2));
-      }
-      while (!line.idle.isEmpty() && mayTake(key, line, elements - line.reserved)) {
-        Waiter first = line.idle.pollFirst();
-        if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
-          silent.add(first);
-        } else if (!first.hasLeft()) {
-          beginAttempt(first);
-          next.add(first);
-        }
+    if (elements == 0 && line.yielding.isPresent()) { // another replica has taken it
+      endYield(line, Math.max(FIRST_YIELD_MS, line.yieldMs / 2));
+    }
+    while (line.hasIdle() && mayTake(line, elements - line.reserved)) {
+      Waiter first = line.pick();
+      if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
+        silent.add(first);
+      } else if (!first.hasLeft()) {
+        beginAttempt(first);
+        next.add(first);
       }
     }
     return next;
@@ -195,7 +172,7 @@ final class WaitingLines {
    * Returns whether a client may try for an element now. The back-off applies only if exactly one
    * unreserved element is left.
    */
-  private boolean mayTake(DatabaseKey key, Line line, long elements) {
+  private boolean mayTake(Line line, long elements) {
     if (elements != 1) {
       return elements > 0;
     }
@@ -203,7 +180,7 @@ final class WaitingLines {
       Runnable resume =
           () -> {
             endYield(line, Math.min(MAX_YIELD_MS, 2 * line.yieldMs));
-            offer.accept(key);
+            offer.accept(line.key);
           };
       line.yielding = Optional.of(timers.after(line.yieldMs, resume));
     }
@@ -222,9 +199,9 @@ final class WaitingLines {
   List<DatabaseKey> recallSilent() {
     List<DatabaseKey> keys = new ArrayList<>();
     for (Waiter waiter : silent) {
-      for (Source source : waiter.sources()) {
-        line(waiter, source).idle.add(waiter);
-        keys.add(waiter.keyOf(source));
+      for (Place place : waiter.places) {
+        place.setIdle(true);
+        keys.add(place.line().key);
       }
     }
     silent.clear();
@@ -233,14 +210,17 @@ final class WaitingLines {
 
   /** Records that a client of another replica has found nothing at this key. */
   void missed(DatabaseKey key) {
-    linesOf(key).values().forEach(line -> line.othersMissed = true);
+    of(key).forEach(line -> line.othersMissed = true);
   }
 
   /** Forgets lines that have been empty for a while. */
   void sweep() {
-    for (Map<Source, Line> ofKey : lines.values()) {
-      ofKey.values().removeIf(line -> line.clients == 0 && ++line.emptySweeps > REMEMBERED_SWEEPS);
+    for (OfKey ofKey : lines.values()) {
+      ofKey
+          .bySource
+          .values()
+          .removeIf(line -> line.clients == 0 && ++line.emptySweeps > REMEMBERED_SWEEPS);
     }
-    lines.values().removeIf(Map::isEmpty);
+    lines.values().removeIf(ofKey -> ofKey.bySource.isEmpty());
   }
 }
