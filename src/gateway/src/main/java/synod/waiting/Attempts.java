@@ -147,7 +147,7 @@ final class Attempts {
   private void sendIfStillWanted(Waiter waiter) {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
-    } else if (!waiter.isPresent() || findsNothing(waiter)) {
+    } else if (!waiter.isPresent() || (findsNothing(waiter) && !waiter.isUnseen)) {
       waitOn(waiter, false);
       offerKeysOf(waiter);
     } else {
@@ -158,6 +158,7 @@ final class Attempts {
   private void send(Waiter waiter) {
     Permission permission = waiter.client().permission();
     if (permission instanceof Granted granted) {
+      waiter.isUnseen = false;
       window.sent(bytesPerElement(waiter));
       long sentAt = timers.now();
       Command.Call call =

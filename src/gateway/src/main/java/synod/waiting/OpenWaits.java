@@ -49,6 +49,10 @@ final class OpenWaits {
     lines.add(waiter, sources);
   }
 
+  List<Waiter> matching(Predicate<Waiter> which) {
+    return all.values().stream().filter(which).toList();
+  }
+
   /** Whether the client waits, and has no attempt in flight. */
   boolean isIdle(Waiter waiter) {
     return all.containsKey(waiter.client()) && !waiter.isTrying;
@@ -107,7 +111,7 @@ final class OpenWaits {
 
   /** Ends the matching waits with this reply, and returns whether there were any. */
   boolean stopAll(Predicate<Waiter> which, Reply reply) {
-    List<Waiter> stopped = all.values().stream().filter(which).toList();
+    List<Waiter> stopped = matching(which);
     stopped.forEach(waiter -> stop(waiter, reply));
     return !stopped.isEmpty();
   }

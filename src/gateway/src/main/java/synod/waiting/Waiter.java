@@ -29,6 +29,9 @@ final class Waiter {
   /** The keys had nothing for the client at some moment since its request arrived. */
   boolean hasFoundNothing;
 
+  /** The client is the consumer of a group, and the log has yet to hear of this poll. */
+  boolean isUnseen;
+
   /** An attempt has begun for the client, and has no outcome yet. */
   boolean isTrying;
 

@@ -51,6 +51,9 @@ public final class Waiters {
    */
   private static final int LOOKS_PER_INTERVAL = 128;
 
+  /** The log does not hear of a consumer's empty poll within this time after its last one. */
+  private static final long RECENTLY_SEEN_MS = CHECK_MS / 4;
+
   private final WaitingHost host;
   private final Timers timers = new Timers();
   private final WaitingLines lines = new WaitingLines(timers, this::offer);
@@ -164,17 +167,31 @@ public final class Waiters {
       lookAgain(waiter, this::confirm);
     } else if (attempts.readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
       open.stop(waiter, error);
-    } else if (waiter.client().presence() == WaitingClient.Presence.PRESENT
-        && isOfUnseenConsumer(waiter.request())) {
-      attempts.tryNow(waiter);
     } else {
-      open.beginTimeout(waiter, host.state().time());
+      waitForData(waiter);
     }
   }
 
-  private boolean isOfUnseenConsumer(Wait request) {
+  /**
+   * Programs remove consumers that are idle for long, so the log must hear of polls that find
+   * nothing. The next {@link #check} sends them together, and they share their slots. Only a
+   * consumer that is new, or has not waited during the last check, needs a slot of its own.
+   */
+  private void waitForData(Waiter waiter) {
+    Wait request = waiter.request();
     long now = host.state().time();
-    return host.state().inspect(request.database(), keys -> request.isOfUnseenConsumer(keys, now));
+    long idle = host.state().inspect(request.database(), at -> request.idleMsOfConsumer(at, now));
+    boolean isOverdue = idle == Long.MAX_VALUE || idle - CHECK_MS > request.timeoutMs();
+    if (isOverdue && isConnected(waiter)) {
+      attempts.tryNow(waiter);
+    } else {
+      waiter.isUnseen = idle >= RECENTLY_SEEN_MS;
+      open.beginTimeout(waiter, now);
+    }
+  }
+
+  private static boolean isConnected(Waiter waiter) {
+    return waiter.client().presence() == WaitingClient.Presence.PRESENT;
   }
 
   private void lookAgain(Waiter waiter, Consumer<Waiter> look) {
@@ -335,7 +352,10 @@ public final class Waiters {
   }
 
   private void checked(Outcome outcome) {
-    if (!(outcome instanceof Outcome.Done) && !Gateway.isOverload(outcome)) {
+    if (outcome instanceof Outcome.Done) {
+      open.matching(waiter -> waiter.isUnseen && !waiter.isTrying && isConnected(waiter))
+          .forEach(attempts::tryNow);
+    } else if (!Gateway.isOverload(outcome)) {
       open.stopAll(waiter -> true, OpenWaits.CUT_OFF);
     }
   }

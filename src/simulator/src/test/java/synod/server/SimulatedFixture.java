@@ -60,6 +60,7 @@ public abstract class SimulatedFixture {
   private final List<String> log = new ArrayList<>();
   private ClientNetwork network;
   private long commands;
+  private long slots;
 
   public World world;
 
@@ -114,6 +115,7 @@ public abstract class SimulatedFixture {
     await("a write is done", () -> write("ping") instanceof Outcome.Done);
     log.clear();
     commands = 0;
+    slots = 0;
   }
 
   /** The log has an older level, as during an upgrade. */
@@ -263,6 +265,11 @@ public abstract class SimulatedFixture {
     return commands;
   }
 
+  /** The same for slots, without those that have no command. */
+  public long loggedSlots() {
+    return slots;
+  }
+
   /** The lines that the replica has logged since the last call. */
   public List<String> takeLog() {
     List<String> lines = List.copyOf(log);
@@ -274,6 +281,7 @@ public abstract class SimulatedFixture {
     @Override
     public void applied(SimulatedReplica at, long slot, Batch batch, List<CommandResult> results) {
       commands += at == machine ? results.size() : 0;
+      slots += at == machine && !results.isEmpty() ? 1 : 0;
     }
 
     @Override

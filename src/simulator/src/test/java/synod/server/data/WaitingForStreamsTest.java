@@ -3,9 +3,15 @@ package synod.server.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.script.Knob;
@@ -97,7 +103,34 @@ final class WaitingForStreamsTest extends SimulatedFixture {
       assertTrue(Long.parseLong(idle) < 1600, idle);
     }
 
-    assertTrue(loggedCommands() <= before + 8, "one write a second");
+    assertTrue(loggedCommands() <= before + 1 + 8, "the first poll, and then one write a second");
+  }
+
+  @Test
+  void idleConsumersShareTheirSlotsAndNoneIsIdleForLong() {
+    restartServer(ExampleSettings.of(ExampleSettings.DEFAULTS.limits()));
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    List<TestClient> consumers = Stream.generate(this::connect).limit(400).toList();
+    pollInTurn(consumers);
+    long before = loggedSlots();
+    for (int round = 0; round < 3; round++) {
+      pollInTurn(consumers);
+      Matcher idle = Pattern.compile("idle, :(\\d+)").matcher(ask("XINFO", "CONSUMERS", "s", "g"));
+      List<Long> times = idle.results().map(each -> Long.parseLong(each.group(1))).toList();
+      assertEquals(400, times.size());
+      assertTrue(Collections.max(times) < 3100, times.toString());
+    }
+
+    long slots = loggedSlots() - before;
+    assertTrue(slots <= 18, slots + " slots for 1,200 polls in six seconds");
+  }
+
+  /** Takes two seconds, in which each consumer begins one poll. */
+  private void pollInTurn(List<TestClient> consumers) {
+    for (int i = 0; i < consumers.size(); i++) {
+      consumers.get(i).send("XREADGROUP GROUP g c" + i + " BLOCK 1990 STREAMS s >\r\n");
+      pass(2000 / consumers.size());
+    }
   }
 
   @ParameterizedTest

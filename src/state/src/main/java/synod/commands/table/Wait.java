@@ -26,9 +26,6 @@ import synod.commands.usage.Usage;
  * needs to know nothing else about these commands.
  */
 public final class Wait {
-  /** A consumer that polls in vain writes to the log once in this time. */
-  private static final long SEEN_MS = 1000;
-
   private final int database;
   private final Arguments arguments;
   private final Keys keys;
@@ -144,22 +141,22 @@ public final class Wait {
   }
 
   /**
-   * Whether the command has to change the store even if it finds nothing: its consumer is new, or
-   * has been idle for a second. Programs remove the consumers that are idle for long.
+   * The longest idle time that the state has for the command's consumer, in ms: {@code MAX_VALUE}
+   * if the consumer is new, and 0 if the command has none.
    *
    * @param now the time of the log, which in a quiet store is seconds after that of the last slot
    */
-  public boolean isOfUnseenConsumer(Database database, long now) {
+  public long idleMsOfConsumer(Database database, long now) {
     Optional<StreamRead.Reader> reader = streams.flatMap(StreamRead::reader);
-    return reader.isPresent()
-        && keys().stream()
-            .flatMap(key -> new Undelivered(key, reader.get().group()).find(database).stream())
-            .anyMatch(
-                group ->
-                    group
-                        .consumer(reader.get().consumer())
-                        .filter(known -> now - known.seenAt() < SEEN_MS)
-                        .isEmpty());
+    if (reader.isEmpty()) {
+      return 0;
+    }
+    return keys().stream()
+        .flatMap(key -> new Undelivered(key, reader.get().group()).find(database).stream())
+        .map(group -> group.consumer(reader.get().consumer()))
+        .mapToLong(known -> known.isEmpty() ? Long.MAX_VALUE : now - known.get().seenAt())
+        .max()
+        .orElse(0);
   }
 
   // ---------------------------------------------------------------- sources
