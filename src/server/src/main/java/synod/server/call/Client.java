@@ -3,12 +3,11 @@ package synod.server.call;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import synod.acl.Denial;
 import synod.acl.Rights;
 import synod.acl.User;
@@ -46,6 +45,7 @@ public final class Client {
   private boolean mayOnlyAskReadiness;
   private boolean isInReserve;
   private Optional<User> user = Optional.empty();
+  private @Nullable String shownUser;
   private Bytes userId = Bytes.EMPTY;
   private final Login login = new Login();
   private boolean isUnlimited;
@@ -106,6 +106,10 @@ public final class Client {
 
   public String address() {
     return address;
+  }
+
+  public String localAddress() {
+    return localAddress;
   }
 
   /** The name of an unknown command is empty, and is ignored. */
@@ -254,6 +258,14 @@ public final class Client {
     quirks.setConnectionName(newName);
   }
 
+  public String libraryName() {
+    return libraryName;
+  }
+
+  public String libraryVersion() {
+    return libraryVersion;
+  }
+
   public void setLibraryName(String library) {
     libraryName = library;
     quirks.setLibrary(library);
@@ -274,11 +286,15 @@ public final class Client {
 
   /** The name of the user for a log or a list. */
   public String shownUser() {
-    return user().map(User::name).map(UserText::show).orElse("(none)");
+    if (shownUser == null) {
+      shownUser = user.map(User::name).map(UserText::show).orElse("(none)");
+    }
+    return shownUser;
   }
 
   public void setUser(Optional<User> next) {
     user = next;
+    shownUser = null;
     userId = next.map(UserId::of).orElse(Bytes.EMPTY);
     isUnlimited = next.filter(one -> one.rights().areUnlimited()).isPresent();
   }
@@ -363,45 +379,35 @@ public final class Client {
       long memory) {}
 
   /**
-   * The fields of CLIENT LIST, with all those of Redis 7: some libraries need them. Fields for
-   * Redis internals are 0.
+   * Appends the line of CLIENT LIST, with all fields of Redis 7: some libraries need them. Fields
+   * for Redis internals are 0.
    */
-  public Map<String, Object> fields(Traffic traffic) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("id", id);
-    fields.put("addr", address);
-    fields.put("laddr", localAddress);
-    fields.put("fd", 0);
-    fields.put("name", name);
-    fields.put("age", traffic.age());
-    fields.put("idle", traffic.idle());
-    fields.put("flags", flags(traffic));
-    fields.put("db", database);
-    fields.put("sub", traffic.channels());
-    fields.put("psub", traffic.patterns());
-    fields.put("ssub", traffic.shards());
-    fields.put("multi", transaction.size());
-    fields.put("qbuf", traffic.unread());
-    fields.put("qbuf-free", 0);
-    fields.put("argv-mem", 0);
-    fields.put("multi-mem", transaction.bytes());
-    fields.put("rbs", 0);
-    fields.put("rbp", 0);
-    fields.put("obl", 0);
-    fields.put("oll", 0);
-    fields.put("omem", traffic.unsent());
-    fields.put("tot-mem", traffic.memory());
-    fields.put("events", "r");
-    fields.put("cmd", lastCommand);
-    fields.put("user", shownUser());
-    fields.put("redir", redirect());
-    fields.put("resp", protocol);
-    fields.put("lib-name", libraryName);
-    fields.put("lib-ver", libraryVersion);
-    return fields;
+  public void describe(Traffic traffic, StringBuilder to) {
+    to.append("id=").append(id);
+    to.append(" addr=").append(address);
+    to.append(" laddr=").append(localAddress);
+    to.append(" fd=0 name=").append(name);
+    to.append(" age=").append(traffic.age());
+    to.append(" idle=").append(traffic.idle());
+    to.append(" flags=").append(flags(traffic));
+    to.append(" db=").append(database);
+    to.append(" sub=").append(traffic.channels());
+    to.append(" psub=").append(traffic.patterns());
+    to.append(" ssub=").append(traffic.shards());
+    to.append(" multi=").append(transaction.size());
+    to.append(" qbuf=").append(traffic.unread());
+    to.append(" qbuf-free=0 argv-mem=0 multi-mem=").append(transaction.bytes());
+    to.append(" rbs=0 rbp=0 obl=0 oll=0 omem=").append(traffic.unsent());
+    to.append(" tot-mem=").append(traffic.memory());
+    to.append(" events=r cmd=").append(lastCommand);
+    to.append(" user=").append(shownUser());
+    to.append(" redir=").append(redirect());
+    to.append(" resp=").append(protocol);
+    to.append(" lib-name=").append(libraryName);
+    to.append(" lib-ver=").append(libraryVersion);
   }
 
-  private String flags(Traffic traffic) {
+  public String flags(Traffic traffic) {
     String flags =
         (monitoring ? "O" : "")
             + (waiting ? "b" : "")

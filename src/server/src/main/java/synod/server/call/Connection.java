@@ -1,8 +1,6 @@
 package synod.server.call;
 
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.gateway.Pipeline;
 import synod.transport.EventLoop;
@@ -25,11 +23,15 @@ public interface Connection {
   /** The time of the last socket read. Every request parsed so far had arrived by then. */
   long readAt();
 
-  /** The fields of CLIENT LIST. */
-  Map<String, Object> fields();
+  Client.Traffic traffic();
+
+  /** Appends its line of CLIENT LIST, without the line break. */
+  void describe(StringBuilder to);
 
   default String describe() {
-    return fields().entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(" "));
+    StringBuilder line = new StringBuilder();
+    describe(line);
+    return line.toString();
   }
 
   /**

@@ -2,10 +2,12 @@ package synod.server.call;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -30,6 +32,7 @@ public final class Connections {
   private final ServerStats stats;
   private final Clock clock;
   private final Map<Long, Connection> open = new LinkedHashMap<>();
+  private final Set<Connection> closing = new HashSet<>();
   private long lastId;
   private long lastHttpWarning;
 
@@ -104,6 +107,18 @@ public final class Connections {
     return all().stream().filter(connection -> !connection.isClosing());
   }
 
+  /** The number of {@link #present} connections. */
+  public int presentCount() {
+    return open.size() - closing.size();
+  }
+
+  /** The connection {@linkplain Connection#isClosing is closing} from now on. */
+  public void markClosing(Connection connection) {
+    if (open.containsKey(connection.client().id())) {
+      closing.add(connection);
+    }
+  }
+
   public void keepReserve(Reserve beyondLimit) {
     reserve = Optional.of(beyondLimit);
   }
@@ -162,6 +177,7 @@ public final class Connections {
     if (open.remove(connection.client().id()) == null) {
       return;
     }
+    closing.remove(connection);
     if (connection.client().isInReserve()) {
       reserve.orElseThrow().remove(connection);
     } else {

@@ -74,6 +74,10 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     }
   }
 
+  public int waitingClients() {
+    return role.waitingClients();
+  }
+
   public long awaitedKeys() {
     return role.awaitedKeys();
   }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
@@ -24,6 +23,9 @@ import synod.server.data.BlockedClients;
 /** The subcommands of {@code CLIENT}: about this connection, and about those of others. */
 public final class ClientCommands {
   private static final int MAX_NAME_BYTES = 256;
+
+  /** About the length of a line of CLIENT LIST. */
+  private static final int USUAL_LINE = 320;
 
   private final Connections connections;
   private final Users users;
@@ -172,13 +174,13 @@ public final class ClientCommands {
   // ---------------------------------------------------------------- all connections
 
   private void list(Call call) {
-    call.answer(
-        new Reply.Verbatim(
-            connections
-                .present()
-                .filter(ClientFilters.of(call, users))
-                .map(each -> each.describe() + "\n")
-                .collect(Collectors.joining())));
+    List<Connection> found = connections.present().filter(ClientFilters.of(call, users)).toList();
+    StringBuilder lines = new StringBuilder(found.size() * USUAL_LINE);
+    for (Connection each : found) {
+      each.describe(lines);
+      lines.append('\n');
+    }
+    call.answer(new Reply.Verbatim(lines.toString()));
   }
 
   /** The old form takes an address and answers OK. The new form answers a number of connections. */

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.server.auth.Users;
 import synod.server.call.Call;
+import synod.server.call.Client.Traffic;
 import synod.server.call.Connection;
 
 /**
@@ -66,21 +68,31 @@ final class ClientFilters {
     if (skipsOwn) {
       all.add(each -> each != call.connection());
     }
-    return each -> all.stream().allMatch(filter -> filter.test(each));
+    return each -> {
+      for (Predicate<Connection> filter : all) {
+        if (!filter.test(each)) {
+          return false;
+        }
+      }
+      return true;
+    };
   }
 
   private Predicate<Connection> filter(String option, Bytes argument) {
     String value = argument.utf8();
     return switch (option) {
       case "ID" -> ids(argument);
-      case "ADDR", "LADDR", "NAME", "LIB-NAME", "LIB-VER" ->
-          each -> value.equals(each.fields().get(option.toLowerCase(Locale.ROOT)));
+      case "ADDR" -> each -> each.client().address().equals(value);
+      case "LADDR" -> each -> each.client().localAddress().equals(value);
+      case "NAME" -> each -> each.client().name().equals(value);
+      case "LIB-NAME" -> each -> each.client().libraryName().equals(value);
+      case "LIB-VER" -> each -> each.client().libraryVersion().equals(value);
       case "IP" -> each -> each.client().host().equals(value);
       case "USER" -> user(argument);
       case "TYPE" -> type(argument);
       case "FLAGS" -> flags(argument);
-      case "MAXAGE" -> atLeast("age", "maxage", argument);
-      case "IDLE" -> atLeast("idle", "idle", argument);
+      case "MAXAGE" -> atLeast(Traffic::age, "maxage", argument);
+      case "IDLE" -> atLeast(Traffic::idle, "idle", argument);
       case "DB" -> {
         long number = integer(call.text(next - 2).toUpperCase(Locale.ROOT), argument);
         yield each -> each.client().database() == number;
@@ -123,19 +135,20 @@ final class ClientFilters {
       throw CommandError.of(
           "Unknown flags found in the provided filter: " + Arguments.quoted(argument));
     }
-    return each -> hasAll(String.valueOf(each.fields().get("flags")), wanted);
+    return each -> hasAll(each.client().flags(each.traffic()), wanted);
   }
 
   private static boolean hasAll(String flags, int[] wanted) {
     return Arrays.stream(wanted).allMatch(flag -> flags.indexOf(flag) >= 0);
   }
 
-  private static Predicate<Connection> atLeast(String field, String option, Bytes argument) {
+  private static Predicate<Connection> atLeast(
+      ToLongFunction<Traffic> field, String option, Bytes argument) {
     long seconds = integer(option, argument);
     if (seconds <= 0) {
       throw CommandError.of(option + " should be greater than 0");
     }
-    return each -> each.fields().get(field) instanceof Long actual && actual >= seconds;
+    return each -> field.applyAsLong(each.traffic()) >= seconds;
   }
 
   private static long integer(String option, Bytes argument) {

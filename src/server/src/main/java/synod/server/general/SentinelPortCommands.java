@@ -38,7 +38,7 @@ public final class SentinelPortCommands {
     this.cluster = settings.cluster();
     info.add(
         "Server", new ReplicaInfo(replica, settings, new ServerStats(loop), loop)::sentinelServer);
-    info.add("Clients", () -> Map.of("connected_clients", connections.present().count()));
+    info.add("Clients", () -> Map.of("connected_clients", connections.presentCount()));
     info.add("Sentinel", sentinel::info);
   }
 

@@ -8,7 +8,6 @@ import synod.commands.Topic;
 import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.server.auth.AccessLog;
-import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.ScriptLimits;
 import synod.server.call.ServerStats;
@@ -45,19 +44,16 @@ public final class ClientInfo {
 
   Map<String, Object> clients() {
     Map<String, Object> lines = new LinkedHashMap<>();
-    lines.put("connected_clients", connections.present().count());
+    lines.put("connected_clients", connections.presentCount());
     lines.put("maxclients", connections.max());
-    lines.put(
-        "blocked_clients",
-        connections.all().stream().filter(each -> each.client().isWaiting()).count());
+    lines.put("blocked_clients", blocked.waitingClients());
     lines.put("total_blocking_keys", blocked.awaitedKeys());
     lines.put("held_pops", blocked.state().heldPops());
     lines.put("lock_waiters", blocked.state().lockWaiters());
     lines.put("sessions", blocked.state().clientSessions());
     lines.put("long_script", stats.longScript.describe());
     lines.put("tracking_clients", tracking.clients());
-    lines.put(
-        "pubsub_clients", connections.all().stream().filter(Connection::isSubscriber).count());
+    lines.put("pubsub_clients", pubSub.clients());
     return lines;
   }
 

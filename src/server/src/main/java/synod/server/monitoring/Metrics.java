@@ -230,7 +230,7 @@ public final class Metrics {
           gauge(
               "synod_clients",
               "Clients that are connected",
-              now -> now.of.connections.present().count()),
+              now -> now.of.connections.presentCount()),
           gauge(
               "synod_clients_limit",
               "Maximum number of client connections",

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CodecException;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -167,26 +166,28 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public Map<String, Object> fields() {
+  public Client.Traffic traffic() {
     int patterns = pushes.subscriptionCount(Topic.Kind.PATTERN);
     int shards = pushes.subscriptionCount(Topic.Kind.SHARD);
-    Map<String, Object> fields =
-        client.fields(
-            new Client.Traffic(
-                TimeUnit.NANOSECONDS.toSeconds(loop.now() - client.connectedAt()),
-                TimeUnit.NANOSECONDS.toSeconds(loop.now() - timeouts.lastReadAt()),
-                pushes.subscriptionCount() - patterns - shards,
-                patterns,
-                shards,
-                input.unreadBytes(),
-                writer.unsentBytes(),
-                memory.held()));
+    return new Client.Traffic(
+        TimeUnit.NANOSECONDS.toSeconds(loop.now() - client.connectedAt()),
+        TimeUnit.NANOSECONDS.toSeconds(loop.now() - timeouts.lastReadAt()),
+        pushes.subscriptionCount() - patterns - shards,
+        patterns,
+        shards,
+        input.unreadBytes(),
+        writer.unsentBytes(),
+        memory.held());
+  }
+
+  @Override
+  public void describe(StringBuilder to) {
+    client.describe(traffic(), to);
     // Some libraries reject unknown fields in CLIENT INFO. Its caller never waits at a gate.
     Admission.Gate gate = admission.closedGate();
     if (gate != null) {
-      fields.put("waits-for", gate.label());
+      to.append(" waits-for=").append(gate.label());
     }
-    return fields;
   }
 
   @Override
@@ -452,6 +453,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   void beginClose() {
     writer.end();
+    shared.connections().markClosing(this);
     pushes.stopListening();
   }
 
@@ -549,6 +551,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     channel.close();
     if (isDraining) {
       writer.end();
+      shared.connections().markClosing(this);
       job.requestLater();
     }
   }

@@ -51,6 +51,8 @@ public final class PubSub implements StoreEvents.Listener {
   /** The changes before this version have been passed to the clients that watch. */
   private long passed;
 
+  private int clients;
+
   /** Counts the subscribers of this replica for all others. By default it counts nothing. */
   public interface Counter {
     default void set(Topic topic, int subscribers) {}
@@ -141,6 +143,15 @@ public final class PubSub implements StoreEvents.Listener {
   /** The subscribers at this replica alone. */
   Topic.Subscribers local() {
     return topics;
+  }
+
+  /** The number of clients with a subscription or a watch. */
+  public int clients() {
+    return clients;
+  }
+
+  void countClients(int more) {
+    clients += more;
   }
 
   /** The number of topics of a kind that have subscribers at this replica. */

@@ -36,6 +36,9 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   private final MessageQueue messages;
   private boolean isClosed;
 
+  /** Whether {@link PubSub#clients} includes this one. */
+  private boolean isCounted;
+
   /** The subscriptions to each kind of topic. */
   private final int[] counts = new int[Topic.Kind.values().length];
 
@@ -133,6 +136,7 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
       counts[topic.kind().code()]++;
       memory.add(Account.SUBSCRIPTIONS, Topics.memoryOf(topic.name()));
       pubSub.subscribe(topic, this);
+      recount();
     }
   }
 
@@ -142,6 +146,14 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
       counts[topic.kind().code()]--;
       memory.add(Account.SUBSCRIPTIONS, -Topics.memoryOf(topic.name()));
       pubSub.unsubscribe(topic, this);
+      recount();
+    }
+  }
+
+  private void recount() {
+    if (isCounted != (count() > 0)) {
+      isCounted = !isCounted;
+      pubSub.countClients(isCounted ? 1 : -1);
     }
   }
 
@@ -186,12 +198,15 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
 
   @Override
   public boolean watch(Call call, Watch watch, Watch.Options options) {
-    return pubSub.watch(watches, call, watch, options);
+    boolean begins = pubSub.watch(watches, call, watch, options);
+    recount();
+    return begins;
   }
 
   @Override
   public void unwatch(Watch watch) {
     pubSub.unwatch(watches, watch);
+    recount();
   }
 
   @Override
