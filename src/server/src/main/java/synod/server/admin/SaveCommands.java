@@ -75,9 +75,11 @@ public final class SaveCommands {
                 "When the last snapshot was made, in seconds since 1970",
                 call -> call.answer(new Reply.Int(lastSave())))
             .in(Category.ADMIN, Category.FAST),
-        CommandSpec.exclusive("wait", 3, "The replicas that surely have all writes", this::await)
+        CommandSpec.local("wait", 3, "The replicas that surely have all writes", this::await)
+            .with(Trait.OF_CONNECTION)
             .in(Category.CONNECTION, Category.BLOCKING),
-        CommandSpec.exclusive("waitaof", 4, "The disks that surely have them", this::awaitDisks)
+        CommandSpec.local("waitaof", 4, "The disks that surely have them", this::awaitDisks)
+            .with(Trait.OF_CONNECTION)
             .in(Category.CONNECTION, Category.BLOCKING));
   }
 

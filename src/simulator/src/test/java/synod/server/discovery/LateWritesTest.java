@@ -120,7 +120,7 @@ final class LateWritesTest extends SimulatedFixture {
   void theRestOfAResetPipelineDoesNotOutlastAPause() {
     TestClient client = connect();
     world.network().cut(machine.self(), new ReplicaId(1));
-    client.send("INCR n\r\nWAIT 0 0\r\nSET k old\r\n").reset();
+    client.send("INCR n\r\nHELLO 2\r\nSET k old\r\n").reset();
     machine.pause(1_000 * PAUSE_MS);
     world.network().heal();
 

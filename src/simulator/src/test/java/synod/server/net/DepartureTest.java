@@ -98,7 +98,7 @@ final class DepartureTest extends SimulatedFixture {
   void aPauseSparesAClientThatHadLeftBefore(End end) {
     TestClient operator = connect();
     tap.hold();
-    TestClient client = sending("INCR n;WAIT 0 0;INCR n");
+    TestClient client = sending("INCR n;HELLO 2;INCR n");
     end.accept(client);
     operator.call("CLIENT", "PAUSE", "60000", "WRITE");
     tap.releaseNewest();
@@ -191,7 +191,7 @@ final class DepartureTest extends SimulatedFixture {
   @EnumSource
   void theErrorOfAScriptDropsNothing(End end) {
     tap.hold();
-    String failing = "EVAL \"return {err='%s job 7'}\" 0;WAIT 0 0;INCR n";
+    String failing = "EVAL \"return {err='%s job 7'}\" 0;HELLO 2;INCR n";
     TestClient client =
         sending("INCR n;" + failing.formatted("BUSY") + ";" + failing.formatted("UNKNOWN"));
     end.accept(client);
@@ -206,7 +206,7 @@ final class DepartureTest extends SimulatedFixture {
   @EnumSource
   void nothingRunsBehindAWriteWithAnUnknownOutcome(End end) {
     tap.hold();
-    TestClient client = sending("INCR n;WAIT 0 0;INCR m;WAIT 0 0;SET k old");
+    TestClient client = sending("INCR n;HELLO 2;INCR m;HELLO 2;SET k old");
     end.accept(client);
     tap.loseNextAnswer(false);
     tap.releaseAll();
