@@ -68,9 +68,18 @@ public final class CommandTable {
   /** The statistics of the commands that were used since the last reset, by the same names. */
   public Map<String, CommandStats> stats() {
     Map<String, CommandStats> all = new TreeMap<>();
-    withSubcommands().forEach((name, spec) -> all.put(name, spec.stats()));
-    all.values().removeIf(stats -> stats.calls() + stats.scripted() + stats.rejected() == 0);
+    specs.forEach(
+        (name, parent) -> {
+          putIfUsed(all, name, parent.stats());
+          parent.below().forEach(sub -> putIfUsed(all, sub.name(), sub.stats()));
+        });
     return all;
+  }
+
+  private static void putIfUsed(Map<String, CommandStats> all, String name, CommandStats stats) {
+    if (stats.calls() + stats.scripted() + stats.rejected() > 0) {
+      all.put(name, stats);
+    }
   }
 
   /** The error of Redis for an unknown command. */

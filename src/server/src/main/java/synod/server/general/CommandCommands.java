@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -28,6 +29,9 @@ public final class CommandCommands {
   private static final Reply NONE = Reply.array();
 
   private final CommandTable table;
+
+  /** Libraries ask for it when they connect. The table is complete before the first request. */
+  private @Nullable Reply infoOfAll;
 
   public CommandCommands(CommandTable table) {
     this.table = table;
@@ -121,12 +125,21 @@ public final class CommandCommands {
   }
 
   private void commandInfo(Call call) {
+    if (call.size() > 2) {
+      call.answer(infoOfNamed(call));
+    } else {
+      infoOfAll = infoOfAll == null ? infoOfNamed(call) : infoOfAll;
+      call.answer(infoOfAll);
+    }
+  }
+
+  private Reply infoOfNamed(Call call) {
     Map<String, CommandSpec> all = table.withSubcommands();
     List<Reply> found = new ArrayList<>();
     for (String name : named(call)) {
       found.add(all.containsKey(name) ? infoOf(name, all.get(name)) : Reply.NIL);
     }
-    call.answer(new Reply.Array(found));
+    return new Reply.Array(found);
   }
 
   /** No name stands for all commands. */

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory and the processor time of this process, from {@code /proc}: see proc(5). Other systems
@@ -25,14 +26,20 @@ final class ProcessUsage {
 
   private static final int SYSTEM_TIME = 12;
 
-  private record Sample(String status, String stat, String memory, long takenAt) {}
+  private record Sample(
+      OptionalLong resident, OptionalLong ofMachine, Map<String, Object> cpu, long takenAt) {}
 
-  private Sample last = new Sample("", "", "", System.nanoTime() - MAX_AGE_NANOS);
+  private @Nullable Sample last;
 
   private Sample sample() {
     long now = System.nanoTime();
-    if (now - last.takenAt() >= MAX_AGE_NANOS) {
-      last = new Sample(read("self/status"), read("self/stat"), read("meminfo"), now);
+    if (last == null || now - last.takenAt() >= MAX_AGE_NANOS) {
+      last =
+          new Sample(
+              bytes(read("self/status"), "VmRSS"),
+              bytes(read("meminfo"), "MemTotal"),
+              cpu(read("self/stat")),
+              now);
     }
     return last;
   }
@@ -46,11 +53,11 @@ final class ProcessUsage {
   }
 
   OptionalLong residentBytes() {
-    return bytes(sample().status(), "VmRSS");
+    return sample().resident();
   }
 
   OptionalLong bytesOfMachine() {
-    return bytes(sample().memory(), "MemTotal");
+    return sample().ofMachine();
   }
 
   private static OptionalLong bytes(String file, String name) {
@@ -62,7 +69,10 @@ final class ProcessUsage {
 
   /** The section CPU of INFO, in seconds. */
   Map<String, Object> cpu() {
-    String stat = sample().stat();
+    return sample().cpu();
+  }
+
+  private static Map<String, Object> cpu(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
     Map<String, Object> lines = new LinkedHashMap<>();
     if (fields.length > SYSTEM_TIME) {
