@@ -102,6 +102,11 @@ public final class PubSub implements StoreEvents.Listener {
     return topics.bytes();
   }
 
+  /** The memory that their counts take in the state, at most. */
+  long bytesInState() {
+    return topics.bytesInState();
+  }
+
   void subscribe(Topic topic, Subscriptions client) {
     changed(topic, topics.add(topic, client));
   }

@@ -34,7 +34,7 @@ import synod.store.log.Command;
  */
 public final class PubSubCommands {
   static final String NO_MEMORY =
-      "OOM subscriptions take all memory that they may (clients.max-memory)";
+      "OOM subscriptions take all memory that they may (the heap, or clients.max-memory)";
 
   private static final String ONLY_FOR_SUBSCRIBERS =
       "only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";

@@ -11,6 +11,7 @@ import synod.commands.Reply;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.ClientSubscriptions;
@@ -123,10 +124,17 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     return counts[kind.code()];
   }
 
+  /**
+   * Subscriptions last, so they leave half of the memory for clients to requests and replies. Their
+   * names are also in the state of every replica, whose heap may be smaller.
+   */
   @Override
   public boolean hasRoomFor(List<Bytes> names) {
+    Accounts accounts = memory.accounts();
     long bytes = names.stream().mapToLong(Topics::memoryOf).sum();
-    return pubSub.bytes() + bytes <= memory.accounts().ceiling()
+    long inState = names.stream().mapToLong(Topics::memoryInState).sum();
+    return pubSub.bytes() + bytes <= Math.max(accounts.ceiling(), accounts.size() / 2)
+        && pubSub.bytesInState() + inState <= accounts.ceiling()
         && memory.mayTake(Account.SUBSCRIPTIONS, bytes);
   }
 

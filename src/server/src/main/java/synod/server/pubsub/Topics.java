@@ -18,6 +18,9 @@ final class Topics implements Topic.Subscribers {
   /** The memory of a subscription besides its name: here, at its client and in the reporter. */
   private static final int OVERHEAD = 512;
 
+  /** The memory of a topic's count in the state, besides its name. */
+  private static final int OVERHEAD_IN_STATE = 64;
+
   /** The beginning of both kinds of channels for keyspace notifications. */
   private static final Bytes KEY_CHANNELS = Bytes.utf8("__key");
 
@@ -36,6 +39,7 @@ final class Topics implements Topic.Subscribers {
   private int keyChannels;
 
   private long bytes;
+  private long bytesInState;
 
   Map<Bytes, Set<Subscriptions>> of(Topic.Kind kind) {
     return byKind.computeIfAbsent(kind, unseen -> new LinkedHashMap<>());
@@ -53,6 +57,7 @@ final class Topics implements Topic.Subscribers {
     if (subscribers == 1 && topic.kind() == Topic.Kind.PATTERN) {
       indexOf(topic.name()).add(topic.name());
     }
+    bytesInState += subscribers == 1 ? memoryInState(topic.name()) : 0;
     keyChannels += subscribers == 1 && isKeyChannel(topic) ? 1 : 0;
     return subscribers;
   }
@@ -64,6 +69,7 @@ final class Topics implements Topic.Subscribers {
     bytes -= memoryOf(topic.name());
     if (clients.isEmpty()) {
       of(topic.kind()).remove(topic.name());
+      bytesInState -= memoryInState(topic.name());
       keyChannels -= isKeyChannel(topic) ? 1 : 0;
       if (topic.kind() == Topic.Kind.PATTERN) {
         indexOf(topic.name()).remove(topic.name());
@@ -100,6 +106,14 @@ final class Topics implements Topic.Subscribers {
   /** The memory of all subscriptions. */
   long bytes() {
     return bytes;
+  }
+
+  long bytesInState() {
+    return bytesInState;
+  }
+
+  static long memoryInState(Bytes name) {
+    return (long) OVERHEAD_IN_STATE + name.size();
   }
 
   static long memoryOf(Bytes name) {
