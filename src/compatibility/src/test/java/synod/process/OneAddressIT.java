@@ -24,8 +24,9 @@ import synod.fixtures.FreePorts;
 import synod.fixtures.Tools;
 
 /**
- * Both recipes of {@code docs/use/clients.md}, with the commands of that page and with {@code
- * docs/haproxy.cfg}. Each fault lasts until all programs have gone on, so no duration is asserted.
+ * Both recipes of {@code docs/use/clients.md#one-address}, with the commands of that page and with
+ * {@code docs/haproxy.cfg}. Each fault lasts until all programs have gone on, so no duration is
+ * asserted.
  */
 @Tag("full")
 @Tag("libraries")
@@ -88,13 +89,13 @@ final class OneAddressIT {
 
   /** Returns the configuration of the non-voting member. */
   private Path startCluster() throws IOException {
-    String setting = quote(PAGE, "discovery\\.\\S+ = \\w+");
+    String setting = quote("(?<=1\\. Set `)discovery\\.\\S+ = \\w+");
     processes.requirePassword(PASSWORD);
     processes.startOnly(directory, VOTERS, setting);
     Path ofMember = processes.configure("member", ALL, TIMEOUTS_OF_MEMBER + setting);
     processes.join(MEMBER, ofMember);
     String[] add =
-        quote(PAGE, "(?<=SYNOD MEMBER )ADD .*")
+        quote("(?<=SYNOD MEMBER )ADD .*")
             .replace("10.0.0.4 2551 2561 7001", String.join(" ", processes.address(MEMBER)))
             .split(" ", -1);
     Await.until(
@@ -112,7 +113,7 @@ final class OneAddressIT {
   }
 
   private Program startProxy() throws IOException {
-    processes.call(MEMBER, "ACL", quote(PAGE, "SETUSER haproxy .*").split(" ", -1));
+    processes.call(MEMBER, "ACL", quote("SETUSER haproxy .*").split(" ", -1));
     try (Jedis jedis = processes.connect(MEMBER)) {
       // A check from this machine would pass without the right.
       assertEquals("OK", jedis.aclDryRun("haproxy", "SYNOD", "READY"));
@@ -129,8 +130,8 @@ final class OneAddressIT {
     return Programs.launch(directory, HAPROXY, "-db", "-f", "haproxy.cfg");
   }
 
-  private static String quote(String page, String pattern) throws IOException {
-    Matcher found = Pattern.compile(pattern).matcher(Files.readString(DOCS.resolve(page)));
+  private static String quote(String pattern) throws IOException {
+    Matcher found = Pattern.compile(pattern).matcher(Files.readString(DOCS.resolve(PAGE)));
     assertTrue(found.find(), pattern);
     return found.group();
   }
@@ -191,7 +192,7 @@ final class OneAddressIT {
 
   /** With {@code sentinel_kwargs}, the sentinels get no timeout but the one that it names. */
   private void awaitRedisPySkips(int frozen) throws IOException {
-    String advice = quote("use/clients.md", "(?<=sentinel_kwargs=)\\{.*?}");
+    String advice = quote("(?<=sentinel_kwargs=)\\{.*?}");
     String script =
         """
         import sys
