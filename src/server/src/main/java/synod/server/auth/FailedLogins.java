@@ -11,7 +11,10 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.transport.Clock;
 
-/** Counts the wrong guesses of each origin, and makes the next ones wait. */
+/**
+ * Counts the wrong guesses of each origin, and makes the next ones wait. The pause begins at 25 ms,
+ * doubles with each wrong password up to 5 s, and ends with a successful log-in.
+ */
 final class FailedLogins {
   private static final Logger LOG = LoggerFactory.getLogger(FailedLogins.class);
 

@@ -13,7 +13,7 @@ import synod.transport.Clock;
 /**
  * The passwords that wait for their check. Addresses are served round-robin, so one address cannot
  * delay the others by more than one check each. Clients that have left get a smaller share than
- * those that still wait, but are not starved: their requests still have to run.
+ * those that still wait, one check in four, but are not starved: their requests still have to run.
  */
 final class LoginQueue<T extends LoginQueue.Entry> {
   /** Long enough to check the first log-ins of 300 users. */

@@ -28,6 +28,10 @@ import synod.transport.Clock;
  *   <li>Nobody can occupy the reserve: each connection ends after a time, and a new one displaces
  *       an old one.
  * </ol>
+ *
+ * <p>The reserve has 256 connections, and shrinks to 32 if ordinary clients take all the open files
+ * that they may. A full reserve displaces a connection of the address that has the most. So a storm
+ * of more new clients than the reserve holds can displace a health check from their address.
  */
 public final class ReserveConnections implements Connections.Reserve, Hold {
   /** The idle timeout before a client has shown that it is an operator or a health check. */

@@ -7,6 +7,8 @@ import synod.base.Bytes;
 /**
  * The passwords that a check has found wrong, by their {@linkplain Passwords#fingerprint
  * fingerprints}. A fingerprint covers the user's passwords, so no entry outlasts a change of those.
+ *
+ * <p>A replica remembers 4,096 of them. A repeat of one is refused after at least 0.1 s.
  */
 final class WrongPasswords {
   /** Beyond it, the one that was tried least recently is forgotten. */
