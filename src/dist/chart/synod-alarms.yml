@@ -78,8 +78,21 @@ groups:
         annotations:
           summary: Replica {{ $labels.replica_id }} of {{ $labels.cluster_name }}{{ with $labels.namespace }} in {{ . }}{{ end }} does not catch up
           description: >-
-            Until it has caught up, one more failure can stop the store. Its disk or network is too slow: 'explain
-            leader' in the console and its log name the reason.
+            Until it has caught up, one more failure can stop the store. Its disk or network is too slow: 'synod
+            status' names the reason, and says when it will have caught up.
+            See docs/operate/monitoring.md#alarms
+
+      - alert: SynodBottleneck
+        expr: |
+          synod_bottleneck == 1
+            and ignoring (kind) changes(synod_alive_timestamp_seconds[2m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Replica {{ $labels.replica_id }} of {{ $labels.cluster_name }}{{ with $labels.namespace }} in {{ . }}{{ end }} is limited by its {{ $labels.kind }}
+          description: >-
+            Type 'synod status': it gives the figures, and says whether the whole cluster waits for this replica.
             See docs/operate/monitoring.md#alarms
 
       - alert: SynodDiskAlmostFull

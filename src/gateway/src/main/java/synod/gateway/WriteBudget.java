@@ -192,6 +192,10 @@ public final class WriteBudget {
     isOverloaded = overloaded;
   }
 
+  public boolean isOverloaded() {
+    return isOverloaded;
+  }
+
   private boolean hasCapacity() {
     return isStalled
         || lacksQuorum

@@ -91,10 +91,18 @@ public final class ReasonText {
 
   public static String of(Slowness why) {
     return switch (why.cause()) {
-      case DISK -> "its disk takes " + why.amount() + " ms for a sync";
+      case DISK -> slowDisk(why.amount());
       case LINKS -> "its links lose " + why.amount() + " % of their packets";
-      case PROCESSOR -> "its process gets no processor for " + why.amount() + " ms at a time";
+      case PROCESSOR -> stalls(why.amount());
     };
+  }
+
+  static String slowDisk(long syncMs) {
+    return "its disk takes " + syncMs + " ms for a sync";
+  }
+
+  static String stalls(long ms) {
+    return "its process gets no processor for " + ms + " ms at a time";
   }
 
   private static String replicas(List<ReplicaId> ids) {

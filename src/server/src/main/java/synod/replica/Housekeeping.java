@@ -148,7 +148,9 @@ final class Housekeeping {
   private void tick() {
     long now = parts.loop().nowMs();
     parts.wakeup().tick(parts.loop().now());
-    parts.gauges().tick(ticker.interval(), view);
+    if (parts.gauges().tick(ticker.interval(), view)) {
+      health.checkBottleneck(parts.gauges().figures(), writes.isOverloaded());
+    }
     flow.tick();
     roles.tick();
     health.checkPauses();

@@ -10,12 +10,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.backup.writer.BackupThread;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Bottleneck;
+import synod.diagnostics.BottleneckLog;
 import synod.diagnostics.CertificateExpiry;
 import synod.diagnostics.FlightRecorder;
 import synod.diagnostics.LeaderlessWarning;
 import synod.diagnostics.Pauses;
 import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
+import synod.paxos.Figures;
 import synod.replica.peers.Membership;
 import synod.replica.platform.Disk;
 import synod.replica.resources.BackupLog;
@@ -26,7 +29,7 @@ import synod.replica.resources.StateMemory;
 import synod.storage.Backups;
 import synod.transport.EventLoop;
 
-/** Watches the memory, disk, pauses and leader of a replica, for its log and its status. */
+/** Watches the memory, disk, pauses, bottleneck and leader of a replica, for log and status. */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaHealth.class);
 
@@ -44,7 +47,9 @@ final class ReplicaHealth {
   private final Optional<BackupThread> backupThread;
   private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
+  private final BottleneckLog bottleneckLog = new BottleneckLog(ReplicaHealth::log);
   private Optional<Supplier<Instant>> clientCertificate = Optional.empty();
+  private volatile Optional<Bottleneck> bottleneck = Optional.empty();
 
   /**
    * Creates the health checks, and starts any scheduled backups. {@code linkCertificate} supplies
@@ -123,6 +128,16 @@ final class ReplicaHealth {
   /** Detects and logs pauses of the event loop. It runs on each tick. */
   void checkPauses() {
     pauses.check(loop.nowMs(), loop.cpuTime());
+  }
+
+  /** It runs whenever the figures are new. */
+  void checkBottleneck(Figures figures, boolean isOverloaded) {
+    bottleneck = Bottleneck.of(figures, isOverloaded);
+    bottleneckLog.check(bottleneck, loop.nowMs());
+  }
+
+  Optional<Bottleneck> bottleneck() {
+    return bottleneck;
   }
 
   /** Warns if no leader has been known for too long. It runs on each tick. */

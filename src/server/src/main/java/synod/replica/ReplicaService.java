@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Bottleneck;
 import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Events;
@@ -304,6 +305,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   @Override
   public Figures figures() {
     return parts.gauges().figures();
+  }
+
+  @Override
+  public Optional<Bottleneck> bottleneck() {
+    return health.bottleneck();
   }
 
   @Override

@@ -9,7 +9,8 @@ import java.util.TreeMap;
 /**
  * Something that is wrong with a replica although it answers.
  *
- * @param kind one word: state, clock, disk, memory, clients, certificate, pauses or busy
+ * @param kind one word: state, clock, disk, memory, clients, certificate, pauses, busy, slow or
+ *     behind
  */
 public record Problem(String kind, int replica, String text) {
   private static final long MEBIBYTE = 1 << 20;

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import synod.tools.top.Voters.Standing;
 
 /**
@@ -18,11 +17,7 @@ import synod.tools.top.Voters.Standing;
 record ServiceState(String headline, String reason, boolean serves, Optional<Integer> leader) {
 
   static ServiceState of(Collection<WatchedReplica> replicas, Optional<RingView.Hop> token) {
-    Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
-    for (WatchedReplica one : replicas) {
-      statuses.put(
-          one.id(), one.isUp() ? one.lastAnswer() : ReplicaStatus.withoutAnswer(one.presence(), 0));
-    }
+    Map<Integer, ReplicaStatus> statuses = WatchedReplica.statuses(replicas);
     return new Evaluation(List.copyOf(replicas), new Verdict(statuses, Set.of()), token).result();
   }
 

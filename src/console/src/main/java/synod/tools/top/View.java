@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.diagnostics.Fact;
@@ -185,25 +186,21 @@ public final class View {
 
   /** What is wrong with replicas that answer. Leaves room for the events. */
   private List<Line> problemLines(int width) {
-    Map<Integer, ReplicaStatus> up = new TreeMap<>();
-    replicas.values().stream()
-        .filter(WatchedReplica::isUp)
-        .forEach(replica -> up.put(replica.id(), replica.lastAnswer()));
-    return Problem.of(up).stream()
-        .flatMap(
-            problem ->
-                Line.wrapped(
-                    new Line()
-                        .add(
-                            String.format(
-                                Locale.ROOT, "%-8s%d  ", problem.kind(), problem.replica()),
-                            Line.Style.BAD),
-                    problem.text(),
-                    Line.Style.PLAIN,
-                    width - 1)
-                    .stream())
-        .limit(MAX_PROBLEM_LINES)
-        .toList();
+    Map<Integer, ReplicaStatus> statuses = WatchedReplica.statuses(replicas.values());
+    Bottlenecks bottlenecks = new Bottlenecks(statuses, new Verdict(statuses, Set.of()));
+    List<Line> lines = new ArrayList<>();
+    bottlenecks.sentence().ifPresent(text -> lines.addAll(problem("limit   ", text, width)));
+    for (List<Problem> problems : List.of(Problem.of(statuses), bottlenecks.problems())) {
+      for (Problem one : problems) {
+        String label = String.format(Locale.ROOT, "%-8s%d  ", one.kind(), one.replica());
+        lines.addAll(problem(label, one.text(), width));
+      }
+    }
+    return lines.stream().limit(MAX_PROBLEM_LINES).toList();
+  }
+
+  private static List<Line> problem(String label, String text, int width) {
+    return Line.wrapped(new Line().add(label, Line.Style.BAD), text, Line.Style.PLAIN, width - 1);
   }
 
   private Line linksLine() {

@@ -164,7 +164,7 @@ final class Voters {
         .count();
   }
 
-  private boolean areLinked(int one, int other) {
+  boolean areLinked(int one, int other) {
     return one == other || (hears(one, other) && hears(other, one));
   }
 

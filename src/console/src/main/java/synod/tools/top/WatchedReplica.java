@@ -1,6 +1,7 @@
 package synod.tools.top;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,16 @@ final class WatchedReplica {
 
   WatchedReplica(int id) {
     this.id = id;
+  }
+
+  /** The present status of each. Old answers of replicas that are not up do not count. */
+  static Map<Integer, ReplicaStatus> statuses(Collection<WatchedReplica> replicas) {
+    Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
+    for (WatchedReplica one : replicas) {
+      statuses.put(
+          one.id, one.isUp() ? one.lastAnswer : ReplicaStatus.withoutAnswer(one.presence, 0));
+    }
+    return statuses;
   }
 
   int id() {

@@ -60,6 +60,20 @@ final class ViewTest {
     assertEquals(1, view.selected());
   }
 
+  @Test
+  void showsTheLimitOfTheClusterAndTheSlowFollowers() {
+    allUp();
+    for (int id : List.of(2, 3)) {
+      Map<String, String> slow = status(id, 3);
+      slow.putAll(Map.of("bottleneck", "disk", "bottleneck_text", "its disk is slow"));
+      up(id, slow, 0);
+    }
+
+    assertTrue(
+        text().contains("limit   the cluster is limited by leader 3: its disk is slow"), text());
+    assertTrue(text().contains("slow    2  its disk is slow"), text());
+  }
+
   private void up(int id, Map<String, String> fields, long atNs) {
     view.update(id, ReplicaStatus.up(fields, atNs), NOON);
   }

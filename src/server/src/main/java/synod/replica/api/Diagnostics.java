@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.diagnostics.BackupState;
+import synod.diagnostics.Bottleneck;
 import synod.diagnostics.Contact;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
@@ -65,6 +66,9 @@ public interface Diagnostics {
 
   /** The latest measurements of the disk, the event loop and the links. */
   Figures figures();
+
+  /** Returns the resource that limits this replica; empty if none does. */
+  Optional<Bottleneck> bottleneck();
 
   /**
    * The lease statistics of this replica. {@link Epoch#leases} tells whether they are on.

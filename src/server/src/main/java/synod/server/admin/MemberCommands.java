@@ -151,6 +151,7 @@ public final class MemberCommands {
     fields.put("progress", String.join("; ", replica.upkeep().progress()));
     fields.putAll(EpochCommands.leaseFields(replica));
     fields.putAll(BackupFields.of(replica, now));
+    fields.putAll(FigureFields.of(replica));
     if (isNonVoting(replica)) {
       fields.computeIfPresent(
           "role.acceptor", (name, line) -> "learning" + line.substring(line.indexOf(' ')));

@@ -46,6 +46,7 @@ import synod.paxos.ReplicaId;
  *   lease_ms       63                           for how long it may still read under its lease
  *   lease_reads    4711                         confirmations that its leases have spared
  *   backup         right                        and the other {@link BackupFields}, if it has any
+ *   bottleneck     disk                         and the other {@link FigureFields}
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
  *   role.proposer  idle restarts=0              one field for each role
  *   peer.2         host=127.0.0.1 door=7002 reachable=yes member=up client_port=7002

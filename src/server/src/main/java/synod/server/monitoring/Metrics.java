@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
@@ -26,6 +27,7 @@ import synod.diagnostics.Status;
 import synod.diagnostics.Upkeep;
 import synod.heap.Accounts;
 import synod.paxos.Event;
+import synod.paxos.Figures;
 import synod.paxos.ReplicaId;
 import synod.replica.api.Diagnostics;
 import synod.server.call.CommandSpec;
@@ -81,8 +83,8 @@ public final class Metrics {
       String name, MetricsText.Type type, String help, BiConsumer<Reading, MetricsText> samples) {}
 
   /** What most metrics read, taken once for all of them. */
-  record Reading(Metrics of, Status status, Upkeep upkeep) {
-    private Diagnostics replica() {
+  record Reading(Metrics of, Status status, Upkeep upkeep, Figures figures) {
+    Diagnostics replica() {
       return of.replica;
     }
 
@@ -106,7 +108,7 @@ public final class Metrics {
 
   // ---------------------------------------------------------------- the table
 
-  static final List<Metric> ALL =
+  private static final List<Metric> GENERAL =
       List.of(
           gauge(
               "synod_alive_timestamp_seconds",
@@ -353,7 +355,10 @@ public final class Metrics {
                   + " earlier; missing without TLS",
               now -> now.upkeep.certificateEnds()));
 
-  private static Metric gauge(String name, String help, ToDoubleFunction<Reading> value) {
+  static final List<Metric> ALL =
+      Stream.concat(GENERAL.stream(), FigureMetrics.all().stream()).toList();
+
+  static Metric gauge(String name, String help, ToDoubleFunction<Reading> value) {
     return new Metric(name, GAUGE, help, (now, to) -> to.sample(value.applyAsDouble(now)));
   }
 
@@ -459,7 +464,7 @@ public final class Metrics {
 
   /** The present values of all metrics. */
   String read() {
-    Reading now = new Reading(this, replica.status(), replica.upkeep());
+    Reading now = new Reading(this, replica.status(), replica.upkeep(), replica.figures());
     MetricsText text =
         new MetricsText(List.of("cluster_name", cluster, "replica_id", replica.self().toString()));
     ALL.forEach(

@@ -18,6 +18,7 @@ import synod.diagnostics.Version;
 import synod.replica.api.Diagnostics;
 import synod.server.admin.BackupFields;
 import synod.server.admin.EpochCommands;
+import synod.server.admin.FigureFields;
 import synod.server.admin.StatusFields;
 import synod.server.call.Call;
 import synod.server.call.ServerSettings;
@@ -153,6 +154,7 @@ public final class ReplicaInfo {
         .forEach((name, value) -> lines.put(name.replace('.', '_'), value));
     lines.putAll(EpochCommands.leaseFields(replica));
     lines.putAll(BackupFields.of(replica, loop.timeOfDay()));
+    FigureFields.of(replica).forEach((name, value) -> lines.put(name.replace('.', '_'), value));
     return lines;
   }
 

@@ -42,6 +42,7 @@ class AlarmsTest {
         }
       }
       series.put(of("catching_up", id), constant(0));
+      series.put(slowDisk(id), constant(0));
       series.put(of("diverged", id), constant(0));
       series.put(of("differing_replicas", id), constant(0));
       series.put(of("disk_free_bytes", id), constant(1000));
@@ -68,6 +69,10 @@ class AlarmsTest {
 
   private static String reached(int id, int peer) {
     return of("peer_reached", id).replace("}", ",peer=\"" + peer + "\"}");
+  }
+
+  private static String slowDisk(int id) {
+    return of("bottleneck", id).replace("}", ",kind=\"disk\"}");
   }
 
   /** {@code alarms}: the names of those that fire, with their number if it is not 1. */
@@ -164,6 +169,11 @@ class AlarmsTest {
     expect("one has stopped", Map.of(of("diverged", 2), constant(1)), "SynodStatesDiffer");
     expect("two differ", Map.of(of("differing_replicas", 2), constant(1)), "SynodStatesDiffer");
     expect("one is behind", Map.of(of("catching_up", 2), constant(1)), "SynodReplicaBehind");
+    expect("a disk is slow", Map.of(slowDisk(2), constant(1)), "SynodBottleneck");
+    expect("a disk is slow for two minutes", Map.of(slowDisk(2), "0x93 1x8 0x20"));
+    Map<String, String> slowUntilKilled = killed(3);
+    slowUntilKilled.put(slowDisk(3), constant(1));
+    expect("a slow one was killed", slowUntilKilled, "SynodReplicaDown");
     expect("a disk is full", Map.of(of("disk_free_bytes", 2), "90x120"), "SynodDiskAlmostFull");
     expect(
         "a full cache",

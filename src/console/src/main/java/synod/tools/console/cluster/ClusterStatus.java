@@ -18,6 +18,7 @@ import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.shell.Await;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.TextTable;
+import synod.tools.top.Bottlenecks;
 import synod.tools.top.Problem;
 import synod.tools.top.ReplicaStatus;
 import synod.tools.top.Verdict;
@@ -171,6 +172,7 @@ public final class ClusterStatus {
     Map<Integer, String> tried = new TreeMap<>();
     replicas.forEach(replica -> tried.put(replica.id(), replica.host()));
     verdict.lines(tried).forEach(screen::print);
+    bottleneckLines().forEach(screen::print);
     ringLines().forEach(screen::print);
     if (leader().filter(leader -> field(leader, "leases").equals("on")).isPresent()) {
       screen.print("leases: on");
@@ -179,6 +181,15 @@ public final class ClusterStatus {
     BackupLines.of(up.values()).forEach(screen::print);
     // Without a quorum the read would wait.
     return serves() && bestInformed().map(printImports::test).orElse(false);
+  }
+
+  /** What limits the cluster, and one line for each other replica that is slow or behind. */
+  List<String> bottleneckLines() {
+    Bottlenecks bottlenecks = new Bottlenecks(statuses, verdict);
+    List<String> lines = new ArrayList<>();
+    bottlenecks.sentence().ifPresent(lines::add);
+    bottlenecks.problems().forEach(problem -> lines.add(problem.line()));
+    return lines;
   }
 
   /** The free memory of the fullest replica, the number of sessions, and the long tasks of each. */
