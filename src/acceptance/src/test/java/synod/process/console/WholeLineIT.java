@@ -138,9 +138,12 @@ class WholeLineIT {
     exec(0, lines, " --help");
     exec(0, List.of("backup", "kill 1", "export", "flushall"), " -h");
     for (String wrong : List.of(UNKNOWN_OPTION, SURPLUS)) {
-      String said = exec(1, lines, wrong);
+      // As in Redis, "exists" takes any further word as a key.
+      List<String> refused =
+          lines.stream().filter(line -> !(line + wrong).equals("exists a" + SURPLUS)).toList();
+      String said = exec(1, refused, wrong);
       assertEquals(
-          lines.size(), said.lines().filter(one -> one.startsWith("error: ")).count(), said);
+          refused.size(), said.lines().filter(one -> one.startsWith("error: ")).count(), said);
     }
 
     assertEquals(before, state());

@@ -3,9 +3,11 @@ package synod.tools.launcher;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import synod.base.UserText;
 import synod.client.Endpoint;
 import synod.tools.console.shell.HelpTable;
+import synod.tools.console.shell.LookAlikes;
 import synod.tools.console.shell.Options;
 import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.console.shell.Syntax;
@@ -41,8 +43,18 @@ record CommandLine(String command, List<String> arguments, Options options) {
     try {
       return parseInOrder(withCommandFirst(typed), program);
     } catch (WrongUse refused) {
-      throw ForeignOptions.advice(typed).map(WrongUse::new).orElse(refused);
+      throw ForeignOptions.advice(typed)
+          .or(() -> lookAlike(typed).map(found -> refused.getMessage() + ". Note: " + found))
+          .map(WrongUse::new)
+          .orElse(refused);
     }
+  }
+
+  private static Optional<String> lookAlike(List<String> typed) {
+    String line = String.join(" ", typed);
+    return LookAlikes.describeFirst(line)
+        .filter(found -> Endpoint.hidePasswords(line).equals(line))
+        .map(found -> "after the program's name, " + found);
   }
 
   private static CommandLine parseInOrder(List<String> words, String program) throws WrongUse {

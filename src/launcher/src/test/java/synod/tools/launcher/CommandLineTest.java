@@ -47,6 +47,8 @@ final class CommandLineTest {
       textBlock =
           """
           status --jsno,            did you mean '--json'
+          status \u2013json,        column 8 has U+2013 (en dash)
+          kill\u00a01,              column 5 has U+00A0 (no-break space)
           stauts,                   did you mean 'status'
           get a,                    synod exec 'get a'
           -p 1 set a 1,             synod -p 1 exec 'set a 1'
