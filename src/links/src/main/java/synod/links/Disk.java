@@ -1,13 +1,17 @@
 package synod.links;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import java.io.IOException;
 import java.nio.LongBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /**
- * The disk of one server, as {@code disk.c} simulates it. A sync takes 1 ms, plus the time for its
- * bytes. It does not work for programs that bypass the C library, such as those written in Go.
+ * The disk of one server, as {@code disk.c} simulates it. A sync takes 1 ms at first, plus the time
+ * for its bytes. It does not work for programs that bypass the C library, such as those written in
+ * Go.
  */
 public final class Disk {
   // The fields of "struct control" in disk.c.
@@ -29,6 +33,10 @@ public final class Disk {
   /** The variables that put a process on this disk. */
   Map<String, String> environment() {
     return environment;
+  }
+
+  public void setLatency(Duration sync) {
+    control.put(SYNC_US, MICROSECONDS.convert(sync));
   }
 
   public void limitTo(long bytesPerSecond) {

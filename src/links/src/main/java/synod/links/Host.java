@@ -27,6 +27,8 @@ final class Host implements AutoCloseable {
 
   interface Libc extends Library {
     int unshare(int flags) throws LastErrorException;
+
+    int kill(int pid, int signal);
   }
 
   Host(int number) throws Exception {

@@ -3,6 +3,7 @@ package synod.links;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class Load implements AutoCloseable {
   private final Stopwatch clock = new Stopwatch();
   private final CountDownLatch clients;
   private final Map<String, Integer> errors = new TreeMap<>();
+  private final List<Double> waits = new ArrayList<>();
   private int begun;
   private int done;
   private double nextDue;
@@ -109,6 +111,7 @@ public final class Load implements AutoCloseable {
 
   private synchronized void succeed(double seconds) {
     done++;
+    waits.add(seconds);
     longestWait = Math.max(longestWait, seconds);
   }
 
@@ -134,6 +137,11 @@ public final class Load implements AutoCloseable {
   /** The seconds that the slowest of them took. */
   public synchronized double longestWait() {
     return longestWait;
+  }
+
+  /** The 90th percentile of their seconds. */
+  public synchronized double p90() {
+    return waits.stream().sorted().toList().get(waits.size() * 9 / 10);
   }
 
   /** Each kind of error so far, with its count. */

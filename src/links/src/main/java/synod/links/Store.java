@@ -2,6 +2,7 @@ package synod.links;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.jna.Native;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -9,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** A replicated store with one server on each host of its own network. No server outlives it. */
 public abstract class Store implements AutoCloseable {
@@ -18,6 +21,10 @@ public abstract class Store implements AutoCloseable {
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final long RETRY_MS = 100;
+
+  // From signal(7), for x86 and ARM.
+  private static final int SIGCONT = 18;
+  private static final int SIGSTOP = 19;
 
   private final Path directory;
   private final Network network;
@@ -126,6 +133,20 @@ public abstract class Store implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(logFile(host).toFile()));
     running.put(host, network.at(host, server::start));
+  }
+
+  /** Stops the server's processes for this time. */
+  public final void pause(int host, Duration time) throws InterruptedException {
+    Process server = Objects.requireNonNull(running.get(host));
+    List<ProcessHandle> all =
+        Stream.concat(Stream.of(server.toHandle()), server.descendants()).toList();
+    Host.Libc libc = Native.load("c", Host.Libc.class);
+    all.forEach(process -> libc.kill((int) process.pid(), SIGSTOP));
+    try {
+      Thread.sleep(time.toMillis());
+    } finally {
+      all.forEach(process -> libc.kill((int) process.pid(), SIGCONT));
+    }
   }
 
   /** Sends SIGKILL, and waits for the end. */
