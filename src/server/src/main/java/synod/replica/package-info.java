@@ -10,7 +10,7 @@
  *       synod.replica.actors.RoleActor} runs any of the roles in {@link synod.replica.hosting}.
  *   <li>{@link synod.replica.MessageRouter} delivers messages to local roles and to other replicas.
  *   <li>{@link synod.replica.peers} knows the other replicas, and {@link synod.replica.resources}
- *       the memory and the disk of this one.
+ *       the memory and the disk of this one. {@link synod.replica.figures} measures its speed.
  * </ul>
  *
  * <p>Only this package and its sub-packages use Akka in a server.
