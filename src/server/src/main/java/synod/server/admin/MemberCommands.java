@@ -30,7 +30,7 @@ import synod.server.call.ServerSettings;
  *
  * <pre>
  *   SYNOD MEMBERS                 fields and values, a field member.ID for each member, and one
- *                                 newcomer.ID for each replica that learns here and is not a member yet
+ *                                 newcomer.ID for each non-member that learns from this replica
  *   SYNOD MEMBER ADD member...    the arguments of a member: see {@link MemberArguments}
  *   SYNOD MEMBER REMOVE id...
  *   SYNOD MEMBER REPLACE id...    they go on with the disks that they have now
