@@ -21,7 +21,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
   overload [pooled|pipelined]  answers in time against the offered load; needs valkey-server
   everyday [USE...]    what libraries and dashboards send unasked; needs valkey-server
-  queues               BullMQ and Sidekiq; needs redis-server, npm and Sidekiq 6
+  queues [bullmq|sidekiq|latency]  job queues beside Redis; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
   locks [LIBRARY...]   synod, curator and redisson (the default is all); needs redis-server
   waiters              the hand-over of a lock among 30 and among 3,000 waiters
@@ -99,7 +99,10 @@ case $benchmark in
     need gcc ip
     [[ " $* " = *' synod '* ]] || need etcd
     ;;
-  queues) need redis-server npm sidekiq ;;
+  queues)
+    need redis-server npm
+    [[ $* != *sidekiq* && $* =~ bullmq|latency ]] || need sidekiq
+    ;;
   locks) need redis-server ;;
   counts) [ "${*:2}" = java ] || need perf ;;
 esac

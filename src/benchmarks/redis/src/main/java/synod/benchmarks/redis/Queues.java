@@ -21,8 +21,14 @@ final class Queues implements Benchmark {
           "src/compatibility/queues/package.json",
           "src/compatibility/queues/package-lock.json");
 
+  private static final String[] PARTS = {"bullmq", "sidekiq", "latency"};
+
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
+    List<String> parts = options.names(PARTS);
+    if (!List.of(PARTS).containsAll(parts)) {
+      throw new Options.Invalid("the parts of queues are " + String.join(", ", PARTS));
+    }
     Path directory = workspace.newDirectory("queues");
     for (String name : FILES) {
       Path file = workspace.home().resolve(name);
@@ -35,6 +41,7 @@ final class Queues implements Benchmark {
     redis.start();
     ProcessBuilder node =
         new ProcessBuilder("node", "bench.mjs", Long.toString(options.turn(4).toSeconds()));
+    node.command().add(String.join(",", parts));
     for (Checkout checkout : workspace.checkouts()) {
       SynodStore synod = new SynodStore(workspace, checkout);
       synod.start();
