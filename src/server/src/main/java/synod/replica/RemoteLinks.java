@@ -1,25 +1,19 @@
 package synod.replica;
 
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import synod.config.Listen;
 import synod.config.Settings;
-import synod.diagnostics.RoleName;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.paxos.RoleInput;
 import synod.paxos.flow.Link;
 import synod.replica.peers.Membership;
 import synod.replica.platform.Links;
-import synod.replica.remote.AkkaCluster;
 import synod.replica.remote.ArteryConnections;
 import synod.replica.remote.WireCodec;
 import synod.tls.PemFiles;
@@ -36,7 +30,7 @@ final class RemoteLinks implements Links, AutoCloseable {
   private final Optional<Tls> tls;
   private final TcpNetwork network;
   private volatile Optional<ActorSystem<?>> system = Optional.empty();
-  private volatile Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> electors = Map.of();
+  private volatile RemoteElectors electors = RemoteElectors.NONE;
 
   /** Listens on the link port. It connects to no peer before {@link #connect}. */
   RemoteLinks(ReplicaAssembly replica, WireCodec codec, EventLoopThread loop) {
@@ -89,20 +83,8 @@ final class RemoteLinks implements Links, AutoCloseable {
     network.connect();
   }
 
-  /**
-   * Resolves the peers' electors by actor path alone, so that the references survive a restart of a
-   * peer.
-   */
   private void resolveElectors() {
-    Settings settings = membership.settings();
-    Map<ReplicaId, ActorRef<RoleInput<Message.ToElector>>> others = new TreeMap<>();
-    for (Settings.Member member : settings.replicas()) {
-      if (!member.id().equals(self)) {
-        String path = AkkaCluster.address(settings, member) + "/user/" + RoleName.ELECTOR;
-        others.put(member.id(), ActorRefResolver.get(system.orElseThrow()).resolveActorRef(path));
-      }
-    }
-    electors = others;
+    electors = RemoteElectors.resolve(system.orElseThrow(), membership.settings(), self);
   }
 
   /** Returns the epoch number that each connected peer announced when it connected. */
@@ -118,10 +100,7 @@ final class RemoteLinks implements Links, AutoCloseable {
   /** Sends a ring message, such as the token, to a replica's elector by Akka remoting. */
   @Override
   public void sendToElector(Envelope<Message.ToElector> envelope) {
-    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());
-    if (elector != null) {
-      elector.tell(envelope);
-    }
+    electors.send(envelope);
   }
 
   @Override

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
@@ -29,6 +28,7 @@ import synod.paxos.Outbox;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.paxos.proposer.BusyReplicas;
+import synod.replica.RemoteElectors;
 import synod.replica.TestSettings;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.HostedRole;
@@ -108,6 +108,7 @@ class TokenRingTest {
     final ActorTestKit kit;
     final ActorRef<RoleInput<Message.ToElector>> elector;
     private final TestProbe<Object> probe;
+    private final RemoteElectors peers;
     private final Ring ring = Ring.of(settings.members().replicas());
     private final AtomicLong clock = new AtomicLong();
     private final Set<ReplicaId> answered = ConcurrentHashMap.newKeySet();
@@ -118,6 +119,7 @@ class TokenRingTest {
           ActorTestKit.create(
               settings.cluster(), TEST_KIT.withFallback(AkkaCluster.config(settings, id)));
       probe = kit.createTestProbe();
+      peers = RemoteElectors.resolve(kit.system(), settings, id);
       var role =
           new HostedRole<>(RoleName.ELECTOR, Message.ToElector.class, this::newElector, context());
       elector = kit.spawn(RoleActor.supervised(role, settings.supervision()), "elector");
@@ -137,13 +139,12 @@ class TokenRingTest {
       return new RoleContext(owner, this, clock::get, observers);
     }
 
-    /** Addresses a peer's elector by its remote path, as {@code RemoteLinks} does. */
     private void send(Envelope<?> envelope) {
       if (envelope.to().equals(id)) {
         probe.getRef().tell(envelope.message());
       } else {
-        String peer = AkkaCluster.address(settings, settings.member(envelope.to()).orElseThrow());
-        ActorRefResolver.get(kit.system()).resolveActorRef(peer + "/user/elector").tell(envelope);
+        var message = (Message.ToElector) envelope.message();
+        peers.send(new Envelope<>(envelope.from(), envelope.to(), message));
       }
     }
 
