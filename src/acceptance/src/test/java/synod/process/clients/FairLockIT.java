@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -25,21 +24,11 @@ import synod.process.Await;
 import synod.process.Processes;
 import synod.process.Program;
 
-/**
- * Fifty Java clients at five replicas wait for one lock. Two of them are killed, two give up, one
- * leader is cut off, and two are killed.
- */
+/** Java clients wait in the queue of one lock, while clients and leaders fail. */
 @Tag("full")
 @Tag("libraries")
 final class FairLockIT {
   private static final String LOCK = "fair";
-  private static final int WAITERS = 50;
-  private static final int KILLED_IN_THE_QUEUE = 1;
-  private static final int KILLED_WITH_THE_LOCK = 2;
-  private static final int GIVES_UP_EARLY = 10;
-  private static final int GIVES_UP_AT_ITS_HAND_OVER = 20;
-  private static final int RELEASE_TO_A_CUT_LEADER = 3;
-  private static final List<Integer> RELEASE_TO_A_DYING_LEADER = List.of(5, 30);
 
   /** A waiter has to outlast an election on a busy machine. */
   private static final Duration LIVING = Duration.ofSeconds(30);
@@ -47,10 +36,17 @@ final class FairLockIT {
   private static final Duration DYING = Duration.ofSeconds(6);
 
   private final Processes processes = new Processes();
-  private final List<Integer> running = new ArrayList<>(Processes.ALL);
+  private final List<Integer> running = new ArrayList<>();
   private final List<SynodClient> clients = new ArrayList<>();
-  private final Map<Integer, Program> programs = new TreeMap<>();
+  private final List<Program> programs = new ArrayList<>();
   private final TreeMap<Integer, CompletableFuture<HeldLock>> waiting = new TreeMap<>();
+  @TempDir private Path directory;
+
+  @SuppressWarnings("NullAway.Init") // each test begins by taking it
+  private HeldLock held;
+
+  private long token;
+  private int joined;
 
   /** Waits for the lock, and keeps it. */
   static final class Waiter {
@@ -62,47 +58,106 @@ final class FairLockIT {
 
   @AfterEach
   void end() {
-    programs.values().forEach(Program::close);
+    programs.forEach(Program::close);
     clients.forEach(SynodClient::close);
     processes.close();
   }
 
   @Test
-  void waitersGetTheLockInTheOrderOfTheirRequests(@TempDir Path directory) throws Exception {
+  void waitersGetTheLockInTheOrderOfTheirRequests() throws Exception {
+    processes.startThree(directory);
+    takeTheLockBefore(50);
+
+    handOverToAll();
+  }
+
+  @Test
+  void theLockPassesAKilledWaiterAndOutlivesAKilledHolder() throws Exception {
+    processes.startThree(directory);
+    takeTheLockBefore(1);
+    Program killedInTheQueue = joinAsProgram();
+    Program killedWithTheLock = joinAsProgram();
+    join(2);
+    killedInTheQueue.close();
+    handOver();
+
+    handOver(() -> requireGreater(killHolder(killedWithTheLock)));
+
+    handOverToAll();
+  }
+
+  @Test
+  void aWaiterThatGivesUpHoldsUpNoOther() throws Exception {
+    processes.startThree(directory);
+    takeTheLockBefore(5);
+    giveUp(1);
+    handOver();
+
+    // It gives up while the lock is on its way to it.
+    handOver(() -> giveUp(2));
+
+    handOverToAll();
+  }
+
+  @Test
+  void aReleaseAtALeaderThatIsCutOffReachesTheNextWaiter() throws Exception {
     processes.startIn(directory);
+    takeTheLockBefore(10);
+    int cut = cutOffLeader();
+
+    handOver();
+
+    processes.synod(cut, "HEAL");
     processes.awaitSettled(Processes.ALL);
-    HeldLock held = acquire().get(LIVING.toSeconds(), SECONDS);
-    for (int i = 0; i < WAITERS; i++) {
-      join(i, directory);
-    }
-    assertTrue(waiting.remove(GIVES_UP_EARLY).cancel(false));
-    programs.get(KILLED_IN_THE_QUEUE).close();
+    handOverToAll();
+  }
 
-    long token = held.token();
-    for (int last = -1; !waiting.isEmpty(); last = waiting.pollFirstEntry().getKey()) {
-      assertTrue(held.isHeld());
-      waiting.forEach((i, later) -> assertFalse(later.isDone(), i + " has the lock too"));
-      int leader = RELEASE_TO_A_DYING_LEADER.contains(last) ? processes.awaitLeader(running) : 0;
-      int cut = last == RELEASE_TO_A_CUT_LEADER ? cutOffLeader() : 0;
-      held.close();
-      if (last == KILLED_IN_THE_QUEUE - 1) {
-        token = requireGreater(killHolder(programs.get(KILLED_WITH_THE_LOCK)), token);
-      } else if (last == GIVES_UP_AT_ITS_HAND_OVER - 1) {
-        assertTrue(waiting.remove(GIVES_UP_AT_ITS_HAND_OVER).cancel(false));
-      } else if (leader > 0) {
-        processes.process(leader).kill();
-        running.remove(Integer.valueOf(leader));
-      }
-      // A waiter that has given up would hold the next one up for longer.
-      held = awaitFirst();
-      token = requireGreater(held.token(), token);
-      if (cut > 0) {
-        processes.synod(cut, "HEAL");
-        processes.awaitSettled(Processes.ALL);
-      }
+  @Test
+  void theQueueOutlivesTwoLeadersThatDieDuringHandOvers() throws Exception {
+    processes.startIn(directory);
+    takeTheLockBefore(10);
+
+    for (int i = 0; i < 2; i++) {
+      Integer leader = processes.awaitLeader(running);
+      handOver(() -> processes.process(leader).kill());
+      running.remove(leader);
+      handOver();
     }
 
+    handOverToAll();
+  }
+
+  private void takeTheLockBefore(int waiters) throws Exception {
+    running.addAll(processes.ids());
+    held = acquire().get(LIVING.toSeconds(), SECONDS);
+    token = held.token();
+    join(waiters);
+  }
+
+  private void giveUp(int waiter) {
+    assertTrue(waiting.remove(waiter).cancel(false));
+  }
+
+  private void handOverToAll() throws Exception {
+    while (!waiting.isEmpty()) {
+      handOver();
+    }
     assertEquals(0, queued());
+  }
+
+  private void handOver() throws Exception {
+    handOver(() -> {});
+  }
+
+  /** Releases the lock, and checks that it reaches the first waiter with a greater token. */
+  private void handOver(Runnable afterRelease) throws Exception {
+    assertTrue(held.isHeld());
+    waiting.forEach((i, later) -> assertFalse(later.isDone(), i + " has the lock too"));
+    held.close();
+    afterRelease.run();
+    held = awaitFirst();
+    waiting.pollFirstEntry();
+    requireGreater(held.token());
   }
 
   /** It still takes the release, and proposes a hand-over that no quorum sees. */
@@ -112,6 +167,7 @@ final class FairLockIT {
     return leader;
   }
 
+  /** The timeout is shorter than a waiter that has given up could hold up the next one. */
   private HeldLock awaitFirst() throws InterruptedException, ExecutionException {
     try {
       return waiting.firstEntry().getValue().get(LIVING.toSeconds() / 2, SECONDS);
@@ -122,9 +178,9 @@ final class FairLockIT {
     }
   }
 
-  private static long requireGreater(long token, long before) {
-    assertTrue(token > before, token + " follows " + before);
-    return token;
+  private void requireGreater(long next) {
+    assertTrue(next > token, next + " follows " + token);
+    token = next;
   }
 
   /** Each client begins at a random one. */
@@ -138,14 +194,25 @@ final class FairLockIT {
     return client.lock(LOCK, LIVING).acquire();
   }
 
-  private void join(int waiter, Path directory) {
-    if (waiter == KILLED_IN_THE_QUEUE || waiter == KILLED_WITH_THE_LOCK) {
-      Path output = directory.resolve("waiter-" + waiter);
-      programs.put(waiter, Program.start(Waiter.class, output, replicas()));
-    } else {
-      waiting.put(waiter, acquire());
+  /** Waiters are numbered in the order of the queue, from 0. */
+  private void join(int waiters) {
+    for (int i = 0; i < waiters; i++) {
+      waiting.put(joined, acquire());
+      awaitQueued();
     }
-    Await.closely(waiter + " waits", () -> queued() == waiter + 1, processes::lastLines);
+  }
+
+  private Program joinAsProgram() {
+    Program program =
+        Program.start(Waiter.class, directory.resolve("waiter-" + joined), replicas());
+    programs.add(program);
+    awaitQueued();
+    return program;
+  }
+
+  private void awaitQueued() {
+    joined++;
+    Await.closely(joined + " wait", () -> queued() == joined, processes::lastLines);
   }
 
   private long queued() {

@@ -51,8 +51,8 @@ class IdentityIT {
     processes.close();
   }
 
-  @Test
-  void theFirstReplicaOnAnEmptyDiskIsRefusedForGoodAndRepaired() {
+  /** Replica 1 founds a cluster that grows, loses its disk, and founds another one alone. */
+  private void giveTheFirstReplicaAnEmptyDisk() {
     processes.startOnly(directory, List.of(1));
     processes.set(1, "lock", "ann");
     Path grown = processes.configure("grown", THREE, "");
@@ -70,13 +70,27 @@ class IdentityIT {
     processes.start(1);
     processes.awaitSettled(List.of(1));
     List.of(2, 3).forEach(id -> processes.process(id).resume());
+  }
+
+  @Test
+  void theFirstReplicaOnAnEmptyDiskIsRefusedAndRepaired() {
+    giveTheFirstReplicaAnEmptyDisk();
 
     await("2 refuses 1", () -> refusal(2, 1).contains("is of the cluster"));
     await("1 stops", () -> !processes.status(1).comparison().diverged().isEmpty());
     assertRefusesToRead(1, "GET", "lock");
     assertEquals(Optional.of("ann"), processes.get(3, "lock"));
 
+    repair(1);
+
+    assertEquals(Optional.of("ann"), processes.get(1, "lock"));
+  }
+
+  @Test
+  void aRefusedReplicaServesNothingUntilItsRepairEvenAfterARestartAlone() {
+    giveTheFirstReplicaAnEmptyDisk();
     await("1 has noted it", () -> Files.exists(processes.data(1).resolve("diverged")));
+
     List.of(2, 3).forEach(id -> processes.process(id).pause());
     processes.process(1).kill();
     processes.start(1);
@@ -90,7 +104,7 @@ class IdentityIT {
   }
 
   @Test
-  void theDiskOfATrialIsNamedAndAWrongBackupIsRepaired() throws Exception {
+  void theDiskOfATrialIsNamed() {
     processes.startOnly(directory, THREE);
     processes.set(1, "trial", "yes");
     processes.killAllAtOnce();
@@ -103,6 +117,11 @@ class IdentityIT {
 
     processes.awaitSettled(THREE);
     assertEquals(Optional.empty(), processes.get(2, "trial"));
+  }
+
+  @Test
+  void aReplicaWithTheWrongBackupIsRepaired() throws Exception {
+    processes.startOnly(directory, THREE);
 
     restoreWithAnOlderBackupAtThree();
 
