@@ -43,7 +43,7 @@ final class ClientFilters {
     this.kills = call.is(1, "KILL");
   }
 
-  /** Unless it says otherwise, the caller of {@code KILL} is not meant. */
+  /** By default, {@code KILL} skips the connection of its caller. */
   static Predicate<Connection> of(Call call, Users users) {
     return new ClientFilters(call, users).parse();
   }

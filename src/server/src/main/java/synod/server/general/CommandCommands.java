@@ -142,7 +142,7 @@ public final class CommandCommands {
     return new Reply.Array(found);
   }
 
-  /** No name stands for all commands. */
+  /** A request without names means all commands. */
   private List<String> named(Call call) {
     return call.size() <= 2
         ? table.all().stream().map(spec -> spec.usage().name()).toList()

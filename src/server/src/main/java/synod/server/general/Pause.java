@@ -75,7 +75,7 @@ public final class Pause implements Hold {
     this.connections = connections;
   }
 
-  /** What it takes to see a pause and to end it may always start. */
+  /** The commands that show or end a pause are never held. */
   @Override
   public boolean admits(Call call) {
     return call.answered()

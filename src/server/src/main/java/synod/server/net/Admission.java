@@ -81,7 +81,7 @@ final class Admission {
   /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
   private @Nullable Long queuedSince;
 
-  /** The last write did not have to ask at {@link Gate#THROUGHPUT}. */
+  /** The last write was short enough to skip {@link Gate#THROUGHPUT}. */
   private boolean followsShortWrite;
 
   private WriteBudget.@Nullable Share share;
@@ -173,7 +173,9 @@ final class Admission {
         || (queuedSince != null && call.connection().loop().now() - queuedSince > MAX_QUEUED_NANOS);
   }
 
-  /** A connection with a short write and few bytes in flight delays no other, and does not ask. */
+  /**
+   * A connection with a short write and few bytes in flight delays no other, so it skips the gate.
+   */
   private boolean fitsTheLog(Call call, Demand demand) {
     if (demand.order() != Order.WRITE || call.answered()) {
       return true;

@@ -34,7 +34,7 @@ final class Departure {
           "BUSY the client had closed while this replica was overloaded; this request and later"
               + " ones have changed nothing");
 
-  /** Beyond so much input, a queued client gets backpressure, and its end is seen later. */
+  /** Beyond this much input, a queued client gets backpressure, and its end is seen later. */
   private static final int MAX_READ_AHEAD = 128 << 10;
 
   private final Connection connection;
@@ -77,7 +77,10 @@ final class Departure {
     connection.wake();
   }
 
-  /** Whether the connection must read on without parsing: the end follows all unread input. */
+  /**
+   * Whether the connection must keep reading without parsing, to find the end behind the unread
+   * input.
+   */
   boolean needsInput() {
     boolean isQueued =
         requests.waitsForThroughput() || (overload.isLasting() && requests.waitsForCapacity());
@@ -121,8 +124,9 @@ final class Departure {
   }
 
   /**
-   * Tells the overload of requests that nobody waits for. A client that has closed only its side
-   * may still read, as {@code nc -N} does, so a pipeline counts only if it takes no reply.
+   * Reports to the {@link Overload} the requests that no client waits for. A client that has closed
+   * only its side may still read, as {@code nc -N} does, so a pipeline counts only if it takes no
+   * reply.
    */
   private void report(Overload.Leaver left) {
     boolean isLone = requests.size() == 1 && !input.hasUnparsed();

@@ -189,7 +189,7 @@ final class HandshakeEngine {
         hasMore = wrap(scratch(), output).bytesProduced() > 0;
       }
     } catch (SSLException | RuntimeException again) {
-      // The close has to do.
+      // The client then learns only of the close.
     }
   }
 }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>A handshake that has begun precedes all new ones, since its costly part is done.
  *   <li>New handshakes start in their order while the thread keeps up.
  *   <li>Under overload the newest starts first (adaptive LIFO). The oldest is the closest to the
- *       timeout of its client. In their order, all handshakes could finish just too late, and their
- *       retries would keep the queue full.
+ *       timeout of its client. In the order of arrival, all handshakes could finish just too late,
+ *       and their retries would keep the queue full.
  *   <li>Overload begins when a client gives up, or has waited for {@link #OVERLOAD_NANOS}. It ends
  *       when no new handshake waits.
  *   <li>No handshake starts while {@link #MAX_RUNNING} steps have not {@linkplain #ended ended}. If
@@ -23,13 +23,16 @@ import java.util.concurrent.TimeUnit;
  * </ol>
  */
 final class HandshakeQueue<T> {
-  /** A proxy or a dead machine can hide that clients give up. */
+  /**
+   * A wait this long also begins an overload, since a proxy or a dead machine can hide that clients
+   * give up.
+   */
   static final long OVERLOAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Longer than the usual timeouts of clients, and shorter than the time for a login. */
   static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(25);
 
-  /** So about this many handshakes start in a pass of a busy event loop. */
+  /** It lets about this many handshakes start in each pass of a busy event loop. */
   static final int MAX_RUNNING = 16;
 
   private record Waiting<T>(T step, long since) {}

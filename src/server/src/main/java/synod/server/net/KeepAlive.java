@@ -27,7 +27,7 @@ final class KeepAlive {
   private static final int PROBES = 3;
   private static final int WORKER_PROBE_SECONDS = 1;
 
-  /** With fewer, a lossy network would close the connections of healthy workers. */
+  /** With fewer probes, a lossy network would close the connections of healthy workers. */
   private static final int WORKER_PROBES = 4;
 
   /** The kernel counts unanswered probes in one byte. */

@@ -69,7 +69,7 @@ public final class OpenFiles {
         : Math.max(1, forClients(files.getAsLong(), Integer.MAX_VALUE) / ports);
   }
 
-  /** How many connections the client port may have beside so many ordinary ones. */
+  /** How many connections the client port may have beside this many ordinary ones. */
   public static int reserveConnections(int ports, int ordinary) {
     return forReserve(limit().orElse(Integer.MAX_VALUE), maxClients(ports) - ordinary);
   }

@@ -10,10 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a replica is under lasting overload (rule 46). A long queue alone is none: a bulk
- * load has one, and its client waits. The overload lasts if clients keep leaving before their
- * requests have started, and the replica never catches up with these <em>abandoned</em> requests.
- * In the order of arrival, it would then work only for clients that have left.
+ * Decides whether a replica is under lasting overload (rule 46). A long queue alone is not an
+ * overload: a bulk load has one, and its client waits. The overload lasts if clients keep leaving
+ * before their requests have started, and the replica never catches up with these
+ * <em>abandoned</em> requests. In the order of arrival, it would then work only for clients that
+ * have left.
  *
  * <p>Meanwhile the replica serves the newest requests first, and drops abandoned ones. Source:
  * Maurer, Fail at Scale, 2015, "Adaptive LIFO".
@@ -21,22 +22,22 @@ import org.slf4j.LoggerFactory;
 public final class Overload {
   private static final Logger LOG = LoggerFactory.getLogger(Overload.class);
 
-  /** Clients must keep leaving for so long. A stall makes many leave too, but all at once. */
+  /** Clients must keep leaving for this long. A stall makes many leave too, but all at once. */
   static final long LEAVING_NANOS = SECONDS.toNanos(3);
 
-  /** The first abandoned request must be so old. A shorter burst is served in full. */
+  /** The first abandoned request must be this old. A shorter burst is served in full. */
   static final long BURST_NANOS = MILLISECONDS.toNanos(5_500);
 
-  /** One sweep must find so many clients. Fewer may be bulk loads that read no replies. */
+  /** One sweep must find this many clients. Fewer may be bulk loads that read no replies. */
   static final int MIN_CLIENTS = 3;
 
   /** A client that leaves sooner has not timed out. It relies on its requests to run. */
   static final long GRACE_NANOS = MILLISECONDS.toNanos(250);
 
-  /** After so long without abandoned requests, the replica has caught up. */
+  /** After this long without abandoned requests, the replica has caught up. */
   static final long BREAK_NANOS = SECONDS.toNanos(1);
 
-  /** The overload is over if no requests have been abandoned for so long. */
+  /** The overload is over if no requests have been abandoned for this long. */
   static final long CALM_NANOS = SECONDS.toNanos(5);
 
   private final LongSupplier clock;

@@ -93,7 +93,7 @@ final class ReplyEncoder {
     return reply instanceof Reply.Members ? '~' : '*';
   }
 
-  /** A view with an array for each two items. */
+  /** A view that groups the items into arrays of two. */
   private static List<Reply> pairs(List<Reply> flat) {
     return new AbstractList<>() {
       @Override

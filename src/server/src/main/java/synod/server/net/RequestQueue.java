@@ -22,7 +22,7 @@ import synod.transport.ClientScheduler;
  * </pre>
  */
 final class RequestQueue {
-  /** So many writes start in one slice. That costs little, and lets them share a slot. */
+  /** This many writes start in one time slice. That costs little, and lets them share a slot. */
   private static final int SHORT_PIPELINE = 16;
 
   private final ConnectionReader source;

@@ -38,7 +38,7 @@ public final class TlsHandshake extends ChannelDuplexHandler {
   /** For a client's hello, and again for all that follows the first step. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** With so much input, the server stops reading until a step has ended. */
+  /** With this much input, the server stops reading until a step has ended. */
   private static final int MAX_WAITING_BYTES = 16 * 1024;
 
   private final HandshakeEngine handshake;
@@ -185,7 +185,7 @@ public final class TlsHandshake extends ChannelDuplexHandler {
         handshake.isRestCheap()
             ? new SslHandler(handshake.engine())
             : new SslHandler(handshake.engine(), worker::renegotiate);
-    // It would wait for a handshake of its own until the first request.
+    // The handler has not seen the handshake, and would time out before the first request.
     tls.setHandshakeTimeoutMillis(0);
     context.pipeline().replace(this, "tls", tls);
     if (input.isReadable()) {

@@ -51,8 +51,8 @@ public final class FanOut implements Hold {
   }
 
   /**
-   * Queues the delivery of a message of so many bytes. Without memory for it, the queue is emptied
-   * at once: the subscribers' own queues can free memory, because they may close a connection.
+   * Queues the delivery of a message of this size. Without memory for it, the queue is emptied at
+   * once: the subscribers' own queues can free memory, because they may close a connection.
    */
   void deliver(long bytes, Runnable delivery) {
     boolean fits = accounts.hasCapacity(Account.MESSAGES, bytes);

@@ -7,7 +7,10 @@ import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.heap.SharedBytes;
 
-/** The messages for one client. Each counts until it is written, and once for all clients. */
+/**
+ * The messages for one client. The memory of each counts until it is written, and only once for all
+ * clients.
+ */
 final class MessageQueue {
   /** The memory of a message besides its bytes. */
   static final int OVERHEAD = 256;

@@ -38,7 +38,9 @@ public final class PubSub implements StoreEvents.Listener {
   private static final String KEY_SPACE = "__keyspace@";
   private static final String KEY_EVENT = "__keyevent@";
 
-  /** Beyond so many deliveries for one slot, watchers read its changes in their own time slices. */
+  /**
+   * Beyond this many deliveries for one slot, watchers read its changes in their own time slices.
+   */
   private static final int MAX_DELIVERIES = 20_000;
 
   private final FanOut fanOut;
@@ -314,7 +316,9 @@ public final class PubSub implements StoreEvents.Listener {
     concerned.forEach(client -> client.slotEnded(StoredValue.versionBefore(slot + 1)));
   }
 
-  /** If a crowd watches these changes, it has them read from the history, and returns true. */
+  /**
+   * If too many clients watch these changes, makes them read from the history, and returns true.
+   */
   private boolean leavesToHistory(List<KeyChange> changes, InterimDeletions interim) {
     List<Set<WatchStream>> crowds = new ArrayList<>();
     changes.forEach(change -> watchers.forEachCovering(change, interim, crowds::add));

@@ -62,7 +62,10 @@ public final class PubSubCommands {
         end("sunsubscribe", SHARD));
   }
 
-  /** Commands of the store. Until that counts subscribers, they count those of this replica. */
+  /**
+   * Commands of the store. At a level whose state counts no subscribers, they count those of this
+   * replica.
+   */
   public List<CommandSpec> specs() {
     Usage publish =
         RedisCommands.find(new Arguments(List.of(Bytes.utf8("publish")))).orElseThrow().usage();

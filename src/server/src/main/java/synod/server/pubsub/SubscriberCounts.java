@@ -22,8 +22,9 @@ import synod.subscribers.Reporter;
  */
 public final class SubscriberCounts implements PubSub.Counter {
   /**
-   * A client waits so long for the log, which is longer than an election takes. Without a quorum it
-   * is then confirmed all the same: its subscription works, and is counted once the log goes on.
+   * How long a client waits for the log. It is longer than an election takes. Without a quorum the
+   * client then gets its confirmation anyway: its subscription works, and is counted once the log
+   * goes on.
    */
   private static final long TIMEOUT_MS = 3000;
 
@@ -37,7 +38,7 @@ public final class SubscriberCounts implements PubSub.Counter {
   /** The last report has failed. The next sweep repeats it. */
   private boolean hasFailed;
 
-  /** Clients have waited in vain since the last report was stored. Others need not wait. */
+  /** A client's wait has timed out since the last report was stored, so others need not wait. */
   private boolean isStalled;
 
   private record Waiter(long change, long sinceMs, Runnable then) {}
@@ -102,7 +103,7 @@ public final class SubscriberCounts implements PubSub.Counter {
     report();
   }
 
-  /** Checks all that depends on time. {@code nanos} is the clock of the loop. */
+  /** Checks the timeouts. {@code nanos} is the clock of the loop. */
   public void sweep(long nanos) {
     long now = nowMs(nanos);
     hasFailed = false;
@@ -114,7 +115,7 @@ public final class SubscriberCounts implements PubSub.Counter {
     endAbsent(now);
   }
 
-  /** Every replica notes who is absent, so that a new leader need not begin to wait. */
+  /** Every replica notes who is absent, so that the timeouts do not restart with a new leader. */
   private void endAbsent(long now) {
     Map<ReplicaId, Long> registrations = replica.state().registrations();
     if (!registrations.isEmpty()) {

@@ -86,7 +86,7 @@ final class Topics implements Topic.Subscribers {
     return NAMES_NOTIFICATIONS.matcher(pattern.utf8()).find() ? ofNotifications : otherPatterns;
   }
 
-  /** {@code withAllPatterns}: also those count that do not name the notifications. */
+  /** {@code withAllPatterns}: patterns that do not name the notifications count too. */
   boolean wantNotifications(boolean withAllPatterns) {
     return keyChannels > 0
         || !ofNotifications.isEmpty()

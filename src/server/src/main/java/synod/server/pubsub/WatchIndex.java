@@ -74,7 +74,10 @@ final class WatchIndex<V> {
     return false;
   }
 
-  /** A prefix of the key is also a prefix of each name between the two. */
+  /**
+   * The search relies on this: a prefix of the key is also a prefix of each name that sorts between
+   * that prefix and the key.
+   */
   private boolean anyPrefix(Bytes key, Predicate<V> test) {
     Map.Entry<Watch, V> next = watches.floorEntry(Watch.ofPrefix(key));
     while (next != null && next.getKey().kind() == Watch.Kind.PREFIX) {

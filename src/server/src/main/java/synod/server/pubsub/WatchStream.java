@@ -24,8 +24,8 @@ import synod.store.events.SlotEvents.KeyChange;
  * one database, since a message names none.
  *
  * <p>A client that is behind reads them from the history as fast as it can. Once it has caught up,
- * each slot brings its own. A client that then reads too slowly goes back to the history, so the
- * memory for it is bounded, and it is never disconnected for that.
+ * it gets the changes of each slot directly. A client that then reads too slowly goes back to the
+ * history, so the memory for it is bounded, and it is never disconnected for that.
  *
  * <ol>
  *   <li>A change that {@link #changed} drops while the client is behind stands in the history after

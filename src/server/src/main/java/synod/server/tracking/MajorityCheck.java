@@ -5,9 +5,10 @@ import synod.replica.api.ReplicatedStore;
 import synod.store.log.Outcome;
 
 /**
- * Notices that this replica is cut off or far behind. It then hears of no changes, so silence does
- * not mean that a cache is right. A linearizable read proves that the replica has applied all
- * writes that were acknowledged before the read began. Times are those of the clock of the loop.
+ * Notices that this replica is cut off or far behind. It then learns of no changes, so a cache may
+ * be stale although no invalidation comes. A linearizable read proves that the replica has applied
+ * all writes that were acknowledged before the read began. Times are those of the clock of the
+ * loop.
  */
 final class MajorityCheck {
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -44,7 +44,7 @@ public final class Tracking implements StoreEvents.Listener {
    */
   private static final int MAX_COPIES = 250_000;
 
-  /** The client with the most keys loses one in so many when the table is full. */
+  /** The client with the most keys loses one in this many keys when the table is full. */
   private static final int EVICTED_PART = 16;
 
   private final MajorityCheck majority;
