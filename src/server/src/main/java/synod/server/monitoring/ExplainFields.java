@@ -12,6 +12,7 @@ import synod.diagnostics.Status;
 import synod.paxos.Batch;
 import synod.paxos.Event;
 import synod.paxos.ReplicaId;
+import synod.paxos.Slowness;
 import synod.replica.api.Diagnostics;
 import synod.server.admin.MemberCommands;
 import synod.store.log.Command;
@@ -42,6 +43,8 @@ import synod.store.log.SessionId;
  *     last.Led.at last.Led.text ...                   the last event of each of many kinds
  *     elected.round elected.winner elected.why  closed.round closed.path  led.ballot
  *     stooddown.ballot  takeover.leads
+ *     nominated.ballot nominated.why nominated.leader_ms nominated.successor nominated.successor_ms
+ *     staysslow.ballot staysslow.why ...              the same for the event StaysSlow
  *     recovered.ballot recovered.by recovered.from recovered.adopted recovered.gaps    phase 1
  * </pre>
  */
@@ -70,6 +73,8 @@ final class ExplainFields {
           Event.ElectionAborted.class,
           Event.LeaderChanged.class,
           Event.TakeoverEnded.class,
+          Event.Nominated.class,
+          Event.StaysSlow.class,
           Event.RoleCrashed.class);
 
   private final Map<String, String> fields = new LinkedHashMap<>();
@@ -192,7 +197,20 @@ final class ExplainFields {
       put("stooddown.ballot", e.ballot());
     } else if (event instanceof Event.TakeoverEnded e) {
       put("takeover.leads", e.reason() == Event.TakeoverEnded.Reason.LEADS ? "yes" : "no");
+    } else if (event instanceof Event.Nominated e) {
+      put("nominated.ballot", e.ballot());
+      slowness("nominated", e.why());
+    } else if (event instanceof Event.StaysSlow e) {
+      put("staysslow.ballot", e.ballot());
+      slowness("staysslow", e.why());
     }
+  }
+
+  private void slowness(String event, Slowness why) {
+    put(event + ".why", ReasonText.of(why));
+    put(event + ".leader_ms", why.leaderMs());
+    put(event + ".successor", why.successor());
+    put(event + ".successor_ms", why.successorMs());
   }
 
   // ---------------------------------------------------------------- formatting

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.commands.Reply;
 import synod.replica.api.Replica;
 import synod.server.admin.MemberCommands;
 import synod.tools.sim.net.Replies;
@@ -58,11 +59,22 @@ class SlowMachinesInStatusTest implements Observer {
     return lines;
   }
 
-  private void assertAnswers(int replica, List<String> request, String... parts) {
-    List<String> reply = new ArrayList<>();
-    bed.connect(replica).send(request, answer -> reply.add(Replies.text(answer)));
+  private Reply ask(int replica, List<String> request) {
+    List<Reply> reply = new ArrayList<>();
+    bed.connect(replica).send(request, reply::add);
     bed.await("the reply", SECOND, () -> !reply.isEmpty());
-    List.of(parts).forEach(part -> assertTrue(reply.get(0).contains(part), reply::toString));
+    return reply.get(0);
+  }
+
+  private void assertAnswers(int replica, List<String> request, String... parts) {
+    String reply = Replies.text(ask(replica, request));
+    List.of(parts).forEach(part -> assertTrue(reply.contains(part), reply));
+  }
+
+  private List<String> explained(int replica, String field) {
+    Reply.Array reply = (Reply.Array) ask(replica, List.of("SYNOD", "EXPLAIN", "LEADER"));
+    List<String> words = reply.items().stream().map(Replies::text).toList();
+    return words.stream().dropWhile(word -> !word.equals(field)).skip(1).limit(1).toList();
   }
 
   @Test
@@ -93,6 +105,9 @@ class SlowMachinesInStatusTest implements Observer {
     bed.pass(12 * SECOND);
     assertLinesMatch(
         List.of("slow: replica 1: " + SLOW_DISK + "; a quorum does without it"), status());
+
+    int successor = bed.world().leader().orElseThrow().self().number();
+    assertLinesMatch(List.of(SLOW_DISK), explained(successor, "nominated.why"));
 
     bed.replica(1).slow(0);
     bed.pass(40 * SECOND);

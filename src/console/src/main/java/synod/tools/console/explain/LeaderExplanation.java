@@ -119,6 +119,7 @@ final class LeaderExplanation {
             leader.time("last.led.at")));
     lines.addAll(LeadershipOrigin.lines(leader, answers));
     lines.addAll(LeadershipOrigin.phase1(leader, answers));
+    lines.addAll(LeadershipOrigin.staysSlow(leader));
     List<Integer> followers =
         answers.stream()
             .filter(answer -> answer.text("leader").equals(String.valueOf(leader.id())))

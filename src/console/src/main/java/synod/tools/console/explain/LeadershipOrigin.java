@@ -13,6 +13,10 @@ import synod.tools.console.remote.ReplicaFields;
  * It never compares the clocks of two machines.
  */
 final class LeadershipOrigin {
+  /** The request of a slow leader expires after 5 s. A later hand-over has another reason. */
+  private static final long NOMINATION_MICROS = 6_000_000;
+
+  private static final String INDENT = " ".repeat(12);
 
   private LeadershipOrigin() {}
 
@@ -24,7 +28,58 @@ final class LeadershipOrigin {
             .max(Comparator.comparingLong(answer -> answer.number("elected.round")));
     return closer
         .map(one -> election(one, leader))
-        .orElseGet(() -> List.of("  why       " + other(leader)));
+        .orElseGet(
+            () ->
+                wasNominated(leader)
+                    ? nomination(leader)
+                    : List.of("  why       " + other(leader)));
+  }
+
+  private static boolean wasAsked(ReplicaFields leader) {
+    return leader.text("takeover.leads").equals("yes")
+        && leader.number("last.takeoverended.at") > leader.number("last.stooddown.at");
+  }
+
+  private static boolean wasNominated(ReplicaFields leader) {
+    long took = leader.number("last.takeoverended.at") - leader.number("last.nominated.at");
+    return wasAsked(leader)
+        && leader.has("nominated.ballot")
+        && took >= 0
+        && took <= NOMINATION_MICROS;
+  }
+
+  private static List<String> nomination(ReplicaFields leader) {
+    return List.of(
+        String.format(
+            Locale.ROOT,
+            "  why       leader %s was slow, and handed over at %s",
+            Ballot.parse(leader.text("nominated.ballot")).replica(),
+            leader.time("last.takeoverended.at")),
+        INDENT + leader.text("nominated.why"),
+        INDENT + comparison(leader, "nominated"));
+  }
+
+  /** Tells if the leader has found itself slow at its present ballot, and has not handed over. */
+  static List<String> staysSlow(ReplicaFields leader) {
+    if (!leader.has("staysslow.ballot")
+        || !leader.text("staysslow.ballot").equals(leader.text("led.ballot"))) {
+      return List.of();
+    }
+    return List.of(
+        "  stays     at " + leader.time("last.staysslow.at") + " it was slow itself",
+        INDENT + leader.text("staysslow.why"),
+        INDENT + comparison(leader, "staysslow"),
+        INDENT + "it keeps the leadership, since the slowness seems to follow it:",
+        INDENT + "look for a limit that all machines have, or type 'lead N'");
+  }
+
+  private static String comparison(ReplicaFields leader, String event) {
+    return String.format(
+        Locale.ROOT,
+        "that added %d ms to a write, and replica %d would need %d ms in all",
+        leader.number(event + ".leader_ms"),
+        leader.number(event + ".successor"),
+        leader.number(event + ".successor_ms"));
   }
 
   /** Whether a replica has closed an election that the leader won, and has led ever since. */
@@ -96,10 +151,7 @@ final class LeadershipOrigin {
   }
 
   private static String other(ReplicaFields leader) {
-    boolean wasAsked =
-        leader.text("takeover.leads").equals("yes")
-            && leader.number("last.takeoverended.at") > leader.number("last.stooddown.at");
-    if (wasAsked) {
+    if (wasAsked(leader)) {
       return "it was asked to lead, and the hand-over ended at "
           + leader.time("last.takeoverended.at");
     }

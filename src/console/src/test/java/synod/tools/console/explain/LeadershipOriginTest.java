@@ -50,6 +50,45 @@ class LeadershipOriginTest {
     assertTrue(first.contains(expected), first);
   }
 
+  private static ReplicaFields successor(String more) {
+    String slowness = "X.why=its,disk,is,slow X.leader_ms=400 X.successor=1 X.successor_ms=3 ";
+    return fields(
+        1,
+        slowness.replace("X", "nominated")
+            + slowness.replace("X", "staysslow")
+            + "led.ballot=5.1 takeover.leads=yes nominated.ballot=4.2 last.nominated.at=1000000 "
+            + more);
+  }
+
+  @Test
+  void tellsTheFiguresByWhichASlowLeaderHandedOver() {
+    ReplicaFields leader = successor("last.takeoverended.at=1200000");
+
+    assertEquals(
+        List.of(
+            "leader 2 was slow, and handed over at " + leader.time("last.takeoverended.at"),
+            "its disk is slow",
+            "that added 400 ms to a write, and replica 1 would need 3 ms in all"),
+        LeadershipOrigin.lines(leader, List.of(leader)).stream()
+            .map(line -> line.substring(12))
+            .toList());
+  }
+
+  @Test
+  void anOldNominationDoesNotExplainTheMoveOfAnOperator() {
+    ReplicaFields leader = successor("last.takeoverended.at=9000000");
+
+    assertTrue(LeadershipOrigin.lines(leader, List.of(leader)).get(0).contains("asked to lead"));
+  }
+
+  @Test
+  void tellsThatALeaderStaysSlowOnlyAtTheSameBallot() {
+    String lines = String.join("\n", LeadershipOrigin.staysSlow(successor("staysslow.ballot=5.1")));
+
+    assertTrue(lines.matches("(?s).*its disk is slow.*400 ms.*keeps the leadership.*"), lines);
+    assertEquals(List.of(), LeadershipOrigin.staysSlow(successor("staysslow.ballot=3.1")));
+  }
+
   private static List<String> route(String more, String ballot) {
     String known = "elected.round=4 closed.round=4 last.ringclosed.at=7 last.elected.at=9 ";
     return TokenRoute.steps(
