@@ -65,6 +65,10 @@ final class CutOffWatch {
     return isolation.lacksQuorum();
   }
 
+  boolean tooManyHaveEnded() {
+    return isolation.tooManyHaveEnded();
+  }
+
   void healed() {
     isolation.restart();
   }

@@ -157,7 +157,8 @@ final class Housekeeping {
     cuts.check(now);
     writes.tick(cuts.lacksQuorum());
     health.checkLeader(
-        !parts.checks().isDiverged() && lacksLeader() && parts.storage().machine().applied() > 0);
+        !parts.checks().isDiverged() && lacksLeader() && parts.storage().machine().applied() > 0,
+        cuts::tooManyHaveEnded);
     if (now - resourcesCheckedAt > RESOURCES_CHECK_MS) {
       resourcesCheckedAt = now;
       health.checkResources();

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -141,8 +142,8 @@ final class ReplicaHealth {
   }
 
   /** Warns if no leader has been known for too long. It runs on each tick. */
-  void checkLeader(boolean lacksLeader) {
-    leaderless.check(loop.nowMs(), lacksLeader);
+  void checkLeader(boolean lacksLeader, BooleanSupplier tooManyHaveEnded) {
+    leaderless.check(loop.nowMs(), lacksLeader, tooManyHaveEnded);
   }
 
   private static void log(boolean begin, String text) {

@@ -122,10 +122,19 @@ public final class Isolation {
    * long.
    */
   public boolean lacksQuorum() {
-    long alive = view.voters().replicas().stream().filter(voter -> !view.hasEnded(voter)).count();
-    return alive < view.voters().quorums().phase2()
+    return alive() < view.voters().quorums().phase2()
         || contact() == Contact.CUT_OFF
         || (!isServed() && unservedMs >= TIMEOUT_WITH_LEADER * suspectMs);
+  }
+
+  /** Returns whether the voters whose processes may still run are too few for an election. */
+  public boolean tooManyHaveEnded() {
+    Quorums quorums = view.voters().quorums();
+    return alive() < Math.max(quorums.phase1(), quorums.phase2());
+  }
+
+  private long alive() {
+    return view.voters().replicas().stream().filter(voter -> !view.hasEnded(voter)).count();
   }
 
   private boolean isServed() {

@@ -74,7 +74,7 @@ public final class Membership {
     } else if (!known.get().equals(address())) {
       LOG.warn(
           "the others look for this replica at {}, and it listens at {}: correct its configuration,"
-              + " or type 'member move'. If so many have moved that no quorum is left, use 'recover'",
+              + " or type 'member move'. That needs a quorum: see docs/operate/members.md",
           known.get(),
           address());
     }
