@@ -1,11 +1,14 @@
 package synod.server.discovery;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.diagnostics.Contact;
+import synod.paxos.ReplicaId;
 import synod.replica.api.Diagnostics;
 import synod.server.call.CommandSpec;
 import synod.server.call.ServerSettings;
@@ -18,6 +21,9 @@ import synod.server.discovery.Topology.Node;
  * <p>By default each replica is a master without replicas, since some libraries send no writes to
  * any other server. Others check that the roles agree with the answers of the sentinels. For these
  * the roles follow the {@link Topology}. An offset is a slot.
+ *
+ * <p>A replica that is cut off always claims to be a replica whose link is down. Proxies check for
+ * {@code role:master}, and must send their clients elsewhere.
  */
 public final class ReplicationRole {
   private final Diagnostics replica;
@@ -31,7 +37,22 @@ public final class ReplicationRole {
   /** {@code master} is empty if this replica is one, and only then it has {@code replicas}. */
   private record Claim(Optional<Node> master, List<Node> replicas) {}
 
+  private boolean isCutOff() {
+    return replica.contact() == Contact.CUT_OFF;
+  }
+
+  /** The last known leader, unless this replica led. */
+  private Optional<Node> likelyMaster() {
+    ReplicaId last = replica.status().ballot().replica();
+    return Topology.of(replica, discovery).nodes().stream()
+        .filter(node -> node.votes() && !node.id().equals(replica.self()))
+        .max(Comparator.comparing(node -> node.id().equals(last)));
+  }
+
   private Claim claim() {
+    if (isCutOff()) {
+      return new Claim(likelyMaster(), List.of());
+    }
     if (!discovery.followersAreReplicas()) {
       return new Claim(Optional.empty(), List.of());
     }
@@ -61,7 +82,7 @@ public final class ReplicationRole {
           Reply.text("slave"),
           Reply.text(master.host()),
           new Reply.Int(master.port()),
-          Reply.text("connected"),
+          Reply.text(isCutOff() ? "connect" : "connected"),
           offset);
     }
     List<Reply> replicas =
@@ -81,7 +102,7 @@ public final class ReplicationRole {
       Node master = claim.master().get();
       lines.put("master_host", master.host());
       lines.put("master_port", master.port());
-      lines.put("master_link_status", master.isUp() ? "up" : "down");
+      lines.put("master_link_status", master.isUp() && !isCutOff() ? "up" : "down");
       lines.put("slave_repl_offset", applied);
       lines.put("slave_read_only", 0);
     }

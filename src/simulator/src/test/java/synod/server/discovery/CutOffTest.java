@@ -2,18 +2,22 @@ package synod.server.discovery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.diagnostics.Contact;
 import synod.heap.Account;
 import synod.paxos.ReplicaId;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.server.call.ServerSettings;
 import synod.store.log.Outcome;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
@@ -40,6 +44,14 @@ final class CutOffTest extends SimulatedFixture {
     pass(50); // the server hears of it with the next tick
   }
 
+  /** They have answered before, and their machines refuse further connections. */
+  private void endTheOthers() {
+    pass(2_000);
+    List.of(1, 3).forEach(id -> machine(id).kill("by the test"));
+    pass(100); // their last messages arrive
+    List.of(1, 3).forEach(id -> machine.process().orElseThrow().refusedBy(new ReplicaId(id)));
+  }
+
   /** From now on the requests of clients reach no leader. */
   private void cut() {
     world.network().cut(replica.self(), new ReplicaId(1));
@@ -63,6 +75,57 @@ final class CutOffTest extends SimulatedFixture {
     assertEquals("+PONG", idle.call("PING").reply());
     reach(Contact.IN_TOUCH);
     assertEquals(":0", ask("EXISTS", "a"), "the write must not be sent again after the cut");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, false", "1, false, true", "2, false, true", "2, true, false"})
+  void itFailsTheCheckOfAProxyUntilTheCutEnds(
+      int leader, boolean followersAreReplicas, boolean cluster) {
+    var discovery = new ServerSettings.Discovery(0, followersAreReplicas, cluster, false);
+    restartServer(ExampleSettings.withDiscovery(limits(), serverSettings().access(), discovery));
+    lead(leader);
+    assertTrue(ask("INFO", "replication").contains("role:master"));
+
+    reach(Contact.CUT_OFF);
+
+    String info = ask("INFO", "replication");
+    assertFalse(info.contains("role:master"), info);
+    assertTrue(info.contains("role:slave") && info.contains("master_link_status:down"), info);
+    assertLinesMatch(List.of(".slave, 10.0.0.[13], :\\d+, connect, :\\d+."), List.of(ask("ROLE")));
+
+    reach(Contact.IN_TOUCH);
+    if (followersAreReplicas) {
+      lead(2);
+    }
+    assertTrue(ask("INFO", "replication").contains("role:master"));
+    assertTrue(ask("ROLE").startsWith("[master, "));
+  }
+
+  @Test
+  void itStaysAMasterIfTheOthersHaveEnded() {
+    endTheOthers();
+
+    pass(10_000);
+
+    assertTrue(ask("INFO", "replication").contains("role:master"));
+  }
+
+  @Test
+  void theLogNamesRecoverOnlyWhenTheOthersHaveEnded() {
+    reach(Contact.CUT_OFF);
+    pass(15_000);
+    assertLinesMatch(
+        List.of("no leader for \\d+ s: 'status' and 'explain leader' tell why"), leaderless());
+
+    reach(Contact.IN_TOUCH);
+    endTheOthers();
+    pass(15_000);
+
+    assertLinesMatch(List.of(".*too many replicas have ended.*'recover'.*"), leaderless());
+  }
+
+  private List<String> leaderless() {
+    return takeLog().stream().filter(line -> line.matches(".*no leader for \\d+ s.*")).toList();
   }
 
   @Test

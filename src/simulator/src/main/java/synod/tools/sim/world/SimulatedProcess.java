@@ -179,7 +179,7 @@ public final class SimulatedProcess {
   }
 
   /** The machine of the peer refuses connections. */
-  void refusedBy(ReplicaId peer) {
+  public void refusedBy(ReplicaId peer) {
     loop.inNextPass(
         () -> {
           links.refusedBy(peer);
