@@ -86,6 +86,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final CutOffWatch cuts;
   private final StatusReport status;
   private final StateCopies copies;
+  private volatile Duration syncDelay = Duration.ZERO;
 
   ReplicaService(
       ReplicaParts parts,
@@ -462,7 +463,19 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
+  public void delaySyncs(Duration delay) {
+    syncDelay = delay;
+    storage.disk().delaySyncs(delay);
+  }
+
+  @Override
+  public Duration syncDelay() {
+    return syncDelay;
+  }
+
+  @Override
   public void healAll() {
+    delaySyncs(Duration.ZERO);
     router.healAll();
     ticker.run(cuts::healed);
   }

@@ -358,6 +358,11 @@ public final class DataDirectory implements AutoCloseable {
     log.syncLearned();
   }
 
+  /** See {@link Log#delaySyncs}. */
+  public void delaySyncs(Duration delay) {
+    log.delaySyncs(delay);
+  }
+
   public Syncs syncs() {
     return log.syncs();
   }

@@ -20,7 +20,8 @@ enum HelpGroup {
   SETTINGS("Change how the store works", "config reload cache leases upgrade"),
   ACTIVITY("See what the replicas do", "top explain history events log trace costs metrics"),
   FAULTS(
-      "Cause faults on purpose", "demo crash kill start pause resume cut isolate partition heal"),
+      "Cause faults on purpose",
+      "demo crash kill start pause resume cut isolate partition slow heal"),
   SPEED("Measure the store", "load bench"),
   OTHER("Use the console", "redis help exit");
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * Something that is wrong with a replica although it answers.
  *
- * @param kind one word: state, clock, disk, memory, clients, certificate, pauses, busy, slow or
- *     behind
+ * @param kind one word: state, clock, disk, slowed, memory, clients, certificate, pauses, busy,
+ *     slow or behind
  */
 public record Problem(String kind, int replica, String text) {
   private static final long MEBIBYTE = 1 << 20;
@@ -25,6 +25,7 @@ public record Problem(String kind, int replica, String text) {
             "clock",
             "clock_rate",
             "disk",
+            "slowed",
             "memory",
             "clients",
             "certificate",
@@ -91,6 +92,10 @@ public record Problem(String kind, int replica, String text) {
   }
 
   private static String text(String kind, ReplicaStatus status) {
+    if (kind.equals("slowed")) {
+      long ms = status.number("sync_delay_ms");
+      return ms == 0 ? "" : "by command, each sync takes " + ms + " ms longer; 'heal' ends that";
+    }
     boolean isFull = status.field("full").equals(kind);
     if (kind.equals("memory")) {
       return isFull

@@ -1,6 +1,7 @@
 package synod.replica.api;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -79,6 +80,9 @@ public interface Administration extends Diagnostics {
   /** Ends {@link #cut} for one peer. */
   void heal(ReplicaId peer);
 
-  /** Ends {@link #cut} for all peers. */
+  /** Makes each sync of the log take so much longer, until {@link #healAll} or the process ends. */
+  void delaySyncs(Duration delay);
+
+  /** Ends {@link #cut} for all peers, and {@link #delaySyncs}. */
   void healAll();
 }

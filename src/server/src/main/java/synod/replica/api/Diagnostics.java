@@ -1,5 +1,6 @@
 package synod.replica.api;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,9 @@ public interface Diagnostics {
 
   /** Returns the resource that limits this replica; empty if none does. */
   Optional<Bottleneck> bottleneck();
+
+  /** The time that an operator has added to each sync; see {@link Administration#delaySyncs}. */
+  Duration syncDelay();
 
   /**
    * The lease statistics of this replica. {@link Epoch#leases} tells whether they are on.

@@ -13,6 +13,9 @@ import synod.storage.files.Syncs;
 public interface Disk {
   void run(Runnable task);
 
+  /** Makes each further sync of the log take so much longer. Any thread may call it. */
+  default void delaySyncs(Duration delay) {}
+
   /** The id of the cluster that the storage belongs to; 0 if it has none yet. */
   default long clusterId() {
     return 0;

@@ -278,6 +278,11 @@ public final class DiskThread implements Disk {
   }
 
   @Override
+  public void delaySyncs(Duration delay) {
+    directory.delaySyncs(delay);
+  }
+
+  @Override
   public Syncs syncs() {
     return directory.syncs();
   }

@@ -1,5 +1,6 @@
 package synod.server.admin;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,9 @@ public final class AdminCommands {
   /** The states of an acceptor that does not count towards any quorum. */
   private static final List<String> WITHOUT_VOTE = List.of("diverged", QUARANTINED, "learning");
 
+  /** With the default suspect timeout, a slower disk counts as hung. */
+  private static final long MAX_SYNC_DELAY_MS = 1_000;
+
   private final Administration replica;
 
   public AdminCommands(Administration replica) {
@@ -46,7 +50,8 @@ public final class AdminCommands {
             this::repair),
         CommandSpec.act("crash", 3, "role: makes the role throw", this::crash),
         CommandSpec.act("cut", 3, "replica: drops all messages to and from it", this::cut),
-        CommandSpec.act("heal", -2, "[replica]: ends cut, for one or all", this::heal));
+        CommandSpec.act("slow", 3, "ms: makes each sync of the log take longer", this::slow),
+        CommandSpec.act("heal", -2, "[replica]: ends one cut, or all and slow", this::heal));
   }
 
   // ---------------------------------------------------------------- elections and disks
@@ -122,6 +127,15 @@ public final class AdminCommands {
 
   private void cut(Call call) {
     replica.cut(peer(call));
+    call.answer(Reply.OK);
+  }
+
+  private void slow(Call call) {
+    long ms = call.integer(2);
+    if (ms < 0 || ms > MAX_SYNC_DELAY_MS) {
+      throw CommandError.of("SYNOD SLOW ms takes a number from 0 to " + MAX_SYNC_DELAY_MS);
+    }
+    replica.delaySyncs(Duration.ofMillis(ms));
     call.answer(Reply.OK);
   }
 

@@ -18,6 +18,7 @@ import synod.replica.api.Diagnostics;
  *   bottleneck_peers   3                    the far ends of the slow links
  *   bottleneck_text    its link to replica 3 is full (…)
  *   sync_us            310
+ *   sync_delay_ms      0                    the part of it that SYNOD SLOW has added
  *   loop_delay_us      900
  *   loop_stall_us      0
  *   loop_busy_percent  12
@@ -38,6 +39,7 @@ public final class FigureFields {
         "bottleneck_peers", bottleneck.map(one -> ReplicaId.join(" ", one.peers())).orElse(""));
     fields.put("bottleneck_text", bottleneck.map(Bottleneck::text).orElse(""));
     fields.put("sync_us", Long.toString(figures.syncMicros()));
+    fields.put("sync_delay_ms", Long.toString(replica.syncDelay().toMillis()));
     fields.put("loop_delay_us", Long.toString(figures.loop().delayMicros()));
     fields.put("loop_stall_us", Long.toString(figures.loop().stallMicros()));
     fields.put("loop_busy_percent", Integer.toString(figures.loop().busyPercent()));

@@ -31,6 +31,7 @@ enum Freshness {
   private static final Set<String> REPAIRS =
       Set.of(
           "synod|cut",
+          "synod|slow",
           "synod|heal",
           "synod|crash",
           "synod|elect",

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import synod.base.Invariant;
 import synod.paxos.Acceptance;
@@ -60,6 +61,7 @@ public final class Log implements Journal, AutoCloseable {
   private volatile LogState state;
   private volatile long backedUp = Long.MAX_VALUE;
   private volatile Syncs syncs = Syncs.NONE;
+  private volatile long syncDelayNanos;
   private LogState stateOnDisk;
   private RecordGroup unsynced = new RecordGroup();
   private RecordGroup spare = new RecordGroup();
@@ -265,6 +267,7 @@ public final class Log implements Journal, AutoCloseable {
     if (context.sync()) {
       segments.sync();
     }
+    delaySync();
     countSync(System.nanoTime() - began);
     groups++;
     stateOnDisk = now;
@@ -272,6 +275,22 @@ public final class Log implements Journal, AutoCloseable {
     spare = group;
     context.bounds().synced(now.position(groups));
     context.onWritten().accept(bytes);
+  }
+
+  /** Makes each further sync take so much longer, as a fault on purpose. Any thread may call it. */
+  public void delaySyncs(Duration delay) {
+    syncDelayNanos = delay.toNanos();
+  }
+
+  private void delaySync() {
+    long left = syncDelayNanos;
+    if (left > 0) {
+      long end = System.nanoTime() + left;
+      while (left > 0) {
+        LockSupport.parkNanos(left);
+        left = end - System.nanoTime();
+      }
+    }
   }
 
   private void countSync(long nanos) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,12 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
+import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
 import synod.paxos.Incarnation;
 import synod.paxos.IncarnationHistory;
 import synod.paxos.Journal;
 import synod.paxos.RecordingMachine;
+import synod.paxos.ReplicaId;
 import synod.storage.Directories;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.storage.files.FailureLatch;
@@ -69,6 +72,18 @@ class LogTest extends JournalContractTest {
   @Override
   Journal afterCrash() {
     return open(killed("killed"), log.truncated());
+  }
+
+  @Test
+  void aDelayOnPurposeCountsAsTheTimeOfASync() {
+    Duration delay = Duration.ofMillis(100);
+    log.delaySyncs(delay);
+    long before = log.syncs().nanos();
+
+    log.promise(new Ballot(1, new ReplicaId(1)));
+    log.sync();
+
+    assertTrue(log.syncs().nanos() - before >= delay.toNanos());
   }
 
   /** Copies the log as a killed process would leave it. */

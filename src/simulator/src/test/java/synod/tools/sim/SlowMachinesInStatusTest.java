@@ -24,6 +24,7 @@ import synod.tools.sim.saturation.Writers;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.World;
 import synod.tools.top.Bottlenecks;
+import synod.tools.top.Problem;
 import synod.tools.top.ReplicaStatus;
 import synod.tools.top.Verdict;
 
@@ -56,6 +57,7 @@ class SlowMachinesInStatusTest implements Observer {
     Bottlenecks bottlenecks = new Bottlenecks(statuses, verdict);
     List<String> lines = new ArrayList<>(bottlenecks.sentence().stream().toList());
     bottlenecks.problems().forEach(problem -> lines.add(problem.line()));
+    Problem.of(statuses).forEach(problem -> lines.add(problem.line()));
     return lines;
   }
 
@@ -115,6 +117,25 @@ class SlowMachinesInStatusTest implements Observer {
     assertLinesMatch(
         List.of("1 logs: .*is limited: " + SLOW_DISK, "1 logs: .*is no longer limited by its disk"),
         log);
+  }
+
+  @Test
+  void aDiskThatIsSlowByCommandLosesTheLeadershipAndIsShownUntilItIsHealed() {
+    bed.start();
+    bed.probe(2);
+    assertAnswers(1, List.of("SYNOD", "SLOW", "200"), "OK");
+
+    bed.await("another one leads", 20 * SECOND, () -> !bed.replica(1).leads());
+    bed.pass(2 * SECOND);
+    assertLinesMatch(
+        List.of(
+            "slow: replica 1: " + SLOW_DISK + ".*",
+            "slowed: replica 1: by command, each sync takes 200 ms longer; 'heal' ends that"),
+        status());
+
+    assertAnswers(1, List.of("SYNOD", "HEAL"), "OK");
+    bed.pass(7 * SECOND);
+    assertEquals(List.of(), status());
   }
 
   @Test

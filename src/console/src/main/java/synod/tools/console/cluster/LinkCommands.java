@@ -16,6 +16,7 @@ import synod.tools.console.shell.Screen;
 /**
  * The commands that cut and heal the links between replicas. Each end of a cut link drops the
  * messages of both directions, until it is healed or its process ends. Clients are not affected.
+ * {@code heal} also ends {@link SlowCommand}.
  */
 public record LinkCommands(ClusterClient client, Screen screen) {
   private static final int TIMEOUT_MS = 2000;
@@ -38,7 +39,7 @@ public record LinkCommands(ClusterClient client, Screen screen) {
         new ConsoleCommand(
             "heal",
             List.of("[REPLICA REPLICA]"),
-            "undo all cuts, or that of one link",
+            "undo all cuts and slow disks, or one cut",
             this::heal));
   }
 

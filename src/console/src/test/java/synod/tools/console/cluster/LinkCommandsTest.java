@@ -68,6 +68,19 @@ final class LinkCommandsTest extends ConsoleFixture {
   }
 
   @Test
+  void slowsTheDiskOfTheLeaderByABoundedTime() throws IOException {
+    Commands console = consoleWithRunning(5);
+
+    assertTrue(console.run("slow leader") && console.run("slow 3 1000"), this::output);
+    List.of("slow 3 1001", "slow 3 0", "slow 3 2s", "slow 9", "slow")
+        .forEach(line -> assertFalse(console.run(line), line));
+
+    assertEquals(
+        List.of(List.of("SYNOD", "SLOW", "200"), List.of("SYNOD", "SLOW", "1000")),
+        running.get(2).requests().stream().filter(asked -> asked.contains("SLOW")).toList());
+  }
+
+  @Test
   void aWrongLineCutsNothing() throws IOException {
     Commands console = consoleWithRunning(5);
 

@@ -1,5 +1,6 @@
 package synod.tools.sim.world;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
@@ -23,6 +24,7 @@ final class SimulatedDisk implements Disk {
   private final SimulatedThread thread;
   private final SplittableRandom random;
   private Syncs syncs = Syncs.NONE;
+  private long delayMicros;
 
   /** The last slot that a sync in the background has covered. */
   private long learned;
@@ -37,7 +39,7 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public void run(Runnable task) {
-    thread.addForDisk(replica.drawSync(), task);
+    thread.addForDisk(drawSync(), task);
   }
 
   /** Follows the disk's queue and its mean latency, since no role waits for this sync. */
@@ -46,8 +48,18 @@ final class SimulatedDisk implements Disk {
     long applied = replica.state().applied();
     if (applied != learned && !replica.diskHangs()) {
       learned = applied;
-      synced(replica.meanSync() + replica.diskRate().queuedMicros());
+      synced(replica.meanSync() + delayMicros + replica.diskRate().queuedMicros());
     }
+  }
+
+  @Override
+  public void delaySyncs(Duration delay) {
+    delayMicros = delay.toNanos() / 1_000;
+  }
+
+  /** Returns the time of the next sync of the log. */
+  long drawSync() {
+    return replica.drawSync() + delayMicros;
   }
 
   void synced(long micros) {

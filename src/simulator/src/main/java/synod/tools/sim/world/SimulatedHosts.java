@@ -177,7 +177,7 @@ final class SimulatedHosts {
       if (input instanceof ControlMessage.Flush) {
         long asked = world.timeline().now();
         acceptorThread.addForDisk(
-            replica.drawSync(),
+            replica.process().map(own -> own.disk().drawSync()).orElseGet(replica::drawSync),
             () -> {
               synced(RoleName.ACCEPTOR, asked);
               replica.process().orElseThrow().disk().synced(world.timeline().now() - asked);
