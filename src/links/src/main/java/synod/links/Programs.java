@@ -36,12 +36,13 @@ final class Programs {
   }
 
   /** Runs a program to its end. Throws with its output unless its exit code is 0. */
-  static void run(ProcessBuilder program) throws IOException, InterruptedException {
+  static String run(ProcessBuilder program) throws IOException, InterruptedException {
     Process process = program.redirectErrorStream(true).start();
     String output = outputOf(process);
     if (process.waitFor() != 0) {
       throw new IOException(String.join(" ", program.command()) + " failed:\n" + output);
     }
+    return output;
   }
 
   /** Waits until the process closes its output. */

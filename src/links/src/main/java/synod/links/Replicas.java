@@ -46,13 +46,7 @@ public final class Replicas extends Store {
   /** Before the start: the replicas use TLS among themselves. */
   public void useTls() throws Exception {
     ProcessBuilder issue = launcher(home, "certificates", directory() + "/certificates");
-    network()
-        .at(
-            1,
-            () -> {
-              Programs.run(issue);
-              return true;
-            });
+    network().at(1, () -> Programs.run(issue));
     configure("tls { certificates = certificates, clients = off }");
   }
 
@@ -94,6 +88,11 @@ public final class Replicas extends Store {
       replica.environment().putAll(disk(id).environment());
     }
     return replica;
+  }
+
+  /** Types a line into the console on this host. Fails unless the exit code is 0. */
+  public String console(int host, String line) throws Exception {
+    return network().at(host, () -> Programs.run(launcher(home, "exec", line)));
   }
 
   private ProcessBuilder launcher(Path checkout, String command, String argument) {
