@@ -25,6 +25,9 @@ import synod.lua.FunctionCode.Frame;
  *       replicas.
  *   <li>The run is never charged more than it would be without this class.
  * </ol>
+ *
+ * <p>Discarded values keep counting once the script has created a coroutine or called {@code
+ * loadstring}.
  */
 final class Collector {
   private final Budget run;

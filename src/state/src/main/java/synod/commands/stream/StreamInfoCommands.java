@@ -22,7 +22,13 @@ import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
 
-/** {@code XINFO}. Clients find the fields by their position, too, so all of Redis 7.2 are there. */
+/**
+ * {@code XINFO}. Clients find the fields by their position, too, so all of Redis 7.2 are there.
+ *
+ * <p>{@code XINFO CONSUMERS} and {@code XINFO STREAM FULL} list every consumer of a group, whatever
+ * the {@code COUNT}. Outside scripts and writing transactions, only its name and about 32 bytes
+ * count towards {@code commands.max-reply}.
+ */
 public final class StreamInfoCommands {
   public static final List<RedisCommand> ALL =
       Category.STREAM.since(
