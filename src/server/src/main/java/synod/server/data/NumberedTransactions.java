@@ -26,6 +26,11 @@ import synod.store.log.Outcome;
  * {@link StoreRead} instead, and leaves its number unused.
  *
  * <p>Version 0.4.0 refuses both requests, but applies those that newer replicas put into the log.
+ *
+ * <p>A transaction that has run may be refused when it is retried, because limits, rights or free
+ * memory have changed. The retry still gets the original answer if its user may call {@code SYNOD
+ * OUTCOME}. Without that right, or if the retry exceeds the replica's size limits, it gets {@code
+ * ANSWERLOST}.
  */
 public final class NumberedTransactions {
   private static final Reply INCOMPLETE =

@@ -5,6 +5,9 @@ import synod.store.log.Command.Capacity;
 /**
  * The memory that the sessions of all clients may take together. They are a part of the state, and
  * count towards its limit. The quota follows from the log alone (rules 25 and 35).
+ *
+ * <p>The quota is min({@code store.max-memory} / 3, H / 8), where H is the smallest heap among the
+ * members. While the store is full, it can shrink to H / 64.
  */
 final class SessionQuota {
   /** Dead sessions must leave most of the limit to the keys. */
