@@ -41,10 +41,7 @@ final class FairLockIT {
   private final List<Program> programs = new ArrayList<>();
   private final TreeMap<Integer, CompletableFuture<HeldLock>> waiting = new TreeMap<>();
   @TempDir private Path directory;
-
-  @SuppressWarnings("NullAway.Init") // each test begins by taking it
   private HeldLock held;
-
   private long token;
   private int joined;
 
