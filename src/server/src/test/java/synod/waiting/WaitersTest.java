@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,24 @@ final class WaitersTest {
     assertEquals(job("a"), second.reply);
     assertEquals(job("b"), first.reply);
     assertEquals(Optional.empty(), third.reply);
+  }
+
+  @Test
+  void aPollOfQueuesThatAreKnownToBeEmptyDoesNotLookUpEach() {
+    List<String> words = new ArrayList<>(List.of("brpop"));
+    IntStream.range(0, 270).forEach(queue -> words.add("queue:" + queue));
+    words.addAll(List.of("jobs", "jobs", "0"));
+    Worker first = waiting(words.toArray(String[]::new));
+    looksAtState = 0;
+
+    Worker second = waiting(words.toArray(String[]::new));
+
+    assertTrue(looksAtState < 10, looksAtState + " looks");
+    push("a");
+    push("b");
+    finishSteps();
+    assertEquals(List.of(job("a"), job("b")), List.of(first.reply, second.reply));
+    assertEquals(0, role.awaitedKeys());
   }
 
   @Test
