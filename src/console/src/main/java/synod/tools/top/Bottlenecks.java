@@ -3,9 +3,9 @@ package synod.tools.top;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -16,11 +16,11 @@ import synod.tools.top.Voters.Standing;
  * always does. Followers and links do if the leader has no quorum without them.
  */
 public final class Bottlenecks {
-  private final SortedMap<Integer, ReplicaStatus> up = new TreeMap<>();
+  private final NavigableMap<Integer, ReplicaStatus> up = new TreeMap<>();
   private final Optional<Integer> leader;
 
   /** The replicas whose bottlenecks limit the cluster. */
-  private final SortedSet<Integer> limiting = new TreeSet<>();
+  private final NavigableSet<Integer> limiting = new TreeSet<>();
 
   public Bottlenecks(Map<Integer, ReplicaStatus> statuses, Verdict verdict) {
     statuses.forEach(
