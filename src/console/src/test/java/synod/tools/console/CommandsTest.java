@@ -203,7 +203,7 @@ final class CommandsTest extends ConsoleFixture {
       assertFalse(commands.run("cut 1 9"));
       assertFalse(commands(closedPort()).run("heal"));
 
-      assertTrue(output().startsWith("ok: no link is cut, and no disk is slowed\n"), this::output);
+      assertTrue(output().startsWith("ok: no link is cut\n"), this::output);
     }
   }
 

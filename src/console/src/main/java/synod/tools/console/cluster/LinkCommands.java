@@ -117,7 +117,7 @@ public record LinkCommands(ClusterClient client, Screen screen) {
       for (Address replica : client.replicas()) {
         tell(replica, silent, "SYNOD", "HEAL");
       }
-      printHealed(silent, client.replicas().size(), "ok: no link is cut, and no disk is slowed");
+      printHealed(silent, client.replicas().size(), "ok: no link is cut");
     } else {
       Link link = link(arguments);
       tellBothEnds("HEAL", link, silent);
