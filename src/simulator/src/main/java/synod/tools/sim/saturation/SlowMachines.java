@@ -37,7 +37,7 @@ final class SlowMachines implements Observer {
   SlowMachines(Testbed bed, SplittableRandom random) {
     this.bed = bed;
     this.random = random;
-    this.cause = Cause.values()[random.nextInt(Cause.values().length)];
+    this.cause = List.of(Cause.values()).get(random.nextInt(Cause.values().length));
     this.amount =
         switch (cause) {
           case DISK -> random.nextLong(50, 250);
