@@ -73,7 +73,7 @@ record ReplicaTable(
         .padTo(ROLES);
     WatchedReplica.ROLES.forEach(role -> addRole(line, replica, role));
     addSlots(line, replica.lastAnswer());
-    long lag = Math.max(0, chosen - replica.lastAnswer().number("applied"));
+    long lag = lag(replica.lastAnswer(), chosen);
     line.padTo(LAG).add(lagBar(lag), lag > 0 ? Line.Style.BAD : Line.Style.FAINT);
     line.addEndingAt(RATE_END, shortened(replica.rate()), Line.Style.PLAIN).padTo(CHART);
     return line.add(chart(replica.rates(), now.width() - CHART - 1), Line.Style.GOOD);
@@ -133,6 +133,12 @@ record ReplicaTable(
       case "idle", "learning" -> symbols.idle;
       default -> symbols.busy;
     };
+  }
+
+  /** The replicas answer at different moments, so the slots of one second are no lag. */
+  private static long lag(ReplicaStatus status, long chosen) {
+    long slots = chosen - status.number("applied");
+    return slots > status.number("slots_per_second") ? slots : 0;
   }
 
   /** One block for each digit of the lag. */

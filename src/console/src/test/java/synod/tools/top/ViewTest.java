@@ -374,6 +374,17 @@ final class ViewTest {
   }
 
   @Test
+  void drawsNoLagForTheSlotsThatAReplicaAppliesBetweenTwoAnswers() {
+    allUp();
+    Map<String, String> polledEarly = status(4, 3);
+    polledEarly.put("applied", "20");
+    polledEarly.put("slots_per_second", "900");
+    up(4, polledEarly, SECOND);
+
+    assertTrue(row(4).contains(" 20 . "), row(4));
+  }
+
+  @Test
   void fillsTheScreenExactlyAndRefusesASmallOne() {
     allUp();
     report(1, new Fact.Happened("elector", "Unknown", "", 0, "an unknown event ".repeat(9)));
