@@ -81,7 +81,7 @@ final class TrackingClients implements Listeners.Listener {
           case 1, 2, 3 -> connection.send("INCR", "tracked:count");
           default -> read(anyKey());
         }
-        if (random.nextInt(8) == 0) {
+        if (random.nextInt(8) == 0 && connection.replica().isUp()) {
           write(writer.to(connection.replica()));
         }
       }
