@@ -54,7 +54,7 @@ final class LeadershipOrigin {
             Locale.ROOT,
             "  why       leader %s was slow, and handed over at %s",
             Ballot.parse(leader.text("nominated.ballot")).replica(),
-            leader.time("last.takeoverended.at")),
+            leader.time("last.nominated.at")),
         INDENT + leader.text("nominated.why"),
         INDENT + comparison(leader, "nominated"));
   }

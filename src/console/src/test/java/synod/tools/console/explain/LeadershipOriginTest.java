@@ -66,7 +66,7 @@ class LeadershipOriginTest {
 
     assertEquals(
         List.of(
-            "leader 2 was slow, and handed over at " + leader.time("last.takeoverended.at"),
+            "leader 2 was slow, and handed over at " + leader.time("last.nominated.at"),
             "its disk is slow",
             "that added 400 ms to a write, and replica 1 would need 3 ms in all"),
         LeadershipOrigin.lines(leader, List.of(leader)).stream()
