@@ -269,6 +269,7 @@ final class CommandsTest extends ConsoleFixture {
     }
 
     String said = output();
+    assertTrue(said.contains("'status' tells why. If they are down, 'start REPLICA' or"), said);
     assertTrue(said.contains("starts replicas. Or did you mean 'status'?"), said);
     assertTrue(said.contains("usage: put KEY VALUE"), said);
     assertTrue(said.contains("there is no replica '7'; there are 9"), said);

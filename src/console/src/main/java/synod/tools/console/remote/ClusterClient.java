@@ -348,7 +348,9 @@ public final class ClusterClient {
         String.join("; ", errors)
             + (selected.isPresent()
                 ? ". 'use any' goes to another replica"
-                : ". 'start REPLICA' or '" + LAUNCHER + " start' starts replicas"));
+                : ". 'status' tells why. If they are down, 'start REPLICA' or '"
+                    + LAUNCHER
+                    + " start' starts replicas"));
   }
 
   // ---------------------------------------------------------------- to one replica
