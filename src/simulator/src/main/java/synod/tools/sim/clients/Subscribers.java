@@ -36,6 +36,10 @@ final class Subscribers implements Listeners.Listener {
 
   private long lastSent;
   private int briefs;
+
+  /** The connection of the last brief subscriber. More at once would overload a slow world. */
+  private Optional<RedisConnection> brief = Optional.empty();
+
   private boolean isPublishing;
 
   private final class Subscriber {
@@ -104,9 +108,9 @@ final class Subscribers implements Listeners.Listener {
       at.ifPresent(replica -> subscribers.add(new Subscriber(network.connect(replica))));
     } else if (random.nextInt(10) == 0) {
       disturb(subscribers.get(random.nextInt(subscribers.size())).connection);
-    } else if (random.nextInt(8) == 0) {
-      at.map(network::connect)
-          .ifPresent(to -> new BriefSubscriber(to, "brief:" + briefs++, random).sendPipeline());
+    } else if (random.nextInt(8) == 0 && brief.filter(RedisConnection::isOpen).isEmpty()) {
+      brief = at.map(network::connect);
+      brief.ifPresent(to -> new BriefSubscriber(to, "brief:" + briefs++, random).sendPipeline());
     } else if (!isPublishing) {
       at.map(publisher::to).ifPresent(this::publish);
     }

@@ -37,6 +37,7 @@ final class TrackingClients implements Listeners.Listener {
   private final class Cache {
     private final RedisConnection connection;
     private final boolean optsIn;
+    private boolean hasPipeline;
     private final Map<String, Reply> kept = new TreeMap<>();
 
     Cache(RedisConnection connection) {
@@ -74,7 +75,12 @@ final class TrackingClients implements Listeners.Listener {
       connection.send(List.of("GET", key), reply -> keep(key, reply));
     }
 
+    /** It waits for its last pipeline. Otherwise the writes would overload a slow world. */
     void sendPipeline() {
+      if (hasPipeline) {
+        return;
+      }
+      hasPipeline = true;
       for (int left = 2 + random.nextInt(10); left > 0; left--) {
         switch (random.nextInt(8)) {
           case 0 -> write(connection);
@@ -85,6 +91,7 @@ final class TrackingClients implements Listeners.Listener {
           write(writer.to(connection.replica()));
         }
       }
+      connection.send(List.of("PING"), reply -> hasPipeline = false);
     }
 
     private void keep(String key, Reply value) {
