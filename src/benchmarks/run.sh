@@ -31,6 +31,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   counts [java|kernel]  the work for a request; kernel needs root and perf
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
   scripts              how long costly Lua scripts run until their limits end them
+  all                  each command of docs/reference/performance.md and of README.md here
 
 A STORE is zookeeper, jraft or synod (the default is these three), or ratis, synod-tls or etcd,
 which needs the program etcd. The last store is compared with the best of the others.
@@ -41,7 +42,7 @@ A PART is valkey or three (the default is both, with nine million keys), one (a 
 A USE is alone, crowd or pipelines (each command by itself, beside 4,000 connections, or between
 writes), or caches, subscribe, pops, groups or channels. The default is all.
 
-Options of all benchmarks but counts, hits, jmh and scripts:
+Options of each benchmark except all, counts, hits, jmh and scripts:
   --seconds N   length of a turn (not for young)
   --warm-up N   seconds of load before the first turn (not for start, young and queues)
   --rounds N    turns of each store (not for disk and queues)
@@ -72,6 +73,18 @@ build() {
   mvn -B -q -Pquick,benchmarks -pl "$modules" -am package >&2
   # Maven leaves an unchanged jar alone, and run-cluster.sh would take it for outdated.
   touch target/synod.jar
+}
+
+# Runs the benchmarks as the pages with the figures print them, and goes on after one that fails.
+run_all() {
+  local commands command status=0
+  mapfile -t commands < <(sed -nE 's/^    (([A-Z_]+=\S+ )*src\/benchmarks\/run\.sh [^#]*).*/\1/p' \
+    docs/reference/performance.md src/benchmarks/README.md)
+  for command in "${commands[@]}"; do
+    printf '\n== %s\n' "$command"
+    bash -c "$command" || status=1
+  done
+  return $status
 }
 
 # launch MODULE JAVA-ARGUMENT...
@@ -149,6 +162,7 @@ case $benchmark in
     "$java" -cp "$(printf '%s:' src/{base,paxos,lua,state}/target/{,test-}classes)" \
       synod.store.keys.HostileLoops | sort -n
     ;;
+  all) run_all ;;
   help | -h | --help) usage ;;
   *)
     usage >&2
