@@ -40,6 +40,11 @@ final class AttemptWindow {
     return inFlight < size && queued.isEmpty();
   }
 
+  /** Whether an attempt that can wait may be sent. A quarter stays free for the others. */
+  boolean hasSpareCapacity() {
+    return inFlight < size - size / 4 && queued.isEmpty();
+  }
+
   void add(Waiter waiter) {
     waiter.isQueued = true;
     queued.add(waiter);

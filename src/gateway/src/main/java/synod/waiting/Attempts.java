@@ -1,9 +1,11 @@
 package synod.waiting;
 
+import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import synod.base.Bytes;
@@ -41,6 +43,9 @@ final class Attempts {
 
   /** The lines whose sources may have data. */
   private final Set<Line> offered = new LinkedHashSet<>();
+
+  /** The consumers whose empty polls wait for spare capacity. They stay idle meanwhile. */
+  private final Queue<Waiter> unseen = new ArrayDeque<>();
 
   /**
    * {@code lookAgain} schedules another check for a client that keeps waiting, and whose keys have
@@ -123,6 +128,22 @@ final class Attempts {
     attempt(waiter);
   }
 
+  /** Tells the log that these consumers poll, but delays no client that has an element to get. */
+  void reportPolls(List<Waiter> consumers) {
+    unseen.clear();
+    unseen.addAll(consumers);
+    sendPolls();
+  }
+
+  private void sendPolls() {
+    while (!unseen.isEmpty() && window.hasSpareCapacity()) {
+      Waiter next = unseen.remove();
+      if (next.isUnseen && open.isIdle(next) && next.client().presence() == Presence.PRESENT) {
+        tryNow(next);
+      }
+    }
+  }
+
   private void attempt(Waiter waiter) {
     if (waiter.request().onlyReads()) {
       // One entry may wake thousands of readers, and their copies must not wait in memory.
@@ -147,7 +168,7 @@ final class Attempts {
   private void sendIfStillWanted(Waiter waiter) {
     if (waiter.end.isPresent()) {
       offerKeysOf(waiter);
-    } else if (!waiter.isPresent() || (findsNothing(waiter) && !waiter.isUnseen)) {
+    } else if (!waiter.isPresent() || findsNothing(waiter)) {
       waitOn(waiter, false);
       offerKeysOf(waiter);
     } else {
@@ -211,6 +232,7 @@ final class Attempts {
     offerKeysOf(waiter);
     sendWhatFits();
     serve();
+    sendPolls();
   }
 
   /** Handles a pop that may have removed elements: delivers them, or has them put back. */

@@ -353,8 +353,7 @@ public final class Waiters {
 
   private void checked(Outcome outcome) {
     if (outcome instanceof Outcome.Done) {
-      open.matching(waiter -> waiter.isUnseen && !waiter.isTrying && isConnected(waiter))
-          .forEach(attempts::tryNow);
+      attempts.reportPolls(open.matching(waiter -> waiter.isUnseen));
     } else if (!Gateway.isOverload(outcome)) {
       open.stopAll(waiter -> true, OpenWaits.CUT_OFF);
     }

@@ -3,6 +3,7 @@ package synod.server.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -115,20 +116,57 @@ final class WaitingForStreamsTest extends SimulatedFixture {
     long before = loggedSlots();
     for (int round = 0; round < 3; round++) {
       pollInTurn(consumers);
-      Matcher idle = Pattern.compile("idle, :(\\d+)").matcher(ask("XINFO", "CONSUMERS", "s", "g"));
-      List<Long> times = idle.results().map(each -> Long.parseLong(each.group(1))).toList();
-      assertEquals(400, times.size());
-      assertTrue(Collections.max(times) < 3100, times.toString());
+      assertTrue(longestIdleMs(400) < 3100);
     }
 
     long slots = loggedSlots() - before;
     assertTrue(slots <= 18, slots + " slots for 1,200 polls in six seconds");
   }
 
+  @Test
+  void thePollsOfIdleConsumersDoNotDelayAJob() {
+    restartServer(ExampleSettings.of(ExampleSettings.DEFAULTS.limits()));
+    onLoop(() -> replica.delaySyncs(Duration.ofMillis(20)));
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    List<TestClient> consumers = Stream.generate(this::connect).limit(1000).toList();
+    consumers.forEach(each -> each.send(poll(consumers.indexOf(each), 1000)));
+    pass(2100);
+    consumers.forEach(each -> each.send(poll(consumers.indexOf(each), 5000)));
+    TestClient producer = connect();
+    TestClient worker = connect();
+
+    long longestMs = 0;
+    for (long end = nowMs() + 2000; nowMs() < end; ) {
+      worker.send("BRPOP jobs 0\r\n");
+      long began = nowMs();
+      producer.ask("LPUSH jobs a");
+      assertEquals("[jobs, a]", worker.reply());
+      longestMs = Math.max(longestMs, nowMs() - began);
+    }
+
+    assertTrue(longestMs < 5 * 20, longestMs + " ms for two writes of two syncs each");
+    assertTrue(longestIdleMs(1000) < 2100);
+  }
+
+  private static String poll(int consumer, int ms) {
+    return "XREADGROUP GROUP g c" + consumer + " BLOCK " + ms + " STREAMS s >\r\n";
+  }
+
+  private long longestIdleMs(int consumers) {
+    Matcher idle = Pattern.compile("idle, :(\\d+)").matcher(ask("XINFO", "CONSUMERS", "s", "g"));
+    List<Long> times = idle.results().map(each -> Long.parseLong(each.group(1))).toList();
+    assertEquals(consumers, times.size());
+    return Collections.max(times);
+  }
+
+  private long nowMs() {
+    return world.timeline().now() / 1000;
+  }
+
   /** Takes two seconds, in which each consumer begins one poll. */
   private void pollInTurn(List<TestClient> consumers) {
     for (int i = 0; i < consumers.size(); i++) {
-      consumers.get(i).send("XREADGROUP GROUP g c" + i + " BLOCK 1990 STREAMS s >\r\n");
+      consumers.get(i).send(poll(i, 1990));
       pass(2000 / consumers.size());
     }
   }
