@@ -47,7 +47,7 @@ public record Figures(
       Loss loss) {}
 
   /**
-   * The packets that TCP has sent again on a link. Only Linux tells them.
+   * The packets that a link has lost. Only Linux reports them.
    *
    * @param perMille their share of all packets, rounded up
    * @param isHigh the share was at least {@link #HIGH_PER_MILLE} in most seconds

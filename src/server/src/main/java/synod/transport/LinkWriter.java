@@ -3,7 +3,6 @@ package synod.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.epoll.EpollTcpInfo;
 import java.util.concurrent.ThreadLocalRandom;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
@@ -79,17 +78,14 @@ final class LinkWriter {
     }
   }
 
-  /**
-   * Asks the kernel for its retransmissions: see {@code TCP_INFO} in tcp(7). Netty does not pass on
-   * the kernel's count of all packets, so that is calculated from the sizes of the writes.
-   */
+  /** The count of sent packets is calculated from the sizes of the writes. */
   Packets packets() {
     if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
       return Packets.NONE;
     }
-    EpollTcpInfo tcp = socket.tcpInfo();
-    segmentBytes = Math.max(1, tcp.sndMss());
-    return new Packets(packets, tcp.totalRetrans());
+
+    segmentBytes = Math.max(1, socket.tcpInfo().sndMss());
+    return new Packets(packets, Packets.lostBy(socket));
   }
 
   private final class Encoded implements Link.Frame {

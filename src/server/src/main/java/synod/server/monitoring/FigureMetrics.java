@@ -60,7 +60,7 @@ final class FigureMetrics {
             link -> link.isFull() ? 1 : 0),
         ofLinks(
             "synod_link_loss_ratio",
-            "Share of the packets to the peer that TCP sends again. Only Linux reports it",
+            "Share of the packets to the peer that are lost. Only Linux reports it",
             link -> link.loss().perMille() / MILLI));
   }
 
