@@ -2,6 +2,7 @@ package synod.transport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.util.concurrent.ThreadLocalRandom;
 import synod.paxos.Envelope;
@@ -80,12 +81,15 @@ final class LinkWriter {
 
   /** The count of sent packets is calculated from the sizes of the writes. */
   Packets packets() {
-    if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
+    if (!(channel instanceof EpollSocketChannel socket)) {
       return Packets.NONE;
     }
-
-    segmentBytes = Math.max(1, socket.tcpInfo().sndMss());
-    return new Packets(packets, Packets.lostBy(socket));
+    try {
+      segmentBytes = Math.max(1, socket.tcpInfo().sndMss());
+      return new Packets(packets, Packets.lostBy(socket));
+    } catch (ChannelException closedOrNotSupported) {
+      return Packets.NONE;
+    }
   }
 
   private final class Encoded implements Link.Frame {
