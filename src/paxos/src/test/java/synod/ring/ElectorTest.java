@@ -405,6 +405,9 @@ class ElectorTest extends ElectorFixture {
             Message.Coordinator.class,
             Message.AskSuspicion.class,
             Message.Suspicion.class,
+            Message.AskFigures.class,
+            Message.Measured.class,
+            Message.Nominate.class,
             Message.Elect.class,
             Message.TakeOver.class);
 
