@@ -23,8 +23,10 @@ import synod.diagnostics.RoleName;
 import synod.paxos.Ballot;
 import synod.paxos.Epoch;
 import synod.paxos.Event;
+import synod.paxos.Figures;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
+import synod.paxos.Slowness;
 
 /**
  * Crashes each role at each type of message, on five replicas under load: once before the role has
@@ -83,6 +85,8 @@ class CrashAtEveryMessageTest {
     OLD_QUESTION,
     /** Delayed questions about payloads that have arrived, and outdated answers. */
     LATE_INQUIRY,
+    /** The delayed messages of a former leader that was slow. */
+    OLD_NOMINATION,
     /** A delayed prepare with a higher ballot reaches one acceptor. */
     OLD_CANDIDATE,
     /** An operator asks for another leader. */
@@ -128,6 +132,9 @@ class CrashAtEveryMessageTest {
           Map.entry(Message.SnapshotPiece.class, Provocation.LONG_ABSENCE),
           Map.entry(Message.AskSuspicion.class, Provocation.OLD_QUESTION),
           Map.entry(Message.Suspicion.class, Provocation.OLD_QUESTION),
+          Map.entry(Message.AskFigures.class, Provocation.OLD_NOMINATION),
+          Map.entry(Message.Measured.class, Provocation.OLD_NOMINATION),
+          Map.entry(Message.Nominate.class, Provocation.OLD_NOMINATION),
           Map.entry(Message.Outbid.class, Provocation.OLD_CANDIDATE),
           Map.entry(Message.TakeOver.class, Provocation.HANDOVER),
           Map.entry(Message.HandOver.class, Provocation.HANDOVER),
@@ -260,6 +267,7 @@ class CrashAtEveryMessageTest {
         }
         case OLD_QUESTION -> cluster.send(other, other % 5 + 1, new Message.AskSuspicion(1));
         case LATE_INQUIRY -> inquireLate(cluster.awaitLeader(), other);
+        case OLD_NOMINATION -> nominateLate(other, other % 5 + 1);
         case OLD_CANDIDATE -> {
           long round = cluster.replica(other).status().ballot().round() + 1;
           Ballot ballot = new Ballot(round, new ReplicaId(other));
@@ -291,6 +299,13 @@ class CrashAtEveryMessageTest {
       cluster.send(follower, leader, new Message.Gap(outdated, 1));
       cluster.send(follower, leader, new Message.AskReceipt(outdated));
       cluster.send(follower, leader, new Message.Writing(ballot));
+    }
+
+    private void nominateLate(int from, int to) {
+      var why = new Slowness(Slowness.Cause.DISK, 200, 400, new ReplicaId(to), 3);
+      cluster.send(from, to, new Message.AskFigures());
+      cluster.send(to, from, new Message.Measured(Figures.NONE));
+      cluster.send(from, to, new Message.Nominate(new Ballot(0, new ReplicaId(from)), why, 0));
     }
 
     private void crashAndAwaitRestart(int id, RoleName role) {
