@@ -142,7 +142,7 @@ class PiecesTest extends NetworkFixture {
       TcpNetwork one = open(1, atOne);
       try (RawPeer two = accept(port)) {
         two.write(signal(ECHO, 0));
-        loops.get(1).run(() -> List.of(LARGE, submit(1)).forEach(m -> one.send(toTwo(m))));
+        loops.get(0).run(() -> List.of(LARGE, submit(1)).forEach(m -> one.send(toTwo(m))));
         assertTrue(isSignal(two.read(), PIECE));
       }
       assertEquals(toTwo(LARGE), next(atOne.lost));
