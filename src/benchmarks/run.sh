@@ -13,6 +13,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   failover [STORE...]  the longest time without a put when the leader is killed
   young                Synod's start with and without TLS, its first 40 s, and a new leader
   tls                  Synod with and without TLS
+  handshakes           the processor time for a new TLS connection, with each provider
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
   disk                 bytes written, and waits during snapshots; needs redis-cli
   scale [PART...]      millions of keys; needs valkey-server and valkey-benchmark
@@ -50,7 +51,7 @@ Options of each benchmark except all, counts, hits, jmh and scripts:
   --rtt N       round-trip time between zones in ms (10)
   --against DIRECTORY
                 also measures another built checkout, such as that of the last release
-                (not for redis, waiters, endless, sizes and churn)
+                (not for redis, handshakes, waiters, endless, sizes and churn)
 
 Of these, links takes only --against, and --seconds for the rates on its long link (5).
 
@@ -127,7 +128,7 @@ case $benchmark in
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
   redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | \
-    overload | everyday)
+    overload | everyday | handshakes)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -20,6 +20,7 @@ final class Main {
           case "everyday" -> new Everyday();
           case "sizes" -> new Sizes();
           case "young" -> new YoungReplicas();
+          case "handshakes" -> new Handshakes();
           case "hits" -> new HitRate();
           case "shapes" -> BesideValkey::onOneHost;
           case "zones" -> BesideValkey::inZones;
