@@ -481,6 +481,14 @@ class LauncherIT {
   }
 
   @Test
+  void logsNamesTheDirectoryInWhichItFindsNoLog() throws IOException, InterruptedException {
+    String said = launch(0, List.of("logs"));
+
+    assertTrue(said.contains("no replica has a log"), said);
+    assertTrue(said.contains(Path.of("a copy", "run", "logs").toString()), said);
+  }
+
+  @Test
   void theLastWordsOfAnEarlierLifeAreNotTold() throws IOException, InterruptedException {
     Files.createDirectories(copy.resolve("run/logs"));
     Files.writeString(copy.resolve("run/logs/replica-1.log"), "words of an earlier life\n");

@@ -54,6 +54,10 @@ final class Logs {
       for (String each : replicas.ids()) {
         logs.add(tail(installation.log(each), 0, Integer.MAX_VALUE));
       }
+      if (logs.stream().allMatch(List::isEmpty)) {
+        System.err.println(
+            "no replica has a log that you can read in " + installation.run().resolve("logs"));
+      }
       merge(logs, MERGED_LINES).forEach(System.out::println);
       return;
     }
