@@ -30,7 +30,7 @@ final class LinkWriter {
   private long unflushedBytes;
   private long packets;
 
-  /** The maximum segment size of the connection. At first it is that of Ethernet. */
+  /** The connection's maximum segment size: Ethernet's, until {@link #packets} asks the kernel. */
   private long segmentBytes = 1_448;
 
   LinkWriter(Channel channel, FrameCodec frames, TcpNetwork.Listener listener, int maxQueue) {
