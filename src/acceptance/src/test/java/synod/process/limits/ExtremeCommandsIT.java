@@ -56,6 +56,12 @@ class ExtremeCommandsIT {
   /** Other tests run beside this one. */
   private static final String LONG_TIMEOUTS = "liveness { suspect = 5 s, leader-timeout = 10 s }\n";
 
+  /**
+   * A trial that fills the heap slows its replica down with collections. If that replica leads, it
+   * rightly hands over, and the new ballot would look like that of a stall.
+   */
+  private static final String NO_HAND_OVER = "ring.replace-slow-leader = off\n";
+
   /** Many commands run until a limit ends them, and three replicas share the processors. */
   private static final String SMALL = "links.max-message = 8 MiB\ncommands.max-steps = 5000000\n";
 
@@ -65,7 +71,7 @@ class ExtremeCommandsIT {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    cluster.startOnly(directory, THREE, LONG_TIMEOUTS + SMALL);
+    cluster.startOnly(directory, THREE, LONG_TIMEOUTS + NO_HAND_OVER + SMALL);
   }
 
   @AfterAll
