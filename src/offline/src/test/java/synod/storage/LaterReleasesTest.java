@@ -136,7 +136,7 @@ class LaterReleasesTest {
       return Stream.of("" + number.value());
     } else if (reply instanceof Reply.Real score) {
       return Stream.of("" + (long) score.value());
-    } else if (reply instanceof Reply.Nil) {
+    } else if (reply instanceof Reply.Nil || reply instanceof Reply.NoArray) {
       return Stream.of("null");
     }
     return items(reply).stream().flatMap(LaterReleasesTest::texts);
