@@ -50,6 +50,14 @@ public final class RawClient implements AutoCloseable {
     return new ReplyText(in).next();
   }
 
+  /** Waits for the next reply or the end of the connection, and returns whether it is a reply. */
+  public boolean awaitReply() throws IOException {
+    in.mark(1);
+    boolean isReply = in.read() >= 0;
+    in.reset();
+    return isReply;
+  }
+
   int read() throws IOException {
     return in.read();
   }
