@@ -79,7 +79,8 @@ public final class Election {
   /**
    * Calls the listener with the name of each new leader, beginning with the next one, and with an
    * empty value when a leadership ends. If the client has missed changes, the listener gets the
-   * current leader.
+   * current leader. This method waits for a replica as {@link SynodClient#watch(String,
+   * WatchListener)} does.
    */
   public Watch observe(Consumer<Optional<String>> listener) {
     return new Watch(context, listener, new Observer(listener), 0)

@@ -15,7 +15,8 @@ import synod.client.host.Machine;
 
 /**
  * A connection to a Synod cluster. Any number of threads may share it. All methods but {@link
- * #close} return at once; {@link CompletableFuture#join} waits for the result.
+ * #close} and a {@linkplain #watch(String, WatchListener) watch from now on} return at once; {@link
+ * CompletableFuture#join} waits for the result.
  *
  * <p>Futures fail with a {@link NotDoneException} or an {@link UnknownOutcomeException}, and that
  * of a single {@code call} also with a {@link CommandException}. Their continuations run on a
@@ -139,7 +140,14 @@ public final class SynodClient implements AutoCloseable {
 
   // ---------------------------------------------------------------- changes
 
-  /** Watches all keys with this prefix from now on. */
+  /**
+   * Watches all keys with this prefix from now on. It reports each write that begins after this
+   * method has returned. For that, the method waits until a replica has confirmed the watch.
+   *
+   * <p>The wait also ends when the client has tried each replica in vain, after the request
+   * timeout, or with an interrupt, which stays set. The watch then begins later, with a call of
+   * {@link WatchListener#lost}.
+   */
   public Watch watch(String prefix, WatchListener listener) {
     return watch(prefix, 0, listener);
   }
@@ -147,7 +155,8 @@ public final class SynodClient implements AutoCloseable {
   /**
    * Watches all keys with this prefix.
    *
-   * @param version every change with this version or a greater one is reported; 0 for now
+   * @param version every change with this version or a greater one is reported; 0 for {@linkplain
+   *     #watch(String, WatchListener) now}
    */
   public Watch watch(String prefix, long version, WatchListener listener) {
     var target = Subscription.Target.ofPrefix(Objects.requireNonNull(prefix), Math.max(0, version));

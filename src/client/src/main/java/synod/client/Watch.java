@@ -10,6 +10,7 @@ import synod.client.core.ClientCore;
 import synod.client.core.Outcome;
 import synod.client.core.Subscription;
 import synod.client.core.WatchEvent;
+import synod.client.host.ClientFuture;
 import synod.client.host.Mailbox;
 
 /**
@@ -49,8 +50,33 @@ public final class Watch implements AutoCloseable {
   }
 
   Watch begin(BiFunction<ClientCore, Consumer<WatchEvent>, Subscription> subscribe) {
-    context.host.post(core -> subscription = Optional.of(subscribe.apply(core, this::enqueue)));
+    boolean isFromNow = version == 0;
+    ClientFuture<Boolean> begun = new ClientFuture<>(context.host);
+    context.host.post(
+        core -> {
+          subscription = Optional.of(subscribe.apply(core, this::enqueue));
+          if (isFromNow) {
+            core.whenBegun(subscription.get(), () -> begun.complete(true));
+          }
+        });
+    if (isFromNow && !awaitInTime(begun)) {
+      context.host.post(core -> subscription.ifPresent(Subscription::stopWaiting));
+      begun.join();
+    }
     return this;
+  }
+
+  /**
+   * Only a replica can tell where "now" is. If the caller went on before that, a write through
+   * another connection could overtake the watch.
+   */
+  private boolean awaitInTime(ClientFuture<Boolean> begun) {
+    try {
+      return begun.await(context.timeout());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   /**

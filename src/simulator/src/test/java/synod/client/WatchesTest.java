@@ -1,9 +1,11 @@
 package synod.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
 import synod.tools.sim.machine.ClientMachine;
@@ -122,5 +124,144 @@ final class WatchesTest extends ClientFixture {
     pass(200);
 
     assertEquals(List.of("lost " + next, "gone " + (next + 1)), events);
+  }
+
+  // ---------------------------------------------------------------- the beginning
+
+  /** A client whose first connection needs longer than a write of another client. */
+  private SynodClient slowToConnect() {
+    ClientMachine slow = newMachine();
+    slow.pause(500);
+    return slow.newClient(clientSettings());
+  }
+
+  private long nowMs() {
+    return world.timeline().now() / 1_000;
+  }
+
+  @Test
+  void reportsAWriteThatBeginsAfterItHasReturned() {
+    long past = set();
+    SynodClient watcher = slowToConnect();
+    watcher.watch("k", past + 1, listener);
+    watcher.watch("k", listener);
+
+    long version = set();
+    pass(1_000);
+
+    assertEquals(List.of("set " + version, "set " + version), events);
+  }
+
+  @Test
+  void anObserverLearnsOfALeaderThatCampaignsAfterItHasReturned() {
+    slowToConnect().election("e", TIME_TO_LIVE).observe(leader -> events.add(leader.orElse("-")));
+
+    client.election("e", TIME_TO_LIVE).campaign("first").join();
+    pass(1_000);
+
+    assertEquals(List.of("first"), events);
+  }
+
+  @Test
+  void aLiveMapGetsAWriteThatBeginsAfterItIsOpen() {
+    LiveMap map = slowToConnect().liveMap("k").join();
+
+    long version = set();
+
+    assertEquals(version, map.get("k").orElseThrow().version());
+  }
+
+  @Test
+  void beginsWithoutALossAfterItsFirstConnectionHasBroken() {
+    pass(200);
+    refuse(request -> request.contains("WATCH") && sent("SYNOD WATCH").size() == 1, "BUSY");
+    client.watch("k", listener);
+
+    long version = set();
+
+    assertEquals(List.of("set " + version), events);
+  }
+
+  @Test
+  void beginsInAListenerAndInAContinuation() {
+    CompletableFuture<Watch> ofListener = new CompletableFuture<>();
+    client
+        .election("e", TIME_TO_LIVE)
+        .observe(leader -> ofListener.complete(client.watch("k", listener)));
+    var ofContinuation = client.put("e", "x").thenApply(done -> client.watch("k", listener));
+    pass(100);
+    assertTrue(ofListener.isDone() && ofContinuation.isDone());
+
+    long version = set();
+
+    assertEquals(List.of("set " + version, "set " + version), events);
+  }
+
+  @Test
+  void returnsAfterTheTimeoutIfTheReplicasAreSilentAndThenReportsALoss() {
+    pass(200);
+    local.cutOff(world.replicas());
+    long began = nowMs();
+    Watch watch = client.watch("k", listener);
+    assertEquals(TIMEOUT.toMillis(), nowMs() - began, 100);
+    long missed = set();
+
+    local.heal();
+    pass(6_000);
+
+    assertEquals(List.of("lost " + watch.version()), events);
+    assertTrue(watch.version() > missed);
+  }
+
+  @Test
+  void returnsSoonIfAllReplicasAreDownAndThenReportsALoss() {
+    world.replicas().forEach(one -> one.kill("it restarts"));
+    long began = nowMs();
+    for (int i = 0; i < 100; i++) {
+      client.watch("other" + i, listener).close();
+    }
+    Watch watch = client.watch("k", listener);
+    assertTrue(nowMs() - began < 1_000);
+
+    world.replicas().forEach(SimulatedReplica::start);
+    pass(6_000);
+
+    assertEquals(List.of("lost " + watch.version()), events);
+  }
+
+  @Test
+  void anInterruptEndsTheWaitAndStaysSet() {
+    pass(200);
+    local.cutOff(world.replicas());
+    local.start(
+        () -> {
+          Thread.currentThread().interrupt();
+          client.watch("k", listener);
+          events.add("interrupted " + Thread.interrupted());
+        });
+    pass(100);
+    assertEquals(List.of("interrupted true"), events);
+
+    local.heal();
+    pass(6_000);
+
+    assertTrue(events.get(1).startsWith("lost"));
+  }
+
+  @Test
+  void waitsNeitherForARefusalNorForAClosedClient() {
+    refuse(request -> request.startsWith("SYNOD WATCH"), "NOPERM no");
+    long began = nowMs();
+    client.watch("k", listener);
+    local.cutOff(world.replicas());
+    local.start(() -> events.add("returned " + client.watch("k", listener).version()));
+    pass(100);
+
+    client.close();
+    client.watch("k", listener);
+    pass(100);
+
+    assertEquals(List.of("returned 0"), events);
+    assertTrue(nowMs() - began < 2_000);
   }
 }

@@ -78,6 +78,9 @@ public final class ClientCore {
     link.checkSilence(Math.min(requests.maxSilence(), renewals.maxSilenceOfFirst()));
     requests.expire();
     renewals.tick();
+    if (link.hasFailedEverywhere()) {
+      watches.stopWaiting();
+    }
   }
 
   /**
@@ -108,6 +111,14 @@ public final class ClientCore {
 
   public Subscription watch(Subscription.Target target, Consumer<WatchEvent> listener) {
     return watches.subscribe(target, listener);
+  }
+
+  /** See {@link Subscription#whenBegun}. The task does not wait for the end of an outage. */
+  public void whenBegun(Subscription subscription, Runnable task) {
+    subscription.whenBegun(task);
+    if (isClosed || link.hasFailedEverywhere()) {
+      subscription.stopWaiting();
+    }
   }
 
   /** See {@link CurrentValue}. */
@@ -145,6 +156,7 @@ public final class ClientCore {
     if (!isClosed) {
       isClosed = true;
       link.close();
+      watches.stopWaiting();
       renewals.close();
       timers.stopAll();
       renewals.requests.close(() -> {});

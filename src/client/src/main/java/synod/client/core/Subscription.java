@@ -2,6 +2,7 @@ package synod.client.core;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import synod.client.core.Replies.Failure;
@@ -37,6 +38,9 @@ public final class Subscription {
 
   /** Tells the answer to the last request from those to earlier ones. */
   private long generation;
+
+  /** Wakes a caller that waits until the store has told where "now" is. */
+  private Optional<Runnable> caller = Optional.empty();
 
   private int replacements;
   private boolean isClosed;
@@ -87,17 +91,37 @@ public final class Subscription {
   public void close() {
     isClosed = true;
     pause();
+    wakeCaller();
   }
 
   boolean isClosed() {
     return isClosed;
   }
 
+  /**
+   * Runs a task once each later change is certain to be reported, by itself or as a part of a gap.
+   * Call it in the step that has created the subscription.
+   */
+  void whenBegun(Runnable task) {
+    caller = Optional.of(task);
+  }
+
+  /** The caller goes on without a confirmation, so its next writes may precede "now". */
+  public void stopWaiting() {
+    hasGap |= caller.isPresent();
+    wakeCaller();
+  }
+
+  private void wakeCaller() {
+    caller.ifPresent(Runnable::run);
+    caller = Optional.empty();
+  }
+
   // ---------------------------------------------------------------- requests
 
   void request() {
     // The first confirmation got lost, but later writes of the application may have been done.
-    hasGap |= version == 0 && generation > 0;
+    hasGap |= version == 0 && generation > 0 && caller.isEmpty();
     if (replacements != watches.replacements()) {
       replacements = watches.replacements();
       hasGap = true;
@@ -146,6 +170,7 @@ public final class Subscription {
       goOnAt(next);
       listener.accept(new WatchEvent.Began(next));
     }
+    wakeCaller();
   }
 
   // ---------------------------------------------------------------- events

@@ -76,6 +76,10 @@ final class Watches {
     all.forEach(Subscription::request);
   }
 
+  void stopWaiting() {
+    all.forEach(Subscription::stopWaiting);
+  }
+
   /** Empty for a message of a later version of the store. */
   static Optional<WatchEvent> eventOf(Push message) {
     return switch (message.kind()) {

@@ -19,7 +19,7 @@ final class ElectionUser {
   ElectionUser(Application app) {
     this.app = app;
     Election election = app.client.election(NAME, app.timeToLive);
-    election.observe(this::observe);
+    app.start(() -> election.observe(this::observe));
     this.candidate = election.whileLeading(app.machine.toString(), this::lead);
     var truth =
         new Application.Goal(
