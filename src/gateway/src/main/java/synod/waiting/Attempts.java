@@ -139,9 +139,25 @@ final class Attempts {
     while (!unseen.isEmpty() && window.hasSpareCapacity()) {
       Waiter next = unseen.remove();
       if (next.isUnseen && open.isIdle(next) && next.client().presence() == Presence.PRESENT) {
-        tryNow(next);
+        reportPoll(next);
       }
     }
+  }
+
+  /** The consumer existed when its poll began. If it is deleted, a report would create it again. */
+  private void reportPoll(Waiter waiter) {
+    if (idleMsOfConsumer(waiter) == Long.MAX_VALUE) {
+      waiter.isUnseen = false;
+    } else {
+      tryNow(waiter);
+    }
+  }
+
+  /** See {@link Wait#idleMsOfConsumer}. */
+  long idleMsOfConsumer(Waiter waiter) {
+    Wait request = waiter.request();
+    long now = host.state().time();
+    return host.state().inspect(request.database(), at -> request.idleMsOfConsumer(at, now));
   }
 
   private void attempt(Waiter waiter) {
@@ -149,11 +165,26 @@ final class Attempts {
       // One entry may wake thousands of readers, and their copies must not wait in memory.
       List<Bytes> take = take(waiter, Long.MAX_VALUE);
       endAttempt(waiter, new Reply.Deferred(() -> readLocally(waiter, take)));
+    } else if (hasLostGroup(waiter)
+        && readLocally(waiter, waiter.command()) instanceof Reply.Failure error) {
+      // In the log, the command could meet a new group of that name, and add its consumer there.
+      endAttempt(waiter, error);
+      offerKeysOf(waiter);
     } else if (window.isOpen()) {
       send(waiter);
     } else {
       window.add(waiter);
     }
+  }
+
+  /**
+   * A missing group has an endless supply. Unless the client has found nothing, the local state may
+   * be older than the group.
+   */
+  private boolean hasLostGroup(Waiter waiter) {
+    return waiter.hasFoundNothing
+        && !waiter.request().removes()
+        && waiter.places.stream().anyMatch(place -> supply(place.line()) == Long.MAX_VALUE);
   }
 
   private void sendWhatFits() {

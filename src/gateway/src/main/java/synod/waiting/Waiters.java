@@ -178,10 +178,9 @@ public final class Waiters {
    * consumer that is new, or has not waited during the last check, needs a slot of its own.
    */
   private void waitForData(Waiter waiter) {
-    Wait request = waiter.request();
     long now = host.state().time();
-    long idle = host.state().inspect(request.database(), at -> request.idleMsOfConsumer(at, now));
-    boolean isOverdue = idle == Long.MAX_VALUE || idle - CHECK_MS > request.timeoutMs();
+    long idle = attempts.idleMsOfConsumer(waiter);
+    boolean isOverdue = idle == Long.MAX_VALUE || idle - CHECK_MS > waiter.request().timeoutMs();
     if (isOverdue && isConnected(waiter)) {
       attempts.tryNow(waiter);
     } else {

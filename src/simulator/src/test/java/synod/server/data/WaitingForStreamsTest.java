@@ -183,6 +183,62 @@ final class WaitingForStreamsTest extends SimulatedFixture {
     assertTrue(second.reply().startsWith("-NOGROUP"));
   }
 
+  /** The consumer is known, and its second poll waits for the replica's next report. */
+  private TestClient pollingAgain() {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    TestClient worker = connect();
+    assertEquals("nil array", worker.send(poll(1, 1500)).reply());
+    pass(300);
+    worker.send(poll(1, 1500));
+    pass(50);
+    return worker;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "XGROUP DELCONSUMER s g c1",
+        "MULTI; XGROUP DESTROY s g; XGROUP CREATE s g $; EXEC",
+        "MULTI; DEL s; XGROUP CREATE s g $ MKSTREAM; EXEC",
+        "MULTI; FLUSHALL; XGROUP CREATE s g $ MKSTREAM; EXEC"
+      })
+  void aPollDoesNotBringItsDeletedConsumerBack(String deletion) {
+    startAnew(threeReplicas());
+    for (int id = 1; id <= 3; id++) {
+      ask("DEL", "s");
+      TestClient worker = pollingAgain();
+      TestClient admin = connect(machine(id), network().drawLine());
+      Stream.of(deletion.split("; ", -1)).forEach(admin::ask);
+
+      assertEquals("nil array", worker.reply());
+      assertEquals("[]", ask("XINFO", "CONSUMERS", "s", "g"));
+    }
+  }
+
+  @Test
+  void aGroupThatIsCreatedAgainAtOnceHasNoneOfTheOldConsumers() {
+    onLoop(() -> replica.delaySyncs(Duration.ofMillis(20)));
+    TestClient worker = pollingAgain();
+    TestClient admin = connect().send("XGROUP DESTROY s g\r\n");
+    pass(10);
+    admin.send("XGROUP CREATE s g $\r\n");
+
+    assertTrue(worker.reply().startsWith("-NOGROUP"));
+    assertEquals(":1 +OK", admin.reply() + " " + admin.reply());
+    assertEquals("[]", ask("XINFO", "CONSUMERS", "s", "g"));
+  }
+
+  /** As in Redis. */
+  @Test
+  void aDeletedConsumerThatStillWaitsGetsTheNextEntry() {
+    TestClient worker = pollingAgain();
+    ask("XGROUP", "DELCONSUMER", "s", "g", "c1");
+    pass(1200);
+    ask("XADD", "s", "1", "f", "job");
+
+    assertEquals("[[s, [[1-0, [f, job]]]]]", worker.reply());
+  }
+
   @Test
   void aWrongRequestDoesNotWait() {
     ask("SET", "text", "x");
