@@ -24,6 +24,9 @@ record HeapOptions(String given, LongSupplier machine) {
   /** Beside a tenth of the memory: classes, compiled code, threads, buffers and a console. */
   private static final long OUTSIDE_THE_HEAP = 256 << 20;
 
+  /** A replica with few clients takes about 125 MiB beside its heap, and 30 MiB of mapped files. */
+  private static final long MIN_OUTSIDE_THE_HEAP = 160 << 20;
+
   /**
    * The serial collector costs the least time and memory. But it sometimes stops a replica for a
    * quarter of a second for each GiB of the state, so a larger heap gets G1.
@@ -58,7 +61,11 @@ record HeapOptions(String given, LongSupplier machine) {
   /** The part of a machine's memory that a heap may take. */
   interface Share {
     /** For a replica that has its machine or container for itself. */
-    Share ALONE = memory -> Math.max(memory / 2, memory / 10 * 9 - OUTSIDE_THE_HEAP);
+    Share ALONE =
+        memory ->
+            Math.max(
+                Math.min(memory / 2, memory - MIN_OUTSIDE_THE_HEAP),
+                memory / 10 * 9 - OUTSIDE_THE_HEAP);
 
     long of(long memory);
 
@@ -88,6 +95,20 @@ record HeapOptions(String given, LongSupplier machine) {
   private static long memoryOfThisMachine() {
     var system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     return Math.min(system.getTotalMemorySize(), new CgroupLimit(Path.of("/")).bytes());
+  }
+
+  /** Otherwise the kernel would end the replica later, when its keys have filled the heap. */
+  void requireMemory() throws Refused {
+    long least = MIN_OUTSIDE_THE_HEAP + Math.min(SMALL_START, size(HEAP).orElse(SMALL_START));
+    if (memory() < least) {
+      throw new Refused(
+          Refused.FAILED,
+          String.format(
+              Locale.ROOT,
+              "a replica needs at least %d MiB of memory, and this machine or container has %d MiB",
+              least >> 20,
+              memory() >> 20));
+    }
   }
 
   List<String> options(Share share) {

@@ -142,6 +142,7 @@ public final class Main {
         if (Installation.isCalledByScript()) {
           System.setOut(System.err); // the script reads the command line from the standard output
         }
+        Jvm.heap(installation).requireMemory();
         // Not in the background: a supervisor expects one process, which may take all memory.
         prepareArchives();
         yield programs.replica(arguments.get(0), out);

@@ -155,6 +155,7 @@ final class Replicas {
   }
 
   private Started launch(String id) throws Refused, IOException {
+    Jvm.heap(installation).requireMemory();
     List<String> properties = new ArrayList<>(List.of("-Dsynod.stdout=OFF"));
     properties.addAll(processes.marks(id));
     List<String> line = new ArrayList<>(List.of(Jvm.program()));

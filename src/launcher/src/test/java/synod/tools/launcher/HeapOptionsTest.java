@@ -1,6 +1,7 @@
 package synod.tools.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,13 @@ import synod.tools.launcher.HeapOptions.Share;
 class HeapOptionsTest {
   /** The manual has this table. Sizes are in MiB. */
   @ParameterizedTest
-  @CsvSource({"512, 256, 102", "1024, 665, 266", "4096, 3430, 2188", "32768, 29235, 21542"})
+  @CsvSource({
+    "256, 96, 38",
+    "512, 256, 102",
+    "1024, 665, 266",
+    "4096, 3430, 2188",
+    "32768, 29235, 21542"
+  })
   void aReplicaThatIsAloneUsesItsMachine(long machine, long heap, long data) {
     long bytes = Share.ALONE.of(machine << 20);
 
@@ -104,6 +111,30 @@ class HeapOptionsTest {
 
     assertEquals(
         property, options.stream().filter(one -> one.startsWith("-D")).findAny().orElse(""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "192, '', 256, 192",
+    "255, '', 256, 255",
+    "192, -Xmx1g, 256, 192",
+    "192, -Xmx80m, 240, 192",
+    "192, -XX:MaxRAMPercentage=50, 256, 192",
+    "8192, -XX:MaxRAM=128m, 256, 128"
+  })
+  void refusesTooLittleMemoryAndNamesTheLeast(long machine, String given, int least, int found) {
+    HeapOptions heap = new HeapOptions(given, () -> machine << 20);
+
+    assertEquals(
+        "a replica needs at least %d MiB of memory, and this machine or container has %d MiB"
+            .formatted(least, found),
+        assertThrows(Refused.class, heap::requireMemory).getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, ''", "240, -Xmx80m", "512, -Xmx8g"})
+  void startsWithTheLeastMemory(long machine, String given) throws Refused {
+    new HeapOptions(given, () -> machine << 20).requireMemory();
   }
 
   @Test
