@@ -61,11 +61,20 @@ public final class PrivateFiles {
     return file;
   }
 
-  /** Prepares a file for a library that appends to it. An existing file becomes private too. */
+  /**
+   * Prepares a file for a library that appends to it. An existing file becomes private too. On a
+   * volume with fixed modes, it fails only if all users can read the file.
+   */
   public static void prepare(Path file) throws IOException {
     open(file).close();
-    if (Files.isRegularFile(file)) {
-      FilePermissions.set(file, FILE);
+    try {
+      if (Files.isRegularFile(file)) {
+        FilePermissions.set(file, FILE);
+      }
+    } catch (IOException fixedModes) {
+      if (FilePermissions.isOpenToAll(file)) {
+        throw fixedModes;
+      }
     }
   }
 

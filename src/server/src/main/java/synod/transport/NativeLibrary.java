@@ -82,8 +82,8 @@ final class NativeLibrary {
     try {
       File probe = File.createTempFile("synod-probe", null, new File(directory));
       try {
-        return probe.setExecutable(true)
-            && probe.canExecute()
+        // A volume with fixed modes refuses the change, and may allow execution all the same.
+        return (probe.canExecute() || (probe.setExecutable(true) && probe.canExecute()))
             && probe.getUsableSpace() >= MIN_FREE_BYTES;
       } finally {
         Files.delete(probe.toPath());

@@ -73,8 +73,13 @@ public final class MetricsFile implements AutoCloseable {
   }
 
   /** The node exporter runs as another user, and a service may have a strict umask. */
-  private void makeReadable() throws IOException {
-    FilePermissions.set(draft, "rw-r--r--");
+  private void makeReadable() {
+    try {
+      FilePermissions.set(draft, "rw-r--r--");
+    } catch (IOException fixedModes) {
+      // Such a volume decides by itself which users may read.
+      LOG.debug("cannot set the mode of its metrics: {}", fixedModes.toString());
+    }
   }
 
   private void delete() {

@@ -134,6 +134,13 @@ public final class Strace {
     return new Run(lines(output), exitCode, exitCode == KILLED || !after.isEmpty(), outputAfter);
   }
 
+  /** Runs as on a volume with fixed modes, and returns the lines of the output. */
+  public List<String> runWithoutChmod() {
+    String calls = "?chmod,fchmod,fchmodat";
+    run(List.of("--seccomp-bpf", "-e", "trace=" + calls, "-e", "inject=" + calls + ":error=EPERM"));
+    return lines(output);
+  }
+
   /** Returns the exit code. */
   private int run(List<String> options) {
     List<String> command = new ArrayList<>(List.of("strace", "-f", "-qq", "-o", record.toString()));
