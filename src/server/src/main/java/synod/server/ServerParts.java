@@ -44,6 +44,7 @@ import synod.server.discovery.ReplicationRole;
 import synod.server.discovery.SentinelCommands;
 import synod.server.discovery.WakeupHold;
 import synod.server.general.ClientCommands;
+import synod.server.general.ClientLists;
 import synod.server.general.CommandCommands;
 import synod.server.general.ConnectionCommands;
 import synod.server.general.LoginCommands;
@@ -113,6 +114,7 @@ final class ServerParts implements AutoCloseable {
   private final ConnectionHandler.Shared shared;
   private final StoreEvents events;
   private final BlockedClients blocked;
+  private final ClientLists lists;
   private final Tracking tracking;
   private final SubscriberCounts subscribers;
   private final NotificationSetting notifications;
@@ -185,6 +187,7 @@ final class ServerParts implements AutoCloseable {
     running.follow(monitor::apply);
     var locks = new LockHolders(replica, loop);
     var transactions = new TransactionCommands(replica, store, events);
+    this.lists = new ClientLists(scheduler);
     addRedisCommands(replica, pubSub, monitor, transactions);
     addSynodCommands(replica, pubSub, locks);
     this.shared =
@@ -261,7 +264,8 @@ final class ServerParts implements AutoCloseable {
         new TrackingCommands(tracking, connections, id -> replica.members().member(id).isPresent())
             .specs();
     commands.add(
-        List.of(new ClientCommands(connections, access.users(), pause, blocked).spec(caches)));
+        List.of(
+            new ClientCommands(connections, access.users(), pause, blocked, lists).spec(caches)));
     commands.add(new LoginCommands(access, logins, role, replica).specs());
     commands.add(new AclCommands(replica, events, access, logins, commands).specs());
     var saves = new SaveCommands(replica, replica, events::changes, loop);

@@ -45,11 +45,7 @@ final class QueuedServerCommands {
       return;
     }
     OfServer next = commands.next();
-    Call call =
-        exec.part(
-            next.request(),
-            next.spec(),
-            reply -> events.post(() -> exec.run(() -> answered(next.place(), reply))));
+    Call call = exec.part(next.request(), next.spec(), reply -> postAnswer(next.place(), reply));
     if (exec.commandId().isEmpty()) { // a numbered one has no SELECT, but may overlap a later one
       call.useDatabase(exec.client().database());
     }
@@ -60,9 +56,17 @@ final class QueuedServerCommands {
                 .ifPresentOrElse(call::answer, () -> call.command().handler().accept(call)));
   }
 
+  private void postAnswer(int place, Reply reply) {
+    events.post(() -> exec.run(() -> answered(place, reply)));
+  }
+
   private void answered(int place, Reply reply) {
     Reply value = reply instanceof Reply.Deferred later ? later.read().get() : reply;
-    replies.add(place, exec.reservation().keep(value));
-    runNext();
+    if (value instanceof Reply.Pending pending) {
+      pending.start().accept(result -> postAnswer(place, result));
+    } else {
+      replies.add(place, exec.reservation().keep(value));
+      runNext();
+    }
   }
 }

@@ -24,15 +24,19 @@ import synod.server.data.BlockedClients;
 public final class ClientCommands {
   private static final int MAX_NAME_BYTES = 256;
 
-  /** About the length of a line of CLIENT LIST. */
-  private static final int USUAL_LINE = 320;
-
   private final Connections connections;
   private final Users users;
   private final Pause pause;
   private final BlockedClients blocked;
+  private final ClientLists lists;
 
-  public ClientCommands(Connections connections, Users users, Pause pause, BlockedClients blocked) {
+  public ClientCommands(
+      Connections connections,
+      Users users,
+      Pause pause,
+      BlockedClients blocked,
+      ClientLists lists) {
+    this.lists = lists;
     this.connections = connections;
     this.users = users;
     this.pause = pause;
@@ -175,12 +179,7 @@ public final class ClientCommands {
 
   private void list(Call call) {
     List<Connection> found = connections.present().filter(ClientFilters.of(call, users)).toList();
-    StringBuilder lines = new StringBuilder(found.size() * USUAL_LINE);
-    for (Connection each : found) {
-      each.describe(lines);
-      lines.append('\n');
-    }
-    call.answer(new Reply.Verbatim(lines.toString()));
+    call.answer(lists.replyTo(call, found));
   }
 
   /** The old form takes an address and answers OK. The new form answers a number of connections. */

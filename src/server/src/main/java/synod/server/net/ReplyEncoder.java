@@ -29,7 +29,8 @@ final class ReplyEncoder {
     } else if (reply instanceof Reply.Bulk bulk) {
       string(out, bulk.bytes());
     } else if (reply instanceof Reply.Verbatim verbatim) {
-      verbatim(out, verbatim, protocol);
+      beginVerbatim(out, verbatim, protocol);
+      out.writeBytes(verbatim.text().array()).writeShort(CRLF);
     } else if (reply instanceof Reply.Nil) {
       ByteBufUtil.writeAscii(out, protocol == 3 ? "_\r\n" : "$-1\r\n");
     } else if (reply instanceof Reply.NoArray) {
@@ -108,14 +109,14 @@ final class ReplyEncoder {
     };
   }
 
-  private static void verbatim(ByteBuf out, Reply.Verbatim reply, int protocol) {
+  /** Writes all that precedes the text. */
+  static void beginVerbatim(ByteBuf out, Reply.Verbatim reply, int protocol) {
     Bytes text = reply.text();
     if (protocol == 3) {
       line(out, '=', reply.format().size() + 1L + text.size());
       out.writeBytes(reply.format().array()).writeByte(':');
-      out.writeBytes(text.array()).writeShort(CRLF);
     } else {
-      string(out, text);
+      line(out, '$', text.size());
     }
   }
 

@@ -50,6 +50,10 @@ final class ReplyPieces {
       string = bulk.bytes().array();
       written = 0;
       ReplyEncoder.line(out, '$', string.length);
+    } else if (reply instanceof Reply.Verbatim verbatim && verbatim.text().size() > bytes) {
+      string = verbatim.text().array();
+      written = 0;
+      ReplyEncoder.beginVerbatim(out, verbatim, protocol);
     } else if (Reply.itemsOf(reply).isEmpty()) {
       ReplyEncoder.write(out, reply, protocol);
     } else {
