@@ -14,6 +14,8 @@ import synod.store.log.Outcome;
  *
  * <ol>
  *   <li>Waiting connections get equal shares: see {@link WaitingWrites}.
+ *   <li>A write with little work waits only for bytes. Behind the scripts of a thousand clients,
+ *       the renewals of locks would come too late.
  *   <li>Small writes do not ask, and could use the whole budget. So a waiting connection goes on at
  *       the latest when the writes up to the last granted one have ended.
  *   <li>While writes fail for lack of progress, nothing waits here. Each client then gets its error
@@ -51,6 +53,10 @@ public final class WriteBudget {
   private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS, MAX_ROUND_TRIP_MS);
   private final WorkWindow window;
   private final WaitingWrites<Share> waiting = new WaitingWrites<>();
+
+  /** Those of the waiting connections whose writes need no part of the {@link WorkWindow}. */
+  private final WaitingWrites<Share> light = new WaitingWrites<>();
+
   private final LongSupplier clock;
 
   /** The numbers of the last write that has begun, and of the last one that has ended. */
@@ -100,6 +106,7 @@ public final class WriteBudget {
     private final Runnable wake;
     private final BooleanSupplier hasLeft;
     private WaitingWrites.@Nullable Entry<Share> place;
+    private WaitingWrites.@Nullable Entry<Share> lightPlace;
     private long credit;
     private long reserved;
     private long wanted;
@@ -122,7 +129,7 @@ public final class WriteBudget {
      * not, the connection is woken later.
      */
     public boolean admits(long bytes, long steps) {
-      if (spends(bytes, steps) || (waiting.isEmpty() && hasCapacity()) || overdraws(bytes, steps)) {
+      if (spends(bytes, steps) || needsNoQueue(steps) || overdraws(bytes, steps)) {
         withdraw();
         admittedSteps += steps;
         return true;
@@ -134,6 +141,7 @@ public final class WriteBudget {
         wanted = steps > 0 ? bytes : Math.max(bytes, QUANTUM);
         long weight = hasLeft.getAsBoolean() ? WEIGHT_OF_DEPARTED : 1;
         place = waiting.add(this, weight * (wanted + steps / STEPS_PER_BYTE), behindSince);
+        lightPlace = steps == 0 ? light.add(this, weight * wanted, behindSince) : null;
       }
       return false;
     }
@@ -173,14 +181,22 @@ public final class WriteBudget {
 
     /** The connection no longer waits. */
     public void withdraw() {
-      if (place != null) {
-        waiting.remove(place);
-        place = null;
-      }
+      leaveQueues();
       granted = Math.max(0, granted - reserved);
       grantedSteps = Math.max(0, grantedSteps - reservedSteps);
       reserved = 0;
       reservedSteps = 0;
+    }
+
+    private void leaveQueues() {
+      if (place != null) {
+        waiting.remove(place);
+        place = null;
+      }
+      if (lightPlace != null) {
+        light.remove(lightPlace);
+        lightPlace = null;
+      }
     }
   }
 
@@ -196,12 +212,22 @@ public final class WriteBudget {
     return isOverloaded;
   }
 
+  private boolean needsNoQueue(long steps) {
+    return steps == 0 ? light.isEmpty() && takesBytes() : waiting.isEmpty() && hasCapacity();
+  }
+
   private boolean hasCapacity() {
+    return takesBytes() && takesWork();
+  }
+
+  private boolean takesBytes() {
     return isStalled
         || lacksQuorum
-        || (budget.admits(clock.getAsLong())
-            && budget.inFlight() + granted < budget.bytes()
-            && window.inFlight() + grantedSteps < window.limit());
+        || (budget.admits(clock.getAsLong()) && budget.inFlight() + granted < budget.bytes());
+  }
+
+  private boolean takesWork() {
+    return isStalled || lacksQuorum || window.inFlight() + grantedSteps < window.limit();
   }
 
   /** Counts a write as in flight, and returns its number for {@link #end}. */
@@ -246,13 +272,18 @@ public final class WriteBudget {
     grant();
   }
 
+  private boolean mayGrant() {
+    return (takesBytes() && (takesWork() || !light.isEmpty()))
+        || (granted == 0 && ended >= awaited);
+  }
+
   private void grant() {
-    while (!waiting.isEmpty() && (hasCapacity() || (granted == 0 && ended >= awaited))) {
-      Share share = waiting.take(isOverloaded);
+    while (!waiting.isEmpty() && mayGrant()) {
+      Share share = (takesWork() || light.isEmpty() ? waiting : light).take(isOverloaded);
       awaited = begun + 1;
       granted += share.wanted;
       grantedSteps += share.wantedSteps;
-      share.place = null;
+      share.leaveQueues();
       share.credit = share.wanted;
       share.reserved = share.wanted;
       share.reservedSteps = share.wantedSteps;

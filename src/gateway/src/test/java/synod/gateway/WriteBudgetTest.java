@@ -1,9 +1,11 @@
 package synod.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -171,6 +173,36 @@ class WriteBudgetTest {
     IntStream.range(0, 2_000).forEach(i -> end(DONE));
 
     assertEquals(MEDIUM, medium.written);
+  }
+
+  @Test
+  void aWriteWithLittleWorkWaitsOnlyForBytes() {
+    List<String> granted = new ArrayList<>();
+    assertTrue(budget.newShare(() -> {}, () -> false).admits(100, WorkWindow.MIN_STEPS));
+    long script = budget.begin(100);
+    assertFalse(budget.newShare(() -> granted.add("script"), () -> false).admits(100, 20_000));
+    WriteBudget.Share renewals = budget.newShare(() -> granted.add("renewals"), () -> false);
+
+    assertTrue(renewals.admits(MEDIUM, 0));
+    budget.begin(MEDIUM);
+    assertEquals(List.of(), granted);
+    budget.end(script, DONE);
+    assertEquals(List.of("script"), granted);
+  }
+
+  @Test
+  void aWriteThatHasWaitedForBytesDoesNotWaitForWorkAfterwards() {
+    List<String> granted = new ArrayList<>();
+    long large = budget.begin(LARGE);
+    WriteBudget.Share scripts = budget.newShare(() -> {}, () -> false);
+    assertTrue(scripts.admitsFollower(WorkWindow.MIN_STEPS));
+    budget.begin(100);
+    assertFalse(budget.newShare(() -> granted.add("script"), () -> false).admits(100, 20_000));
+    assertFalse(budget.newShare(() -> granted.add("renewals"), () -> false).admits(MEDIUM, 0));
+
+    budget.end(large, DONE);
+
+    assertEquals(List.of("renewals"), granted);
   }
 
   @Test
