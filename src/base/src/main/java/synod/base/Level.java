@@ -37,6 +37,8 @@ package synod.base;
  *       first attempt. Clean-up keeps pace with the writes of a slot.</td></tr>
  *   <tr><td>13</td><td>The rules of version 0.7. The clean-up of a slot is proportional to the
  *       work of its writes. An approximate trim of a stream removes entries in runs.</td></tr>
+ *   <tr><td>14</td><td>The rules of version 0.8. Replicas tell each other of their backlogs of
+ *       messages.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -210,6 +212,9 @@ public final class Level {
    */
   public static final int FLOW_CONTROL = 13;
 
+  /** A replica whose subscribers fall behind slows the publishers at its peers. */
+  public static final int MESSAGE_BACKLOGS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
@@ -218,7 +223,7 @@ public final class Level {
    * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
    * reached the new level.
    */
-  public static final int NEWEST = 13;
+  public static final int NEWEST = 14;
 
   /** The lowest level that this version writes, and that its replicas speak with others. */
   public static final int OLDEST_SPOKEN = MEMBERS;

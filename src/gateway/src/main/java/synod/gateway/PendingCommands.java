@@ -323,7 +323,7 @@ final class PendingCommands implements InterimState.Observer {
     return answer instanceof SessionAnswer.Refusal refusal
             && refusal.reason() == SessionAnswer.Reason.GIVEN_UP
         ? NotDone.of(Cause.RULED_OUT)
-        : new Outcome.Done(answer, result.cost(), result.clearings());
+        : new Outcome.Done(answer, result.cost(), result.clearings(), result.emitted());
   }
 
   private void conclude(Pending command, Outcome outcome) {

@@ -3,15 +3,22 @@ package synod.paxos;
 import java.util.List;
 import synod.base.Bytes;
 import synod.base.Clearing;
+import synod.base.Emitted;
 
 /**
  * The answer to one command, which (session, number) identifies.
  *
  * @param work the cost of the command, in script steps; 0 if it was at most {@link #MIN_WORK}
  * @param clearings what the command has done to whole databases, for the audit log
+ * @param emitted its messages, and its notifications if this replica collects them
  */
 public record CommandResult(
-    long session, long number, Bytes answer, long work, List<Clearing> clearings) {
+    long session,
+    long number,
+    Bytes answer,
+    long work,
+    List<Clearing> clearings,
+    List<Emitted> emitted) {
   /**
    * Work up to this many steps is not reported, because it does not delay other commands
    * noticeably.
@@ -19,7 +26,7 @@ public record CommandResult(
   public static final long MIN_WORK = 10_000;
 
   public CommandResult(long session, long number, Bytes answer, long work) {
-    this(session, number, answer, work, List.of());
+    this(session, number, answer, work, List.of(), List.of());
   }
 
   public CommandResult(long session, long number, Bytes answer) {
@@ -35,11 +42,15 @@ public record CommandResult(
   }
 
   public CommandResult withWork(long steps) {
-    return steps > MIN_WORK ? new CommandResult(session, number, answer, steps, clearings) : this;
+    return steps > MIN_WORK
+        ? new CommandResult(session, number, answer, steps, clearings, emitted)
+        : this;
   }
 
-  public CommandResult with(List<Clearing> done) {
-    return done.isEmpty() ? this : new CommandResult(session, number, answer, work, done);
+  public CommandResult with(List<Clearing> done, List<Emitted> messages) {
+    return done.equals(clearings) && messages.equals(emitted)
+        ? this
+        : new CommandResult(session, number, answer, work, done, messages);
   }
 
   /**

@@ -65,6 +65,11 @@ import synod.base.Level;
  *     |--- FetchSnapshot ->|
  *     |<-- SnapshotPiece --|                   and so on, piece by piece
  *
+ * Subscribers fall behind (package server.pubsub)
+ *
+ *  server         the others' servers
+ *     |--- Backlog --->|                       replies to publishers wait until their slots are named
+ *
  * Before an acceptor votes: has its disk forgotten anything? (package paxos.acceptor.admission)
  *
  *  acceptor       the others' acceptors
@@ -511,6 +516,21 @@ public sealed interface Message {
 
   /** From the local learner: the slot is applied, with these answers. */
   record Applied(long slot, List<CommandResult> results) implements ToGateway, Local {}
+
+  // ---------------------------------------------------------------- to the server for clients
+
+  sealed interface ToServer extends Message {}
+
+  /**
+   * From a replica that has lately had more messages for its subscribers than it could hand over at
+   * once. The receiver slows its publishers. It is sent from {@link Level#MESSAGE_BACKLOGS} on.
+   *
+   * @param slot the messages up to this slot are handed over; {@link #OVER} ends the backpressure
+   * @param isEmpty no message waits, although the sender may not have applied all slots yet
+   */
+  record Backlog(long slot, boolean isEmpty) implements ToServer {
+    public static final Backlog OVER = new Backlog(Long.MAX_VALUE, true);
+  }
 
   /** Whether a message travels around the ring. In a server, only these use Akka remoting. */
   static boolean isOfRing(Message message) {

@@ -34,6 +34,12 @@ public final class MessageText {
     if (message instanceof Message.ToElector m) {
       return toElector(m);
     }
+    if (message instanceof Message.Backlog m) {
+      Route route = new Route(message, "server", "server");
+      return m.equals(Message.Backlog.OVER)
+          ? route.says("its subscribers keep up")
+          : route.says(m.slot(), "has handed over the messages up to slot " + m.slot());
+    }
     return toGateway((Message.ToGateway) message);
   }
 

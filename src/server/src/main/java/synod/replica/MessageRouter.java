@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.paxos.Envelope;
@@ -58,6 +59,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   private volatile Links links = Links.NONE;
   private volatile Roles roles = Roles.NONE;
   private volatile Runnable wakeTicker = () -> {};
+  private volatile BiConsumer<ReplicaId, Message.Backlog> backlogs = (peer, backlog) -> {};
 
   MessageRouter(ReplicaParts parts, TraceRecorder trace) {
     this.self = parts.self();
@@ -82,6 +84,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     roles = own;
     wakeTicker = wake;
     checks.connectRoles(own::rebuild);
+  }
+
+  /** Replaces the receiver of the peers' backlogs. It runs on the event loop. */
+  void followBacklogs(BiConsumer<ReplicaId, Message.Backlog> listener) {
+    backlogs = listener;
   }
 
   void rebuildRoles() {
@@ -216,6 +223,9 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     }
     if (message instanceof Message.Pong pong) {
       gauges.ponged(envelope.from(), pong);
+    } else if (message instanceof Message.Backlog backlog) {
+      backlogs.accept(envelope.from(), backlog);
+      return;
     }
     roles.deliver(message, input);
   }

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import synod.base.Level;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Bottleneck;
 import synod.diagnostics.Contact;
@@ -239,6 +241,21 @@ final class ReplicaService implements Replica, AutoCloseable {
   public Subscription followStore(KvStateMachine.ApplyListener listener) {
     machine.follow(listener);
     return () -> machine.unfollow(listener);
+  }
+
+  @Override
+  public void announce(Message.Backlog backlog) {
+    if (level() >= Level.MESSAGE_BACKLOGS) {
+      members().ids().stream()
+          .filter(member -> !member.equals(self()))
+          .forEach(peer -> router.send(new Envelope<>(self(), peer, backlog)));
+    }
+  }
+
+  @Override
+  public Subscription followBacklogs(BiConsumer<ReplicaId, Message.Backlog> listener) {
+    router.followBacklogs(listener);
+    return () -> router.followBacklogs((peer, backlog) -> {});
   }
 
   @Override

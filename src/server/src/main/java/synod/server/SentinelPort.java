@@ -26,6 +26,7 @@ import synod.server.net.PipelineLimits;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
+import synod.server.pubsub.Publishers;
 import synod.server.tracking.Tracking;
 
 /**
@@ -49,7 +50,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     var stats = new ServerStats(events.loop());
     var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
-    var fanOut = new FanOut(clientPort.scheduler(), events.loop(), accounts);
+    var publishers = new Publishers(replica, events.loop());
+    var fanOut = new FanOut(clientPort.scheduler(), events.loop(), accounts, publishers);
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty, fanOut);
     int offset = settings.discovery().sentinelPortOffset();
     this.sentinel = new SentinelCommands(replica, settings, pubSub, offset);

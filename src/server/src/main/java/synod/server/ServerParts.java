@@ -73,6 +73,7 @@ import synod.server.pubsub.FanOut;
 import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
+import synod.server.pubsub.Publishers;
 import synod.server.pubsub.SubscriberCounts;
 import synod.server.pubsub.WatchCommands;
 import synod.server.scripts.ScriptWrites;
@@ -117,6 +118,7 @@ final class ServerParts implements AutoCloseable {
   private final ClientLists lists;
   private final Tracking tracking;
   private final SubscriberCounts subscribers;
+  private final Publishers publishers;
   private final NotificationSetting notifications;
   private final List<Subscription> followers = new ArrayList<>();
   private final Overload overload;
@@ -177,7 +179,8 @@ final class ServerParts implements AutoCloseable {
               scheduler.serveNewestFirst(isLasting);
               replica.writeBudget().setOverloaded(isLasting);
             });
-    var fanOut = new FanOut(scheduler, loop, memory);
+    this.publishers = new Publishers(replica, loop);
+    var fanOut = new FanOut(scheduler, loop, memory, publishers);
     holds.addPermanent(fanOut);
     var pubSub = new PubSub(replica.changes(), subscribers, notifications::now, fanOut);
     this.tracking = new Tracking(replica, memory, loop);
@@ -215,6 +218,7 @@ final class ServerParts implements AutoCloseable {
     replica.measureWith(costs);
     followers.addAll(List.of(replica.followStore(events), sentinel.announceLeaders(events)));
     followers.add(new CutOffHold(replica, connections, holds, blocked::refuse).follow());
+    followers.add(replica.followBacklogs(publishers::heard));
     holds.addPermanent(rightsHold);
     var afterPauses = new WakeupHold(replica.wakeup(), connections, loop);
     holds.addPermanent(afterPauses);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.Clearing;
+import synod.base.Emitted;
 import synod.commands.CalledCommands;
 import synod.paxos.CommandResult;
 import synod.store.keys.Keyspace;
@@ -64,6 +65,7 @@ final class CommandLoop {
     CommandId id = command.id();
     long session = id.session();
     long workBefore = keys.work();
+    keys.events().skipEmitted();
     CommandResult result;
     try {
       result = sessions.apply(command, effect -> run(id, effect));
@@ -74,9 +76,10 @@ final class CommandLoop {
     long steps = keys.work() - workBefore;
     work.add(session, steps);
     List<Clearing> clearings = keys.events().takeClearings();
+    List<Emitted> emitted = keys.events().emitted();
     if (result != null) {
       work.answered(session, result.answer().size());
-      results.add(hooks.handOver.apply(result.withWork(steps).with(clearings)));
+      results.add(hooks.handOver.apply(result.withWork(steps).with(clearings, emitted)));
     }
     hooks.meter.applied(command);
     return true;

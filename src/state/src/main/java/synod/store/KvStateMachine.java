@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,7 @@ import synod.base.Level;
 import synod.commands.CalledCommands;
 import synod.commands.Database;
 import synod.commands.Reply;
+import synod.commands.Topic;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
@@ -441,6 +443,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public SortedMap<ReplicaId, Long> registrations() {
     return reads.registrations();
+  }
+
+  @Override
+  public boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns) {
+    return reads.hasSubscriber(channel, patterns);
   }
 
   @Override

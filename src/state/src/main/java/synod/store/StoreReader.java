@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Database;
 import synod.commands.Reply;
+import synod.commands.Topic;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
@@ -96,6 +98,12 @@ public interface StoreReader {
 
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();
+
+  /**
+   * Whether a client of any replica has subscribed to the channel, or to one of these patterns that
+   * matches it.
+   */
+  boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns);
 
   /** The sessions that have sent blocking pops lately, and how many of these are still held. */
   List<StoredPops.Holding> holdings();

@@ -5,11 +5,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
 import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Reply;
+import synod.commands.Topic;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
 import synod.store.caches.CacheEntry;
@@ -264,6 +266,11 @@ final class TableReader implements StoreReader {
   @Override
   public SortedMap<ReplicaId, Long> registrations() {
     return StoredSubscribers.registrations(machine.tables());
+  }
+
+  @Override
+  public boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns) {
+    return StoredSubscribers.hasAny(machine.tables(), channel, patterns);
   }
 
   @Override

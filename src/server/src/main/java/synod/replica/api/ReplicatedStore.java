@@ -1,5 +1,6 @@
 package synod.replica.api;
 
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import synod.diagnostics.Subscription;
@@ -7,6 +8,7 @@ import synod.gateway.Confirmation;
 import synod.gateway.PiggybackedReads;
 import synod.gateway.WriteBudget;
 import synod.heap.Accounts;
+import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
@@ -99,6 +101,12 @@ public interface ReplicatedStore {
 
   /** Passes the events of every applied slot to the listener until the subscription is closed. */
   Subscription followStore(KvStateMachine.ApplyListener listener);
+
+  /** Tells the other members how far the subscribers here are. The notice may be lost. */
+  void announce(Message.Backlog backlog);
+
+  /** Passes the notices of the other members to the only listener. */
+  Subscription followBacklogs(BiConsumer<ReplicaId, Message.Backlog> listener);
 
   /** Returns the history of recent changes to keys. */
   ChangeHistory changes();

@@ -2,6 +2,7 @@ package synod.replica.hosting;
 
 import java.util.List;
 import synod.base.Bytes;
+import synod.base.Emitted;
 import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.heap.ClientMemory;
@@ -33,19 +34,23 @@ public final class AnswerBacklog {
   /**
    * Returns the result to pass to the gateway, and counts the memory of a large answer. It replaces
    * a large answer by {@code ANSWER_NOT_SAVED} if the answer is for another gateway, or if there is
-   * no memory for it.
+   * no memory for it. Another gateway's result also loses its messages.
    */
   public CommandResult admit(CommandResult result) {
     int size = result.answer().size();
-    if (size <= LARGE) {
+    if (size <= LARGE && result.emitted().isEmpty()) {
       return result;
     }
     SessionId session = SessionId.of(result.session());
     boolean isOwn =
         session.replica().equals(first.replica()) && session.incarnation() >= first.incarnation();
+    List<Emitted> emitted = isOwn ? result.emitted() : List.of();
+    if (size <= LARGE) {
+      return isOwn ? result : result.with(result.clearings(), emitted);
+    }
     if (!isOwn || !memory.accounts().hasCapacity(Account.RESULTS, size)) {
       return new CommandResult(
-          result.session(), result.number(), LOST, result.cost(), result.clearings());
+          result.session(), result.number(), LOST, result.cost(), result.clearings(), emitted);
     }
     memory.add(Account.RESULTS, size);
     return result;

@@ -1,7 +1,9 @@
 package synod.server.call;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import synod.base.Emitted;
 import synod.gateway.Pipeline;
 import synod.transport.EventLoop;
 
@@ -19,6 +21,9 @@ public interface Connection {
   ClientSubscriptions subscriptions();
 
   boolean isSubscriber();
+
+  /** Answers a write with these messages: at once, unless subscribers have fallen behind. */
+  void answerPublisher(List<Emitted> messages, Runnable answer);
 
   /** The time of the last socket read. Every request parsed so far had arrived by then. */
   long readAt();

@@ -56,8 +56,16 @@ public final class Outcomes {
         call.run(() -> call.noteOutage(outcome));
       }
       // The gateway calls back, and an exception there would end the process.
-      call.run(() -> call.answer(ofOutcome(outcome, done)));
+      call.run(() -> answer(call, outcome, ofOutcome(outcome, done)));
     };
+  }
+
+  private static void answer(Call call, Outcome outcome, Reply reply) {
+    if (outcome instanceof Outcome.Done done && !done.emitted().isEmpty()) {
+      call.connection().answerPublisher(done.emitted(), () -> call.run(() -> call.answer(reply)));
+    } else {
+      call.answer(reply);
+    }
   }
 
   /** Goes on with a call if the outcome is done, and else answers it with the error. */

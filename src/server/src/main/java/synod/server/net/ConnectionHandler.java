@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CodecException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Emitted;
 import synod.commands.Reply;
 import synod.commands.Topic;
 import synod.gateway.Pipeline;
@@ -158,6 +160,11 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public boolean isSubscriber() {
     return pushes.isSubscriber();
+  }
+
+  @Override
+  public void answerPublisher(List<Emitted> messages, Runnable answer) {
+    shared.pubSub().answerPublisher(messages, answer);
   }
 
   @Override
@@ -335,6 +342,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       readAt = loop.now();
     }
     writer.beginSlice();
+    long finished = requests.finished();
     boolean hasReplied;
     do {
       startRequests();
@@ -356,6 +364,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     if ((hasMoreInput && !writer.hasEnded()) || hasReplied || writer.hasYielded()) {
       job.requestLater();
     }
+    pushes.sliceEnded((job.isWaiting() || wakeupPending) && requests.finished() == finished);
   }
 
   private boolean discardReplies() {

@@ -99,6 +99,13 @@ final class PushMessages {
     }
   }
 
+  /** {@code goesOn}: another slice follows, and this one has written no reply. */
+  void sliceEnded(boolean goesOn) {
+    if (subscriptions != null) {
+      subscriptions.sliceEnded(goesOn && requests.ready() == null);
+    }
+  }
+
   /** A subscriber's PING or QUIT is answered after the messages that it has got so far. */
   void writeEarlierMessages() {
     Call next = subscriptions == null ? null : requests.ready();

@@ -9,9 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import synod.base.Bytes;
+import synod.base.Emitted;
 import synod.commands.Reply;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
@@ -20,11 +21,14 @@ import synod.server.call.Call;
 import synod.server.call.StoreEvents;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
+import synod.server.pubsub.Routes.Reach;
+import synod.server.pubsub.Routes.Route;
 import synod.store.events.ChangeHistory;
 import synod.store.events.InterimDeletions;
 import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.events.SlotEvents.Notification;
+import synod.store.events.SlotEvents.Publication;
 import synod.store.tables.StoredValue;
 
 /**
@@ -35,9 +39,6 @@ import synod.store.tables.StoredValue;
  * keys are not: {@link WatchStream}.
  */
 public final class PubSub implements StoreEvents.Listener {
-  private static final String KEY_SPACE = "__keyspace@";
-  private static final String KEY_EVENT = "__keyevent@";
-
   /**
    * Beyond this many deliveries for one slot, watchers read its changes in their own time slices.
    */
@@ -73,10 +74,7 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
-  /**
-   * {@code setting} is empty until a client has set it. Until then all notifications go to the
-   * patterns that name them, and none to others such as {@code *}.
-   */
+  /** {@code setting}: the classes of keyspace notifications, once a client has set them. */
   public PubSub(
       ChangeHistory history,
       Counter counter,
@@ -91,6 +89,10 @@ public final class PubSub implements StoreEvents.Listener {
 
   Counter counter() {
     return counter;
+  }
+
+  FanOut fanOut() {
+    return fanOut;
   }
 
   ChangeHistory history() {
@@ -145,6 +147,30 @@ public final class PubSub implements StoreEvents.Listener {
     }
   }
 
+  // ---------------------------------------------------------------- publishers
+
+  /** Answers a write with these messages, after the backpressure of their subscribers. */
+  public void answerPublisher(List<Emitted> messages, Runnable answer) {
+    Publishers publishers = fanOut.publishers();
+    if (publishers.areSlowed() && haveSubscribers(messages)) {
+      publishers.afterHandOver(answer);
+    } else {
+      answer.run();
+    }
+  }
+
+  private boolean haveSubscribers(List<Emitted> messages) {
+    Optional<EventClasses> classes = setting.get();
+    return messages.stream()
+        .map(
+            each ->
+                each instanceof Notification event
+                    ? Routes.of(event, classes)
+                    : Routes.of((Publication) each))
+        .flatMap(List::stream)
+        .anyMatch(fanOut.publishers()::hasSubscriber);
+  }
+
   // ---------------------------------------------------------------- statistics
 
   /** The subscribers at this replica alone. */
@@ -175,6 +201,9 @@ public final class PubSub implements StoreEvents.Listener {
 
   @Override
   public boolean wantsNotifications() {
+    if (fanOut.publishers().areSlowed()) {
+      return true; // the subscribers may be at another replica
+    }
     if (!topics.wantNotifications(true)) {
       return false;
     }
@@ -207,25 +236,30 @@ public final class PubSub implements StoreEvents.Listener {
     for (Notification notification : events.notifications()) {
       publish(events.messages().subList(published, notification.messagesBefore()));
       published = notification.messagesBefore();
-      fanOut.deliver(notification.key().size(), () -> publish(notification, classes));
+      publish(notification, classes);
     }
     publish(events.messages().subList(published, events.messages().size()));
   }
 
-  private void publish(List<SlotEvents.Publication> messages) {
-    for (SlotEvents.Publication each : messages) {
+  private void publish(List<Publication> messages) {
+    for (Publication each : messages) {
       long bytes = (long) each.channel().name().size() + each.message().size();
-      fanOut.deliver(bytes, () -> publish(each));
+      fanOut.deliver(bytes, receiver -> Routes.of(each).forEach(route -> send(route, receiver)));
     }
   }
 
-  private void publish(SlotEvents.Publication publication) {
-    Topic channel = publication.channel();
-    if (channel.kind() == Topic.Kind.SHARD) {
-      publishWithoutPatterns(channel, publication.message(), client -> true);
-    } else if (!SentinelEvent.isChannel(channel)) {
-      publish(channel, publication.message(), true, client -> true);
-    }
+  private void publish(Notification notification, Optional<EventClasses> classes) {
+    fanOut.deliver(
+        notification.key().size(),
+        receiver -> {
+          BiConsumer<Subscriptions, Message> ifItMayKnow =
+              (client, message) -> {
+                if (client.mayRead(notification.database(), notification.key())) {
+                  receiver.accept(client, message);
+                }
+              };
+          Routes.of(notification, classes).forEach(route -> send(route, ifItMayKnow));
+        });
   }
 
   private void advancePassed(SlotEvents events) {
@@ -236,57 +270,29 @@ public final class PubSub implements StoreEvents.Listener {
 
   /** Publishes to the subscribers at this replica alone. */
   public void publish(SentinelEvent event, String message) {
-    publish(event.channel(), Bytes.utf8(message), true, client -> true);
+    send(
+        new Route(event.channel(), Bytes.utf8(message), Reach.ALL_PATTERNS),
+        Subscriptions::deliver);
   }
 
-  private void publish(Notification notification, Optional<EventClasses> set) {
-    EventClasses classes = set.orElse(EventClasses.DEFAULT);
-    Bytes key = notification.key();
-    String database = notification.database() + "__:";
-    Bytes event = Bytes.utf8(notification.event());
-    Predicate<Subscriptions> mayKnow = client -> client.mayRead(notification.database(), key);
-    if (classes.include(notification)) {
-      if (classes.hasKeyspaceChannels()) {
-        publish(join(KEY_SPACE + database, key), event, set.isPresent(), mayKnow);
-      }
-      if (classes.hasKeyeventChannels()) {
-        publish(join(KEY_EVENT + database, event), key, set.isPresent(), mayKnow);
-      }
-    } else if (!notification.isStandard() && classes.hasKeyeventChannels()) {
-      publishWithoutPatterns(join(KEY_EVENT + database, event), key, mayKnow);
-    }
-  }
-
-  private static Topic join(String prefix, Bytes name) {
-    byte[] start = Bytes.utf8(prefix).array();
-    byte[] all = Arrays.copyOf(start, start.length + name.size());
-    System.arraycopy(name.array(), 0, all, start.length, name.size());
-    return new Topic(Topic.Kind.CHANNEL, Bytes.of(all));
-  }
-
-  /** Returns the memory of the message, for further subscribers. */
-  private SharedBytes publishWithoutPatterns(
-      Topic channel, Bytes message, Predicate<Subscriptions> mayKnow) {
-    var bytes = new SharedBytes((long) channel.name().size() + message.size());
-    Collection<Subscriptions> clients = topics.of(channel);
+  private void send(Route route, BiConsumer<Subscriptions, Message> receiver) {
+    Bytes channel = route.channel().name();
+    var bytes = new SharedBytes((long) channel.size() + route.message().size());
+    Collection<Subscriptions> clients = topics.of(route.channel());
     if (!clients.isEmpty()) {
-      String kind = channel.kind() == Topic.Kind.SHARD ? "smessage" : "message";
-      Message reply = message(bytes, kind, channel.name(), message);
-      clients.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
+      String kind = route.channel().kind() == Topic.Kind.SHARD ? "smessage" : "message";
+      Message reply = message(bytes, kind, channel, route.message());
+      clients.forEach(client -> receiver.accept(client, reply));
     }
-    return bytes;
-  }
-
-  private void publish(
-      Topic channel, Bytes message, boolean toAllPatterns, Predicate<Subscriptions> mayKnow) {
-    SharedBytes bytes = publishWithoutPatterns(channel, message, mayKnow);
-    topics.forEachPattern(
-        channel.name(),
-        toAllPatterns,
-        (pattern, subscribers) -> {
-          Message reply = message(bytes, "pmessage", pattern, channel.name(), message);
-          subscribers.stream().filter(mayKnow).forEach(client -> client.deliver(reply));
-        });
+    if (route.reach() != Reach.NO_PATTERNS) {
+      topics.forEachPattern(
+          channel,
+          route.reach() == Reach.ALL_PATTERNS,
+          (pattern, subscribers) -> {
+            Message reply = message(bytes, "pmessage", pattern, channel, route.message());
+            subscribers.forEach(client -> receiver.accept(client, reply));
+          });
+    }
   }
 
   private static Message message(SharedBytes bytes, String kind, Bytes... arguments) {

@@ -40,6 +40,9 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   /** Whether {@link PubSub#clients} includes this one. */
   private boolean isCounted;
 
+  /** Whether the {@link FanOut} counts this one among the subscribers that it waits for. */
+  private boolean isWriting;
+
   /** The subscriptions to each kind of topic. */
   private final int[] counts = new int[Topic.Kind.values().length];
 
@@ -66,8 +69,27 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
       disconnect("it reads too slowly, and its messages take more than clients.max-memory");
     } else if (!isClosed) {
       messages.add(message);
+      setWriting(true);
       connection.wake();
     }
+  }
+
+  /** A time slice has ended. {@code goesOn}: another one follows, and can write messages. */
+  public void sliceEnded(boolean goesOn) {
+    setWriting(goesOn && !messages.isEmpty() && hasNext());
+  }
+
+  private void setWriting(boolean writes) {
+    if (isWriting != writes) {
+      isWriting = writes;
+      pubSub.fanOut().countWriters(writes ? 1 : -1);
+    }
+  }
+
+  /** A message for the client was dropped. No further one is looked up for it. */
+  void drop(String why) {
+    disconnect(why);
+    close();
   }
 
   /** Messages for the client may have been dropped. */
@@ -234,5 +256,6 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     watches.all().forEach(this::unwatch);
     watches.close();
     messages.clear();
+    setWriting(false);
   }
 }

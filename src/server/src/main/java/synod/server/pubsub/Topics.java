@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
-import java.util.regex.Pattern;
 import synod.base.Bytes;
 import synod.commands.Topic;
 
@@ -23,9 +22,6 @@ final class Topics implements Topic.Subscribers {
 
   /** The beginning of both kinds of channels for keyspace notifications. */
   private static final Bytes KEY_CHANNELS = Bytes.utf8("__key");
-
-  /** As in {@code __key*__:*}, {@code *keyspace*} and {@code *__:expired}. */
-  private static final Pattern NAMES_NOTIFICATIONS = Pattern.compile("^__|__:|keyspace|keyevent");
 
   private final Map<Topic.Kind, Map<Bytes, Set<Subscriptions>>> byKind =
       new EnumMap<>(Topic.Kind.class);
@@ -83,7 +79,7 @@ final class Topics implements Topic.Subscribers {
   }
 
   private Patterns indexOf(Bytes pattern) {
-    return NAMES_NOTIFICATIONS.matcher(pattern.utf8()).find() ? ofNotifications : otherPatterns;
+    return Routes.namesNotifications(pattern) ? ofNotifications : otherPatterns;
   }
 
   /** {@code withAllPatterns}: patterns that do not name the notifications count too. */

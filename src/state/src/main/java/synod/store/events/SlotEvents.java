@@ -5,6 +5,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Clearing;
 import synod.base.DatabaseKey;
+import synod.base.Emitted;
 import synod.base.Rules;
 import synod.commands.Database;
 import synod.commands.Topic;
@@ -40,7 +41,7 @@ public record SlotEvents(
   private static final int NOTIFICATION_BYTES = 32;
 
   /** A message that was published. */
-  public record Publication(Topic channel, Bytes message) {}
+  public record Publication(Topic channel, Bytes message) implements Emitted {}
 
   /**
    * A keyspace notification.
@@ -50,7 +51,8 @@ public record SlotEvents(
    * @param messagesBefore the number of the slot's messages that were published before it
    */
   public record Notification(
-      String event, int database, Bytes key, boolean isStandard, int messagesBefore) {}
+      String event, int database, Bytes key, boolean isStandard, int messagesBefore)
+      implements Emitted {}
 
   /**
    * A blocked client of this replica found nothing in the key, because another client was faster.

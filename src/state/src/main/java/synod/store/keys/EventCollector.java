@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Clearing;
 import synod.base.DatabaseKey;
+import synod.base.Emitted;
 import synod.commands.Topic;
 import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
@@ -58,6 +59,11 @@ public final class EventCollector {
 
   /** The index in {@link #changes} at which {@link #takeClearings} starts to search. */
   private int firstClearing = Integer.MAX_VALUE;
+
+  /** The numbers of messages and notifications at the last {@link #skipEmitted}. */
+  private int skippedMessages;
+
+  private int skippedNotifications;
 
   private record Drafted(StagedKey key, int place, KeyChange change) {}
 
@@ -259,6 +265,28 @@ public final class EventCollector {
             .distinct()
             .limit(MAX_CLEARINGS)
             .toList();
+  }
+
+  /** A command begins. The messages and notifications so far are not its own. */
+  public void skipEmitted() {
+    skippedMessages = messages.size();
+    skippedNotifications = notifications.all().size();
+  }
+
+  /**
+   * Returns the messages and notifications since {@link #skipEmitted}. The messages lack their
+   * content, which no account would count.
+   */
+  public List<Emitted> emitted() {
+    List<SlotEvents.Notification> notified = notifications.all();
+    if (messages.size() == skippedMessages && notified.size() == skippedNotifications) {
+      return List.of();
+    }
+    List<Emitted> all = new ArrayList<>(notified.subList(skippedNotifications, notified.size()));
+    for (Publication each : messages.subList(skippedMessages, messages.size())) {
+      all.add(new Publication(each.channel(), Bytes.EMPTY));
+    }
+    return all;
   }
 
   void publish(Topic channel, Bytes message) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
 import synod.base.Clearing;
+import synod.base.Emitted;
 import synod.commands.RefusalCode;
 import synod.store.log.Command.SessionRequest;
 
@@ -13,9 +14,10 @@ import synod.store.log.Command.SessionRequest;
  */
 public sealed interface Outcome {
   /** {@code cost}: of its work and its answer, in steps of a script; 0 for a cheap command. */
-  record Done(Answer answer, long cost, List<Clearing> clearings) implements Outcome {
+  record Done(Answer answer, long cost, List<Clearing> clearings, List<Emitted> emitted)
+      implements Outcome {
     public Done(Answer answer, long cost) {
-      this(answer, cost, List.of());
+      this(answer, cost, List.of(), List.of());
     }
 
     public Done(Answer answer) {

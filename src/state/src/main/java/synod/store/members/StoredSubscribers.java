@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Glob;
@@ -61,6 +62,14 @@ public final class StoredSubscribers implements Topic.Subscribers {
           return isRegistration;
         });
     return all;
+  }
+
+  /** Whether the channel has a subscriber, by its name or by one of these patterns. */
+  public static boolean hasAny(Tables tables, Topic channel, Predicate<Bytes> patterns) {
+    var all = new StoredSubscribers(tables, new Undo(), Rules.NEWEST, steps -> {});
+    return all.count(channel) > 0
+        || (channel.kind() == Topic.Kind.CHANNEL
+            && all.new PatternSearch(channel.name(), patterns).run() > 0);
   }
 
   /** A restored store has no clients yet. Returns by how much the digest changes. */
@@ -148,12 +157,13 @@ public final class StoredSubscribers implements Topic.Subscribers {
 
   @Override
   public long ofPatterns(Bytes channel) {
-    return new PatternSearch(channel).run();
+    return new PatternSearch(channel, pattern -> true).run();
   }
 
   /** Counts the subscribers of the patterns that match a channel, as far as its quota lasts. */
   private final class PatternSearch {
     private final Bytes channel;
+    private final Predicate<Bytes> counts;
     private final int group = groupOf(Topic.Kind.PATTERN);
     private final long before = table.work();
     private long subscribers;
@@ -162,8 +172,9 @@ public final class StoredSubscribers implements Topic.Subscribers {
     /** The key at which the next scan begins. */
     private Optional<Bytes> from = Optional.of(key(group, 0, Bytes.EMPTY));
 
-    PatternSearch(Bytes channel) {
+    PatternSearch(Bytes channel, Predicate<Bytes> counts) {
       this.channel = channel;
+      this.counts = counts;
     }
 
     long run() {
@@ -180,7 +191,7 @@ public final class StoredSubscribers implements Topic.Subscribers {
     private boolean compare(Bytes key, Bytes count) {
       Bytes pattern = nameOf(key);
       Glob glob = new Glob(pattern);
-      subscribers += glob.matches(channel) ? number(count) : 0;
+      subscribers += glob.matches(channel) && counts.test(pattern) ? number(count) : 0;
       compared += pattern.size() + glob.compared();
       if (work() >= rules.prices().quotas().stepsOfPatterns()) {
         return false;

@@ -323,9 +323,12 @@ public final class Invariants implements Observer {
     hadLeases |= batch.endsEpoch() && Epoch.decode(batch.commands()).leases();
     boolean logged = at.disk().applied(slot, 0).equals(List.of(batch));
     Invariant.check(logged, "I6: the log of %s has another batch in slot %s", at.self(), slot);
-    List<CommandResult> before = answers.putIfAbsent(slot, results);
+    // Only some replicas collect the notifications of a command.
+    List<CommandResult> common =
+        results.stream().map(each -> each.with(each.clearings(), List.of())).toList();
+    List<CommandResult> before = answers.putIfAbsent(slot, common);
     Invariant.check(
-        before == null || before.equals(results), "I7: %s answers slot %s so", at.self(), slot);
+        before == null || before.equals(common), "I7: %s answers slot %s so", at.self(), slot);
     checkOrder(at, slot);
     checkState(at);
   }

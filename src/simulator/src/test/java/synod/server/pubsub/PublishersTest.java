@@ -1,0 +1,213 @@
+package synod.server.pubsub;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Level;
+import synod.server.ExampleSettings;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+import synod.server.call.ServerSettings;
+import synod.tools.sim.net.Line;
+import synod.tools.sim.net.RedisConnection;
+import synod.tools.sim.net.Replies;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.SimulatedLoop;
+
+/** Replica 2 has the subscribers, and needs seconds for a burst of their messages. */
+final class PublishersTest extends SimulatedFixture {
+  private static final int SUBSCRIBERS = 20;
+  private static final int BURST = 1_500;
+
+  /** Far less than the burst takes, and than a silent replica is awaited. */
+  private static final long SOON_MS = 400;
+
+  private final List<RedisConnection> subscribers = new ArrayList<>();
+  private long received;
+
+  @Override
+  public WorldSettings worldSettings() {
+    return threeReplicas();
+  }
+
+  @Override
+  public ServerSettings.Limits limits() {
+    return ExampleSettings.limits(64, 1024, MIB / 4, 48 * MIB, 64, 64);
+  }
+
+  private RedisConnection at(int replica) {
+    return network().connect(machine(replica), Line.FAST);
+  }
+
+  private void subscribe(String... request) {
+    for (int i = 0; i < SUBSCRIBERS; i++) {
+      RedisConnection subscriber = at(2);
+      subscribers.add(subscriber);
+      subscriber.onMessage(
+          reply -> (received += Replies.text(reply, 0).equals("message") ? 1 : 0) >= 0);
+      subscriber.send(request);
+    }
+    pass(100);
+  }
+
+  private static List<String> burstOf(int messages) {
+    return List.of("EVAL", "for i = 1, " + messages + " do redis.call('publish', 'a', i) end", "0");
+  }
+
+  private void beginBurst() {
+    subscribe("SUBSCRIBE", "a", "__keyspace@0__:watched");
+    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(100_000, 0));
+    at(1).send(burstOf(BURST), reply -> {});
+    elapse(SOON_MS);
+  }
+
+  /** Unlike {@link #pass}, it does not wait until the replicas are idle. */
+  private void elapse(long ms) {
+    world.timeline().run(world.timeline().now() + 1_000 * ms);
+  }
+
+  private List<String> send(RedisConnection client, String... requests) {
+    List<String> replies = new ArrayList<>();
+    Stream.of(requests)
+        .forEach(
+            each ->
+                client.send(List.of(each.split(" ")), reply -> replies.add(Replies.show(reply))));
+    return replies;
+  }
+
+  private void assertBurstGoesOn() {
+    assertTrue(received < SUBSCRIBERS * BURST / 2, received + " messages have arrived");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, PUBLISH a text",
+    "2, PUBLISH a text",
+    "3, PUBLISH a text",
+    "3, SET watched value",
+    "3, 'EVAL return(redis.call(\"publish\",\"a\",1)) 0'",
+    "3, MULTI; PUBLISH a text; EXEC"
+  })
+  void aWriteWithSubscribersIsAnsweredAfterTheBacklog(int replica, String requests) {
+    beginBurst();
+    String[] all = requests.split("; ");
+
+    List<String> replies = send(at(replica), all);
+
+    assertTrue(world.timeline().runUntil(() -> replies.size() == all.length, Long.MAX_VALUE));
+    assertTrue(received > SUBSCRIBERS * BURST / 2, received + " messages have arrived");
+    await("all have their messages", () -> received == SUBSCRIBERS * (BURST + 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void writesWithoutSubscribersAreAnsweredAtOnce(int replica) {
+    subscribe("PSUBSCRIBE", "*:unnamed");
+    beginBurst();
+
+    List<String> replies =
+        send(at(replica), "PUBLISH b text", "SET other value", "SET key:unnamed value");
+    elapse(SOON_MS);
+
+    assertEquals(3, replies.size());
+    assertBurstGoesOn();
+  }
+
+  @Test
+  void aSubscriberOfAQuietChannelRenewsItsLockAtOnce() {
+    RedisConnection holder = at(2);
+    send(holder, "HELLO 3", "SUBSCRIBE quiet", "SET lock mine");
+    beginBurst();
+
+    List<String> replies = send(holder, "PEXPIRE lock 10000", "GET lock");
+    elapse(SOON_MS);
+
+    assertEquals(2, replies.size());
+    assertBurstGoesOn();
+  }
+
+  @Test
+  void aReplicaThatDiesWithABacklogHoldsAReplyForASecond() {
+    beginBurst();
+    List<String> replies = send(at(3), "PUBLISH a text");
+    elapse(SOON_MS);
+    assertEquals(List.of(), replies);
+
+    machine.kill("by the test");
+    elapse(1_300);
+
+    assertEquals(1, replies.size());
+    machine.start();
+  }
+
+  @Test
+  void aPublisherDoesNotWaitForAReplicaThatHasKeptUpForASecond() {
+    beginBurst();
+    await("all have their messages", () -> received == SUBSCRIBERS * BURST);
+    pass(1_500);
+    machine.pause(1_000_000);
+
+    List<String> replies = send(at(1), "PUBLISH a text");
+    elapse(SOON_MS);
+
+    assertEquals(1, replies.size());
+  }
+
+  @Test
+  void aSubscriberThatDoesNotReadHoldsUpNoOther() {
+    TestClient stalled = connect();
+    stalled.call("SUBSCRIBE", "a").reply();
+    subscribe("SUBSCRIBE", "a");
+    TestClient publisher = connect();
+    int messages = 5_000;
+
+    publisher.readInBackground();
+    publisher.send(("PUBLISH a " + "x".repeat(1_000) + "\r\n").repeat(messages));
+
+    pass(1_000);
+    assertEquals(SUBSCRIBERS * messages, received);
+    assertTrue(stalled.holdsASocket());
+  }
+
+  /** Replicas of the last release could not decode the notice. */
+  @Test
+  void duringAnUpgradeOnlyTheOwnPublishersWait() {
+    startAtLevel(Level.MESSAGE_BACKLOGS - 1);
+    beginBurst();
+
+    List<String> own = send(at(2), "PUBLISH a text");
+    List<String> other = send(at(3), "PUBLISH a text");
+    elapse(SOON_MS);
+
+    assertEquals(List.of(0, 1), List.of(own.size(), other.size()));
+  }
+
+  @Test
+  void messagesThatFillTheMemoryCloseOnlyTheirOwnSubscribers() {
+    startAnew(
+        withClientMemory(worldSettings(), 4 * MIB).with(Knob.LEVEL, Level.MESSAGE_BACKLOGS - 1));
+    RedisConnection quiet = at(2);
+    send(quiet, "SUBSCRIBE quiet");
+    beginBurst();
+
+    RedisConnection publisher = at(3);
+    for (int i = 0; i < 10; i++) {
+      publisher.send(burstOf(BURST), reply -> {});
+      elapse(50);
+    }
+    pass(2_000);
+
+    assertFalse(subscribers.stream().anyMatch(RedisConnection::isOpen));
+    assertTrue(quiet.isOpen());
+    assertTrue(takeLog().toString().contains("more messages wait than the replica's memory holds"));
+  }
+}
