@@ -17,6 +17,7 @@ import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.server.call.ServerSettings;
 import synod.store.log.Command;
+import synod.tools.sim.checks.HeapCensus;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.Knob;
@@ -202,6 +203,7 @@ final class LeaksTest extends SimulatedFixture {
       roots.add(process.service().state());
     }
     List<String> prefixes = Stream.of(OUTSIDE, UNCOUNTED, skipped).flatMap(List::stream).toList();
-    return HeapCensus.of(roots, field -> prefixes.stream().anyMatch(field::startsWith));
+    return HeapCensus.of(roots, field -> prefixes.stream().anyMatch(field::startsWith))
+        .references();
   }
 }

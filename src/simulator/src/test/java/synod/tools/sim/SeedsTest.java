@@ -126,7 +126,7 @@ class SeedsTest {
             case MISTAKES -> 24;
             case DATABASES, LIMITS -> 12;
             case DISTANT_QUORUM, HABITS, ORDINARY_DAY -> 8;
-            case PIPELINES, LEASES, LOCKS, DRIFT -> 6;
+            case PIPELINES, LEASES, LOCKS, DRIFT, FAST_PUBLISHERS -> 6;
             case TOO_MANY_SCRIPTS, TOO_MANY_READS, SLOW_LEADER -> 4;
             case CATCH_UP_BY_SNAPSHOT -> 1;
             default -> 2;

@@ -102,6 +102,8 @@
  *   <li>I47: a slow leader hands over once, and the writes are then as fast as before. A leader
  *       that is no slower than the others stays, and the moves stop if the slowness follows them.
  *       Checked in worlds with {@code saturation}.
+ *   <li>I48: the objects in the queues of a replica fit into the plan for its heap. Checked by a
+ *       census of these objects, in worlds with {@code overload}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

@@ -12,6 +12,7 @@ import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
+import synod.tools.sim.saturation.LockHolder;
 import synod.tools.sim.saturation.Testbed;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedLoop;
@@ -77,6 +78,24 @@ final class Requests {
         "I46: %s of the %s scripts of a burst have run",
         count,
         clients.sent());
+  }
+
+  /** One round of these clients, which never time out, takes longer than the locks last. */
+  void renewals() {
+    chargeForScripts();
+    new LockHolder(bed, at, "I46", random.nextInt(500, 2_000));
+    bed.pass(SECOND);
+    long end = bed.now() + 12 * SECOND;
+    for (long clients = 6 * SECOND / cost; clients > 0; clients--) {
+      repeatScript(bed.connect(at), end);
+    }
+    bed.pass(end - bed.now());
+  }
+
+  private void repeatScript(RedisConnection client, long end) {
+    if (bed.now() < end) {
+      client.send(SCRIPT, reply -> repeatScript(client, end));
+    }
   }
 
   private void overload(ImpatientClients clients) {

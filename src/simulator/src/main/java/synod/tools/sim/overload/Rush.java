@@ -22,14 +22,17 @@ public enum Rush {
   /** One connection lists a crowd of clients a hundred times. */
   DASHBOARD,
   /** Many messages or changes come at once, for many subscribers or watchers. */
-  MESSAGES;
+  MESSAGES,
+  /** Publishers send as fast as they can, for many subscribers. */
+  PUBLISHERS,
+  /** A client renews many locks in one pipeline, beside many clients that repeat a script. */
+  RENEWALS;
 
   @SuppressWarnings("EnumOrdinal") // a knob is a number
   public Script draw(long seed) {
+    var settings = Testbed.settings(seed, seed % 4 == 0 ? 5 : 3).with(Knob.OVERLOAD, ordinal() + 1);
     return new Script(
-        Testbed.settings(seed, seed % 4 == 0 ? 5 : 3).with(Knob.OVERLOAD, ordinal() + 1),
-        List.of(),
-        0);
+        this == PUBLISHERS ? settings.with(Knob.HEAP, Audience.HEAP_MIB) : settings, List.of(), 0);
   }
 
   /** Runs the rush that the world's settings name. */
@@ -39,12 +42,15 @@ public enum Rush {
     bed.start();
     int at = random.nextInt(1, 3);
     new Bystander(bed, at);
+    world.replicas().forEach(replica -> new QueuedBytes(bed, replica.process().orElseThrow()));
     switch (values()[world.settings().number(Knob.OVERLOAD) - 1]) {
       case SCRIPTS -> new Requests(bed, at, random).scripts();
       case READS -> new Requests(bed, at, random).reads();
       case BURST -> new Requests(bed, at, random).burst();
       case DASHBOARD -> new Crowd(bed, at, random).listedByADashboard();
       case MESSAGES -> new Crowd(bed, at, random).getsMessages();
+      case PUBLISHERS -> new Audience(bed, at, random).outrunByPublishers();
+      case RENEWALS -> new Requests(bed, at, random).renewals();
     }
     bed.pass(2 * SECOND);
   }

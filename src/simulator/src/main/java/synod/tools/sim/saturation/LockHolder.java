@@ -3,12 +3,13 @@ package synod.tools.sim.saturation;
 import static synod.tools.sim.saturation.Testbed.SECOND;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import synod.base.Invariant;
 import synod.commands.Reply;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
 
-/** A client that holds a lock of five seconds for the rest of the run, and checks that. */
+/** A client that holds locks of five seconds for the rest of the run, and checks that. */
 public final class LockHolder {
   private static final String LEASE_MS = "5000";
   private static final long RENEWAL = 3 * SECOND / 2;
@@ -16,27 +17,40 @@ public final class LockHolder {
   private final Testbed bed;
   private final RedisConnection connection;
   private final String invariant;
+  private final List<String> locks;
 
   /** {@code invariant}: the name of the check that fails if the lock is lost. */
   public LockHolder(Testbed bed, int at, String invariant) {
+    this(bed, at, invariant, 1);
+  }
+
+  /** Renews so many locks in one pipeline. */
+  public LockHolder(Testbed bed, int at, String invariant, int count) {
+    this.locks = IntStream.range(0, count).mapToObj(i -> count == 1 ? "lock" : "lock" + i).toList();
     this.bed = bed;
     this.connection = bed.connect(at);
     this.invariant = invariant;
-    connection.send("SET", "lock", "mine", "PX", LEASE_MS);
-    renew();
+    locks.forEach(lock -> connection.send("SET", lock, "mine", "PX", LEASE_MS));
+    renewAll();
   }
 
-  private void renew() {
+  private void renewAll() {
+    locks.forEach(this::renew);
+  }
+
+  private void renew(String lock) {
     long sentAt = bed.now();
     connection.send(
-        List.of("PEXPIRE", "lock", LEASE_MS),
+        List.of("PEXPIRE", lock, LEASE_MS),
         reply -> {
           Invariant.check(
               reply.equals(new Reply.Int(1)),
               "%s: a renewal gets %s",
               invariant,
               Replies.show(reply));
-          bed.world().timeline().at(Math.max(bed.now(), sentAt + RENEWAL), this::renew);
+          if (lock.equals(locks.get(locks.size() - 1))) {
+            bed.world().timeline().at(Math.max(bed.now(), sentAt + RENEWAL), this::renewAll);
+          }
         });
   }
 }

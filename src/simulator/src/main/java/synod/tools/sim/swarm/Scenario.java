@@ -148,6 +148,8 @@ public enum Scenario {
   SHORT_BURST(Rush.BURST::draw),
   DASHBOARD(Rush.DASHBOARD::draw),
   BURST_OF_MESSAGES(Rush.MESSAGES::draw),
+  FAST_PUBLISHERS(Rush.PUBLISHERS::draw),
+  MANY_RENEWALS(Rush.RENEWALS::draw),
 
   /** Spares join under other quorums, and then first members lose their votes. */
   GROWING_CLUSTER(MemberScenarios::growingCluster),
