@@ -128,7 +128,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
     this.pipeline = new Pipeline(memory);
     this.admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
     this.requests = new RequestQueue(input, admission, shared);
-    this.departure = new Departure(this, input, requests, shared);
+    this.departure = new Departure(this, input, requests, writer, shared);
     this.pushes =
         new PushMessages(client, requests, writer, () -> new Subscriptions(shared.pubSub(), this));
     this.keepAlive = new KeepAlive(channel, shared.settings().keepAlive());

@@ -40,6 +40,7 @@ final class Departure {
   private final Connection connection;
   private final ConnectionReader input;
   private final RequestQueue requests;
+  private final ConnectionWriter writer;
   private final Hold holds;
   private final Overload overload;
 
@@ -49,14 +50,19 @@ final class Departure {
   /** The replies that had been written by then. */
   private long finishedBefore;
 
+  /** {@link ConnectionWriter#lastProgressAt} by then. */
+  private long progressBefore;
+
   Departure(
       Connection connection,
       ConnectionReader input,
       RequestQueue requests,
+      ConnectionWriter writer,
       ConnectionHandler.Shared shared) {
     this.connection = connection;
     this.input = input;
     this.requests = requests;
+    this.writer = writer;
     this.holds = shared.holds();
     this.overload = shared.overload();
   }
@@ -68,6 +74,7 @@ final class Departure {
       long oldest = requests.oldest().map(Call::arrivedAt).orElse(readAt);
       leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
       finishedBefore = requests.finished();
+      progressBefore = writer.lastProgressAt();
     }
     report(leaver); // by the next sweep, the request that it has waited for may have run
     if (!input.hasEnded()) {
@@ -125,17 +132,15 @@ final class Departure {
 
   /**
    * Reports to the {@link Overload} the requests that no client waits for. A client that has closed
-   * only its side may still read, as {@code nc -N} does, so a pipeline counts only if it takes no
-   * reply.
+   * only its side may still read, as {@code nc -N} does, so it counts only if it takes no reply.
    */
   private void report(Overload.Leaver left) {
     boolean isLone = requests.size() == 1 && !input.hasUnparsed();
     boolean isSilent =
-        !connection.takesReplies()
-            || (!stillReads() && left.nanosSinceLeaving() >= Overload.GRACE_NANOS);
+        !connection.takesReplies() || left.nanosSinceLeaving() >= Overload.GRACE_NANOS;
     boolean isAbandoned =
         isLone ? hasQueuedWork() || requests.hasStartedLate() : isSilent && hasQueuedWork();
-    if (isAbandoned) {
+    if (isAbandoned && !stillReads()) {
       left.isQueued();
     }
   }
@@ -155,8 +160,13 @@ final class Departure {
     }
   }
 
+  /** A client that has closed both sides answers the first bytes of a reply with a reset. */
   private boolean stillReads() {
-    return connection.takesReplies() && requests.finished() > finishedBefore;
+    return connection.takesReplies()
+        && (writer.unsentBytes() > 0
+            || writer.isInPieces()
+            || writer.lastProgressAt() != progressBefore
+            || requests.finished() > finishedBefore);
   }
 
   /** Whether a request waits for nothing but its share of the replica. */
