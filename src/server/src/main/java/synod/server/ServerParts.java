@@ -162,7 +162,7 @@ final class ServerParts implements AutoCloseable {
     this.reserve = new ReserveConnections(connections, access, holds, loop, ofReserve);
     connections.keepReserve(reserve);
     var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
-    this.trials = new Trials(replica, events, stats.longScript);
+    this.trials = new Trials(replica, events, stats.longScript, connections::free);
     this.writes = new ScriptWrites(replica, trials, loop);
     var reads =
         new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop), trials);
@@ -329,6 +329,7 @@ final class ServerParts implements AutoCloseable {
     tracking.sweep(now);
     subscribers.sweep(now);
     blocked.sweep();
+    trials.sweep();
     sentinel.publishChanges();
   }
 

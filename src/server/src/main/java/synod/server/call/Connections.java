@@ -127,6 +127,11 @@ public final class Connections {
     return ordinary;
   }
 
+  /** How many further clients it would accept. */
+  public int free() {
+    return Math.max(0, max - ordinary);
+  }
+
   public boolean usesReserve() {
     return open.size() > ordinary;
   }

@@ -52,6 +52,14 @@ public final class Reservation {
     }
   }
 
+  /** The request may stay for long, and its client has left. Other writes must not wait for it. */
+  public void expectNoAnswer() {
+    if (isInFlight && expected > 0) {
+      memory.accounts().expectAnswer(-expected);
+      expected = 0;
+    }
+  }
+
   /** Counts the reply of a write, and returns it. Returns an error if there is no memory for it. */
   public Reply keep(Reply reply) {
     boolean isShort = reply instanceof Reply.Simple || reply instanceof Reply.Int;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import synod.acl.Rights;
 import synod.commands.table.RedisCommands;
@@ -43,7 +44,7 @@ final class FirstAttempts {
           .toList();
 
   private final EventLoop loop;
-  private final ScriptQueue<ScriptWrite> queue = new ScriptQueue<>();
+  private final ScriptQueue<ScriptWrite> queue;
 
   /** Saves a search of all commands for each script. */
   private final Map<Rights, Boolean> writers = new WeakHashMap<>();
@@ -52,7 +53,8 @@ final class FirstAttempts {
   private @Nullable ScriptWrite emptiedBy;
   private boolean isInFlight;
 
-  FirstAttempts(EventLoop loop) {
+  FirstAttempts(EventLoop loop, IntSupplier freeConnections) {
+    this.queue = new ScriptQueue<>(freeConnections);
     this.loop = loop;
     this.emptyUntil = loop.now();
   }

@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import synod.server.scripts.ScriptRecord.Standing;
 import synod.store.log.Outcome.Cause;
 
 /**
@@ -15,6 +17,9 @@ import synod.store.log.Outcome.Cause;
  * is dropped once the same script has failed meanwhile, so retries do not repeat an endless run. It
  * is also dropped if 16 different scripts of clients that have left are already waiting, and the
  * replica has never seen one of them finish.
+ *
+ * <p>Each such script keeps its connection. So the last ones in the order are dropped while they
+ * outnumber the free connections. Otherwise the retries of one endless script would take them all.
  */
 final class ScriptQueue<T extends ScriptRequest> {
   /**
@@ -24,6 +29,11 @@ final class ScriptQueue<T extends ScriptRequest> {
   private static final int MAX_ABANDONED = 16;
 
   private final List<T> waiting = new ArrayList<>();
+  private final IntSupplier freeConnections;
+
+  ScriptQueue(IntSupplier freeConnections) {
+    this.freeConnections = freeConnections;
+  }
 
   boolean isEmpty() {
     return waiting.isEmpty();
@@ -60,6 +70,23 @@ final class ScriptQueue<T extends ScriptRequest> {
               && unproven.add(request.script)
               && unproven.size() > MAX_ABANDONED;
       if ((isFutile || isSurplus) && waiting.remove(request)) {
+        request.refuse(Cause.SCRIPT_DROPPED);
+      }
+    }
+    dropBeyondFreeConnections();
+  }
+
+  /** Each drop will free a connection, so half of the excess is enough. */
+  private void dropBeyondFreeConnections() {
+    List<T> left =
+        waiting.stream()
+            .filter(each -> each.hasClientLeft() && each.script.standing() != Standing.ORDINARY)
+            .sorted(this::compare)
+            .toList();
+    left.forEach(each -> each.call.reservation().expectNoAnswer());
+    int kept = Math.max(1, (left.size() + freeConnections.getAsInt()) / 2);
+    for (T request : left.stream().skip(kept).toList()) {
+      if (waiting.remove(request)) {
         request.refuse(Cause.SCRIPT_DROPPED);
       }
     }

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import synod.commands.Reply;
 import synod.gateway.Pipeline;
 import synod.server.call.Call;
+import synod.server.call.Guards;
 import synod.server.call.Outcomes;
 import synod.store.StoreReader;
 import synod.store.keys.ScriptTrial;
@@ -44,6 +45,9 @@ final class ScriptRead extends ScriptRequest {
 
   @Override
   void refuse(Cause cause) {
+    if (cause == Cause.SCRIPT_DROPPED && call.connection().isOpen()) {
+      call.connection().guarded(Guards.Guard.SCRIPT);
+    }
     then.accept(Outcomes.notDone(NotDone.of(cause)));
   }
 }

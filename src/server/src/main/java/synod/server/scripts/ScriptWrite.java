@@ -116,6 +116,13 @@ final class ScriptWrite extends ScriptRequest {
     order.postponed(this);
   }
 
+  /** A later copy waits in its place. It gets no reply, since the first copy may take effect. */
+  void supersede() {
+    trials = 0;
+    call.connection().close();
+    refuse(Cause.SCRIPT_DROPPED);
+  }
+
   /** Sends it with a grant that an earlier attempt has not used, or else queues its trial. */
   void obtainGrant() {
     shared.retries.lead(this);

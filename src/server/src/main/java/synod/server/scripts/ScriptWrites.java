@@ -22,7 +22,7 @@ import synod.transport.EventLoop;
 public final class ScriptWrites {
   final Trials trials;
   final FirstAttempts firstAttempts;
-  final Retries retries = new Retries();
+  final Retries retries;
 
   private final ReplicatedStore replica;
   private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
@@ -35,7 +35,8 @@ public final class ScriptWrites {
   public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
     this.replica = replica;
     this.trials = trials;
-    this.firstAttempts = new FirstAttempts(loop);
+    this.retries = new Retries(trials.freeConnections);
+    this.firstAttempts = new FirstAttempts(loop, trials.freeConnections);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
@@ -31,6 +32,7 @@ public final class Trials implements AutoCloseable {
   private static final int SHORT_MEMORY_DIVISOR = 8;
 
   final ScriptHistory history = new ScriptHistory();
+  final IntSupplier freeConnections;
 
   private final ReplicatedStore replica;
   private final StoreEvents events;
@@ -40,7 +42,9 @@ public final class Trials implements AutoCloseable {
   private long seed;
   private boolean isClosed;
 
-  public Trials(ReplicatedStore replica, StoreEvents events, LongScript shown) {
+  public Trials(
+      ReplicatedStore replica, StoreEvents events, LongScript shown, IntSupplier freeConnections) {
+    this.freeConnections = freeConnections;
     this.shown = shown;
     this.seed = Hash64.mix(events.loop().timeOfDayMs(), replica.self().number());
     this.replica = replica;
@@ -114,6 +118,12 @@ public final class Trials implements AutoCloseable {
     return true;
   }
 
+  /** Clients may have left, or others may have taken the free connections. */
+  public void sweep() {
+    shortTrials.runNext();
+    longTrials.runNext();
+  }
+
   /** Refuses all trials, also later ones. */
   public void stop() {
     isClosed = true;
@@ -138,7 +148,7 @@ public final class Trials implements AutoCloseable {
   private final class Stage {
     private final EventLoop.Worker worker;
     private final boolean isLong;
-    private final ScriptQueue<ScriptRequest> queue = new ScriptQueue<>();
+    private final ScriptQueue<ScriptRequest> queue = new ScriptQueue<>(freeConnections);
     private @Nullable ScriptRequest running;
     private AtomicBoolean cancellation = new AtomicBoolean();
 

@@ -34,7 +34,8 @@
  *
  * <ul>
  *   <li>Scripts that wait for the log or a trial ({@code ScriptQueue}). Bound: one for each
- *       connection, and 16 long ones of clients that have left. At the bound: {@code BUSY}.
+ *       connection. Of clients that have left: 16 different long ones, and as many in all as
+ *       connections are free. At the bound: {@code BUSY}.
  * </ul>
  */
 @NullMarked
