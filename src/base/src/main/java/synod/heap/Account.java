@@ -8,7 +8,7 @@ public enum Account {
   REQUESTS(
       2,
       "parsed requests, open transactions and their watched keys",
-      "connections run one request at a time; a large request is queued, or gets `BUSY`"),
+      "connections run one request at a time; a request above 16 KiB is queued"),
   COMMANDS(
       3,
       "requests that wait for the log or a quorum",

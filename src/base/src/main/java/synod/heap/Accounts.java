@@ -22,6 +22,9 @@ import synod.base.Bytes;
  *       are taken. The next sixteenth is for accounts within their quotas, and the last one for
  *       what can neither wait nor be refused. So clients that can wait never cause a disconnection.
  *   <li>Clients that wait for an account are resumed in the order in which they asked.
+ *   <li>Large requests borrow only until half of the memory is taken. Beyond that, one client at a
+ *       time completes its request. So incomplete requests cannot wait for each other, and the plan
+ *       may shrink as their data enters the state.
  *   <li>If more than all memory is in use, the clients that hold the most are disconnected.
  *   <li>While a client waits or is refused, the largest stalled clients are disconnected too.
  * </ol>
@@ -29,6 +32,9 @@ import synod.base.Bytes;
 @SuppressWarnings("EnumOrdinal") // the order is not stored
 public final class Accounts {
   static final int COUNT = Account.values().length;
+
+  /** Requests up to this size may borrow more, so that they do not queue behind larger ones. */
+  private static final int MEDIUM = 64 << 10;
 
   final SharedStrings strings = new SharedStrings(this);
 
@@ -59,11 +65,15 @@ public final class Accounts {
    */
   private @Nullable ClientMemory large;
 
+  /** The client that may complete its request or transaction beyond the limit of the others. */
+  private @Nullable ClientMemory finisher;
+
+  private long requestProgress;
   private @Nullable ClientMemory resumed;
   private Consumer<Runnable> later = task -> {};
   private boolean isScheduled;
 
-  /** {@code planned}: the bytes of all accounts together. Each {@link #sweep} asks again. */
+  /** {@code planned}: the bytes of all accounts together. It may change at any time. */
   public Accounts(LongSupplier planned) {
     this.planned = planned;
     followPlan();
@@ -186,6 +196,42 @@ public final class Accounts {
         && (before < own(account) || before + bytes + margin() < capacity(account));
   }
 
+  /** See {@link ClientMemory#growRequestOrQueue}. */
+  boolean admitsRequest(ClientMemory client, long bytes) {
+    if (used(Account.REQUESTS) < own(Account.REQUESTS)) {
+      return client.mayTake(Account.REQUESTS, bytes);
+    }
+    boolean isMedium = client.held(Account.REQUESTS) + bytes <= MEDIUM;
+    if (total + bytes <= (isMedium ? size - margin() : size / 2)) {
+      return true;
+    }
+    if (finisher != null && finisher.held(Account.REQUESTS) <= ClientMemory.SMALL) {
+      finisher = null;
+    }
+    Map<ClientMemory, Long> queue = queues.get(Account.REQUESTS);
+    boolean isFirst =
+        queue == null || client.equals(resumed) || client.equals(queue.keySet().iterator().next());
+    boolean mayFinish =
+        (finisher == null ? isFirst && !waitsForTheLog() : isFinisher(client))
+            && total + bytes <= size - size / 16;
+    finisher = mayFinish ? client : finisher;
+    return mayFinish;
+  }
+
+  /** Whether a further complete request would only wait, and take memory. */
+  private boolean waitsForTheLog() {
+    return used(Account.COMMANDS) >= own(Account.COMMANDS);
+  }
+
+  boolean isFinisher(ClientMemory client) {
+    return client.equals(finisher);
+  }
+
+  /** A number that changes while the queue of requests advances, or waits for the log. */
+  public long requestProgress() {
+    return requestProgress;
+  }
+
   /** Whether a client holds an equal string already: see {@link ClientMemory#send}. */
   public boolean isSending(Bytes string) {
     return strings.has(string);
@@ -211,6 +257,7 @@ public final class Accounts {
     clients.remove(client);
     queues.values().forEach(queue -> queue.remove(client));
     queues.values().removeIf(Map::isEmpty);
+    finisher = isFinisher(client) ? null : finisher;
     if (client.frozen() > 0) {
       countFrozen();
     }
@@ -240,6 +287,13 @@ public final class Accounts {
     queues.computeIfAbsent(account, first -> new LinkedHashMap<>()).put(client, bytes);
   }
 
+  void dequeue(ClientMemory client, Account account) {
+    Map<ClientMemory, Long> queue = queues.get(account);
+    if (queue != null && queue.remove(client) != null && queue.isEmpty()) {
+      queues.remove(account);
+    }
+  }
+
   // ---------------------------------------------------------------- shortage
 
   /** Follows the plan, and ends a shortage that stalled clients cause. Call it now and then. */
@@ -247,6 +301,8 @@ public final class Accounts {
     followPlan();
     clients.forEach(ClientMemory::measureFrozen);
     countFrozen();
+    finisher = finisher != null && finisher.owner().isStalled() ? null : finisher;
+    requestProgress += waitsForTheLog() ? 1 : 0;
     long wanted = refused;
     refused = 0;
     for (var queue : queues.entrySet()) {
@@ -271,6 +327,9 @@ public final class Accounts {
 
   private void settle() {
     isScheduled = false;
+    if (queues.containsKey(Account.REQUESTS)) {
+      followPlan(); // large writes shrink it faster than the sweeps come
+    }
     long least = halfOfFairShare();
     evictDownTo(size + used(Account.RESULTS), client -> client.claim() > least);
     List.copyOf(queues.keySet()).forEach(this::resumeQueue);
@@ -299,12 +358,17 @@ public final class Accounts {
   private void resumeQueue(Account account) {
     Map<ClientMemory, Long> queue = queues.getOrDefault(account, new LinkedHashMap<>());
     for (int left = queue.size(); left > 0 && !queue.isEmpty(); left--) {
-      ClientMemory first = queue.keySet().iterator().next();
-      if (!admits(account, queue.getOrDefault(first, 0L))) {
+      boolean isOfRequests = account == Account.REQUESTS;
+      ClientMemory first =
+          isOfRequests && finisher != null && queue.containsKey(finisher)
+              ? finisher
+              : queue.keySet().iterator().next();
+      long bytes = queue.getOrDefault(first, 0L);
+      if (!(isOfRequests ? admitsRequest(first, bytes) : admits(account, bytes))) {
         return;
       }
-      queue.remove(first);
-      queues.values().removeIf(Map::isEmpty);
+      requestProgress += isOfRequests ? 1 : 0;
+      dequeue(first, account);
       resumed = first;
       first.owner().resume();
       resumed = null;

@@ -219,6 +219,27 @@ public final class ClientMemory {
     return isAdmitted;
   }
 
+  /**
+   * Whether an incomplete request may grow by these bytes. Otherwise the client joins the queue of
+   * {@link Account#REQUESTS}, until it is resumed or {@linkplain #stopWaitingToGrow stops waiting}.
+   */
+  public boolean growRequestOrQueue(long bytes) {
+    boolean isAdmitted = accounts.admitsRequest(this, bytes);
+    if (!isAdmitted && !isClosed) {
+      accounts.queue(this, Account.REQUESTS, bytes);
+    }
+    return isAdmitted;
+  }
+
+  public void stopWaitingToGrow() {
+    accounts.dequeue(this, Account.REQUESTS);
+  }
+
+  /** Whether the other large requests wait until this client has completed its own. */
+  public boolean finishesFirst() {
+    return accounts.isFinisher(this);
+  }
+
   /** Releases all but the shared messages. Later additions have no effect. */
   public void close() {
     endReply();

@@ -212,6 +212,11 @@ public final class WriteBudget {
     return isOverloaded;
   }
 
+  /** Whether writes fail for lack of progress. */
+  public boolean isStalled() {
+    return isStalled || lacksQuorum;
+  }
+
   private boolean needsNoQueue(long steps) {
     return steps == 0 ? light.isEmpty() && takesBytes() : waiting.isEmpty() && hasCapacity();
   }

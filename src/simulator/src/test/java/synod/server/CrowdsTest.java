@@ -160,8 +160,8 @@ final class CrowdsTest extends SimulatedFixture {
     connect(64);
     tap.hold();
     crowd.forEach(each -> each.call("SET", "k", "x".repeat(MIB)));
-    assertFalse(
-        replica.accounts().hasCapacity(Account.REQUESTS, MIB), "the requests fill their account");
+    assertTrue(replica.accounts().used() > 16 * MIB, "the requests take half of the memory");
+    assertTrue(replica.accounts().used() < 28 * MIB, "the others wait in their sockets");
 
     tap.releaseAll();
 

@@ -20,6 +20,7 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.gateway.Confirmation;
 import synod.heap.Account;
+import synod.heap.ClientMemory;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
@@ -138,7 +139,9 @@ public final class TransactionCommands {
     } catch (CommandError tooNew) {
       return Optional.of(tooNew.reply());
     }
-    if (!call.client().memory().mayTake(Account.REQUESTS, call.request().bytes())) {
+    // A larger request has got its memory while it was read.
+    if (call.request().bytes() <= ClientMemory.SMALL
+        && !call.client().memory().mayTake(Account.REQUESTS, call.request().bytes())) {
       return Optional.of(
           new Reply.Failure("BUSY requests and replies take all memory that they may: try again"));
     }

@@ -396,6 +396,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
         !input.hasEnded()
             && (writer.hasFailed() || (parses() && !input.hasBacklog()) || readsAhead());
     if (!writer.hasEnded() && channel.isActive() && channel.config().isAutoRead() != on) {
+      if (on) {
+        timeouts.resumesReading(loop.now());
+      }
       channel.config().setAutoRead(on);
     }
   }

@@ -54,7 +54,12 @@ final class ConnectionReader {
     this.shared = shared;
     this.parsedInputReadAt = connection.readAt();
     this.memory = connection.client().memory();
-    this.reader = new RequestReader(shared.requestLimits().get(), memory, shared.events().loop());
+    this.reader =
+        new RequestReader(
+            shared.requestLimits().get(),
+            memory,
+            shared.events().loop(),
+            shared.pipelines().writeBudget());
     this.decoder = new RequestDecoder(reader);
   }
 

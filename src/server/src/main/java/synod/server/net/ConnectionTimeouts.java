@@ -22,6 +22,7 @@ final class ConnectionTimeouts {
   private final ConnectionWriter writer;
   private long lastReadAt;
   private long lastWaitedAt;
+  private long resumedAt;
 
   enum Timeout {
     CLOSE,
@@ -37,10 +38,16 @@ final class ConnectionTimeouts {
     this.writer = writer;
     this.lastReadAt = client.connectedAt();
     this.lastWaitedAt = client.connectedAt();
+    this.resumedAt = client.connectedAt();
   }
 
   void hasRead(long at) {
     lastReadAt = at;
+  }
+
+  /** The server reads again. Until now, the client could not send. */
+  void resumesReading(long at) {
+    resumedAt = at;
   }
 
   long lastReadAt() {
@@ -68,8 +75,8 @@ final class ConnectionTimeouts {
    * Whether the client makes no progress although the server waits for it, or has not logged in.
    */
   boolean isStalled(long now, boolean waitsForMessages) {
-    boolean isItsMove =
-        writer.unsentBytes() > 0 || client.isWaiting() || (requests.isIdle() && !waitsForMessages);
+    boolean shouldSend = requests.isIdle() && !waitsForMessages && now - resumedAt > STALL_NANOS;
+    boolean isItsMove = writer.unsentBytes() > 0 || client.isWaiting() || shouldSend;
     long quiet = Math.min(now - lastReadAt, now - writer.lastProgressAt());
     return isStranger() || (isItsMove && quiet > STALL_NANOS);
   }

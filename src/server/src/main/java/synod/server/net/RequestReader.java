@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.gateway.WriteBudget;
 import synod.heap.Account;
+import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Request;
 import synod.server.call.RequestLimits;
@@ -22,10 +24,10 @@ import synod.transport.Clock;
 /**
  * Assembles requests from the pieces that the {@link RequestDecoder} finds.
  *
- * <p>Invariants: 1. only a request that holds little memory waits for more, which prevents
- * deadlock; 2. the arguments of an incomplete request stay within the {@link RequestLimits}; 3. a
- * request that is too large is read and discarded, and the connection stays open; 4. an incomplete
- * request counts in {@link Account#REQUESTS}.
+ * <p>Invariants: 1. a request waits for memory only while others advance, or for a bounded time; 2.
+ * the arguments of an incomplete request stay within the {@link RequestLimits}; 3. a request that
+ * is too large is read and discarded, and the connection stays open; 4. an incomplete request
+ * counts in {@link Account#REQUESTS}.
  */
 final class RequestReader {
   private static final Bytes RESTORE = Bytes.utf8("restore");
@@ -41,6 +43,7 @@ final class RequestReader {
 
   private final ClientMemory memory;
   private final Clock clock;
+  private final WriteBudget log;
   private RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
   private int missingArguments;
@@ -56,8 +59,13 @@ final class RequestReader {
   private int filled;
   private boolean isWaiting;
   private long waitsSince;
+  private long seenProgress;
 
-  RequestReader(RequestLimits limits, ClientMemory memory, Clock clock) {
+  /** The wait has timed out. The further arguments of this request do not wait again. */
+  private boolean isOverdue;
+
+  RequestReader(RequestLimits limits, ClientMemory memory, Clock clock, WriteBudget log) {
+    this.log = log;
     this.clock = clock;
     this.limits = limits;
     this.memory = memory;
@@ -108,24 +116,51 @@ final class RequestReader {
     if (whole > ClientMemory.SMALL) {
       countUnfinished();
     }
-    if (whole <= ClientMemory.SMALL
-        || isAlone()
-        || memory.mayTake(Account.REQUESTS, whole - charged)) {
-      int capacity = announced;
-      while (capacity / GROWTH > filled + more) {
-        capacity /= GROWTH;
-      }
-      isWaiting = false;
-      argument = filled == 0 ? new byte[capacity] : Arrays.copyOf(argument, capacity);
+    boolean fits =
+        whole <= ClientMemory.SMALL || isAlone() || memory.growRequestOrQueue(whole - charged);
+    if (!fits && mayWait()) {
+      isWaiting = true;
       return;
     }
-    waitsSince = isWaiting ? waitsSince : clock.now();
-    isWaiting = bytes <= ClientMemory.SMALL && clock.now() - waitsSince < MEMORY_TIMEOUT_NANOS;
-    memory.admitOrQueue(Account.REQUESTS, isWaiting ? whole - charged : 0);
-    if (!isWaiting) {
+    isWaiting = false;
+    memory.stopWaitingToGrow();
+    if (fits || memory.mayTake(Account.REQUESTS, whole - charged)) {
+      int capacity = capacityFor(filled + more);
+      argument = filled == 0 ? new byte[capacity] : Arrays.copyOf(argument, capacity);
+    } else {
       refuse(Optional.of(NotDone.of(Cause.CLIENT_MEMORY, memory.accounts().size())));
       argument = NOTHING;
     }
+  }
+
+  /**
+   * The next size of the buffer. Beyond the account's quota a large buffer grows to its full size,
+   * or the parts of many waiting requests would fill the memory.
+   */
+  private int capacityFor(int content) {
+    int capacity = announced;
+    while (capacity / GROWTH > content) {
+      capacity /= GROWTH;
+    }
+    Accounts accounts = memory.accounts();
+    boolean isCrowded = accounts.used(Account.REQUESTS) >= accounts.own(Account.REQUESTS);
+    return isCrowded && content > ClientMemory.SMALL ? announced : capacity;
+  }
+
+  /**
+   * A request waits for as long as its queue advances. The request that all others wait for gives
+   * up first, since that frees memory for them. In an outage none waits: the queue would advance
+   * only once per command timeout.
+   */
+  private boolean mayWait() {
+    long progress = memory.accounts().requestProgress();
+    if (!isOverdue && (!isWaiting || progress != seenProgress)) {
+      seenProgress = progress;
+      waitsSince = clock.now();
+    }
+    long timeout = memory.finishesFirst() ? MEMORY_TIMEOUT_NANOS : 3 * MEMORY_TIMEOUT_NANOS;
+    isOverdue |= clock.now() - waitsSince >= timeout;
+    return !isOverdue && !log.isStalled();
   }
 
   /** The only request in memory may have one argument of any size. */
@@ -217,6 +252,7 @@ final class RequestReader {
     charge(0);
     refusal = Optional.empty();
     isComplete = false;
+    isOverdue = false;
     return request;
   }
 }

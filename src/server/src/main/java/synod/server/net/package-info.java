@@ -5,10 +5,11 @@
  * as a {@link synod.server.call.Connection}.
  *
  * <p><b>Large requests.</b> The buffer for a large argument grows in steps, to at most 16 times the
- * bytes that have arrived. It grows only while the complete argument would fit. If it does not, and
- * the arguments before it hold less than 16 KiB, the replica stops reading and waits for up to five
- * seconds. A request that already holds more gets {@code BUSY}, since such requests could wait for
- * each other.
+ * bytes that have arrived, or to its full size if the account {@code requests} is beyond its quota.
+ * It grows only while the complete argument would fit. If it does not, the replica stops reading,
+ * and the request waits for as long as the queue of such requests advances. After 15 seconds
+ * without progress, or while the replica has no quorum, the request takes any memory that is free,
+ * or gets {@code BUSY}.
  *
  * <p><b>Large answers.</b> The replica expects a write to return as much as the last such command
  * with that key or script, or the last ones of that client. A write that is expected to return more

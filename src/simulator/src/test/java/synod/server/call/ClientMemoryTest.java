@@ -66,7 +66,7 @@ final class ClientMemoryTest extends SimulatedFixture {
   }
 
   @Test
-  void refusesLargeRequestsAndExecutesSmallOnesWhileFull() {
+  void executesSmallRequestsWhileFullAndLargeOnesOnceStalledClientsAreClosed() {
     startWithClientMemory(5 * MIB / 2);
     TestClient one = connect();
     TestClient two = connect();
@@ -75,13 +75,12 @@ final class ClientMemoryTest extends SimulatedFixture {
     sendAllButTheLastByte(two);
     assertMemory(three, taken -> taken > 2L * MIB - 64 * 1024);
 
-    String refused = three.call("MSET", "a", "x".repeat(20_000), "large", "x".repeat(MIB)).reply();
-    assertEquals("-" + NotDone.of(Cause.CLIENT_MEMORY, 5 * MIB / 2).error(), refused);
+    TestClient large = connect().call("MSET", "a", "x".repeat(20_000), "large", "x".repeat(MIB));
     assertEquals("+OK", three.call("SET", "small", "1").reply());
     assertEquals("1", three.call("GET", "small").reply());
     assertEquals("nil", three.call("GET", "large").reply());
 
-    // This one can wait until a stalled client is disconnected.
+    assertEquals("+OK", large.reply());
     assertEquals("+OK", three.call("SET", "large", "x".repeat(MIB)).reply());
   }
 
@@ -100,7 +99,8 @@ final class ClientMemoryTest extends SimulatedFixture {
       pass(100);
     }
 
-    assertTrue(writer.reply().startsWith("-BUSY "));
+    assertEquals(
+        "-" + NotDone.of(Cause.CLIENT_MEMORY, replica.accounts().size()).error(), writer.reply());
     assertTrue(writer.ask("INFO stats").contains("evicted_clients:0\r"));
   }
 
