@@ -13,7 +13,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   failover [STORE...]  the longest time without a put when the leader is killed
   young                Synod's start with and without TLS, its first 40 s, and a new leader
   tls                  Synod with and without TLS
-  handshakes           the processor time for a new TLS connection, with each provider
+  handshakes           the processor time for a new TLS connection
   redis                beside one Redis; needs redis-server, redis-cli and redis-benchmark
   disk                 bytes written, and waits during snapshots; needs redis-cli
   scale [PART...]      millions of keys; needs valkey-server and valkey-benchmark

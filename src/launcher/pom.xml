@@ -36,34 +36,6 @@
       <version>${logback.version}</version>
       <scope>runtime</scope>
     </dependency>
-    <!-- BoringSSL makes a client's TLS handshake several times cheaper, which decides how soon
-         thousands of clients are back after a failover. Without it a replica uses the JDK, so the
-         artifact "synod" does not force it on applications. Netty's BOM pins the version that fits
-         Netty. The exclusions leave out the libraries of other systems. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>io.netty</groupId>
-          <artifactId>netty-tcnative-boringssl-static</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
 
     <dependency>
       <groupId>synod</groupId>

@@ -84,9 +84,9 @@ version=$(basename "$synod"/opt/synod-*)
 version=${version#synod-}
 mv "$synod/opt/synod-$version" "$synod/opt/synod"
 rm -rf "$synod/opt/synod/docs" "$synod/opt/synod/lib/sim"
-# Netty would unpack its libraries into /tmp at each start, which a container may forbid.
+# Netty would unpack its library into /tmp at each start, which a container may forbid.
 case $architecture in amd64) machine=x86_64 ;; arm64) machine=aarch_64 ;; *) machine=none ;; esac
-for jar in "$synod"/opt/synod/lib/netty-*-linux-*.jar; do
+for jar in "$synod"/opt/synod/lib/netty-transport-native-epoll-*-linux-*.jar; do
   case $jar in
     *-$machine.jar) (cd "$work" && jar --extract --file "$jar" META-INF/native) ;;
     *) rm "$jar" ;;

@@ -22,12 +22,12 @@ final class ClosingTlsClientsTest extends TlsFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "BORING_SSL, false", "BORING_SSL, true",
-    "JDK,        false", "JDK,        true",
-    "JDK_MUTUAL, false", "JDK_MUTUAL, true"
+    "ECDSA,   false", "ECDSA,   true",
+    "ED25519, false", "ED25519, true",
+    "MUTUAL,  false", "MUTUAL,  true"
   })
-  void requestsBehindTheHandshakeRun(Provider provider, boolean resets) throws IOException {
-    restartWith(provider);
+  void requestsBehindTheHandshakeRun(Setup setup, boolean resets) throws IOException {
+    restartWith(setup);
 
     try (Delaying plain = new Delaying(server.port())) {
       encrypt(plain).getOutputStream().write("INCR n\r\n".repeat(WRITES).getBytes(UTF_8));
@@ -36,7 +36,7 @@ final class ClosingTlsClientsTest extends TlsFixture {
     }
 
     try (SSLSocket reader = encrypt(plain())) {
-      boolean mayLose = provider == Provider.JDK_MUTUAL && resets;
+      boolean mayLose = setup == Setup.MUTUAL && resets;
       Waits.awaitUntil(
           "all writes, or a count of their loss",
           () ->

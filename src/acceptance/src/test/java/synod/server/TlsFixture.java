@@ -28,19 +28,26 @@ public abstract class TlsFixture extends ServerFixture {
 
   private final SSLContext clients = PemFiles.ofClient(certificates).load();
 
-  /** The ways of a handshake through the server. */
-  public enum Provider {
-    /** Where that library loads. */
-    BORING_SSL,
-    /** As the fallback, for an Ed25519 key. */
-    JDK,
-    JDK_MUTUAL
+  /** The key of the server, and whether it asks for the certificate of a client. */
+  public enum Setup {
+    ECDSA(1),
+    ED25519(2),
+    RSA(3),
+    MUTUAL(1);
+
+    private final int replica;
+
+    Setup(int replica) {
+      this.replica = replica;
+    }
   }
 
   @BeforeAll
   static void issueCertificates(@TempDir Path directory) throws Exception {
     certificates = Certificates.in(directory, 1);
     new OddCertificates(directory).issue("replica-2", "-signer", "authority", "-keyalg", "Ed25519");
+    new OddCertificates(directory)
+        .issue("replica-3", "-signer", "authority", "-keyalg", "RSA", "-keysize", "2048");
   }
 
   @Override
@@ -48,9 +55,9 @@ public abstract class TlsFixture extends ServerFixture {
     return ExampleSettings.limits(64, MIB, 4 * MIB, 16 * MIB, 64, 4096);
   }
 
-  public void restartWith(Provider provider) {
-    PemFiles files = PemFiles.ofReplica(certificates, provider == Provider.JDK ? 2 : 1);
-    Encryption encryption = new Encryption(files, provider == Provider.JDK_MUTUAL);
+  public void restartWith(Setup setup) {
+    PemFiles files = PemFiles.ofReplica(certificates, setup.replica);
+    Encryption encryption = new Encryption(files, setup == Setup.MUTUAL);
     Access access = new Access(false, Optional.empty(), Optional.empty(), Optional.of(encryption));
     server.close();
     server =
@@ -67,8 +74,13 @@ public abstract class TlsFixture extends ServerFixture {
   }
 
   public SSLSocket encrypt(Socket plain) throws IOException {
+    return encrypt(plain, true);
+  }
+
+  /** Unless it {@code closesPlain}, the result ends its output with a close_notify alone. */
+  SSLSocket encrypt(Socket plain, boolean closesPlain) throws IOException {
     return (SSLSocket)
-        clients.getSocketFactory().createSocket(plain, "127.0.0.1", server.port(), true);
+        clients.getSocketFactory().createSocket(plain, "127.0.0.1", server.port(), closesPlain);
   }
 
   /** The first message of a handshake. The server does the same work each time that it gets it. */

@@ -44,7 +44,7 @@ final class TlsHandshakesTest extends TlsFixture {
 
   @Test
   void theHandshakeOfAClientThatGivesUpIsDroppedAndTheOthersWait() throws IOException {
-    restartWith(Provider.BORING_SSL);
+    restartWith(Setup.ECDSA);
     try (SSLSocket operator = encrypt(plain())) {
       assertEquals(0, count(operator, "guard_tls_queue"));
       holdWorker();
@@ -76,12 +76,12 @@ final class TlsHandshakesTest extends TlsFixture {
   /** A resumed handshake has no certificate, so the server sends much less. */
   @ParameterizedTest
   @CsvSource({
-    "BORING_SSL, TLSv1.3", "BORING_SSL, TLSv1.2",
-    "JDK,        TLSv1.3", "JDK,        TLSv1.2",
-    "JDK_MUTUAL, TLSv1.3", "JDK_MUTUAL, TLSv1.2"
+    "ECDSA,   TLSv1.3", "ECDSA,   TLSv1.2",
+    "ED25519, TLSv1.3", "ED25519, TLSv1.2",
+    "MUTUAL,  TLSv1.3", "MUTUAL,  TLSv1.2"
   })
-  void aClientResumesItsSession(Provider provider, String protocol) throws IOException {
-    restartWith(provider);
+  void aClientResumesItsSession(Setup setup, String protocol) throws IOException {
+    restartWith(setup);
 
     long full = bytesOfAHandshake(protocol);
     long resumed = bytesOfAHandshake(protocol);
@@ -103,8 +103,8 @@ final class TlsHandshakesTest extends TlsFixture {
 
   @ParameterizedTest
   @EnumSource
-  void aHelloMayComeInSeveralRecords(Provider provider) throws IOException {
-    restartWith(provider);
+  void aHelloMayComeInSeveralRecords(Setup setup) throws IOException {
+    restartWith(setup);
     byte[] hello = hello();
     try (Socket socket = plain()) {
       socket.setTcpNoDelay(true);
@@ -121,8 +121,8 @@ final class TlsHandshakesTest extends TlsFixture {
 
   @ParameterizedTest
   @EnumSource
-  void aWrongHelloGetsAnAlertAndNoPlaintext(Provider provider) throws IOException {
-    restartWith(provider);
+  void aWrongHelloGetsAnAlertAndNoPlaintext(Setup setup) throws IOException {
+    restartWith(setup);
     try (Socket wrongMessage = plain();
         Socket noRecord = plain()) {
       wrongMessage.getOutputStream().write(new byte[] {HANDSHAKE, 3, 3, 0, 4, 1, 0, 0, 0});
@@ -137,7 +137,7 @@ final class TlsHandshakesTest extends TlsFixture {
   @Test
   @Tag("limits")
   void aClientThatStopsInItsHandshakeIsClosed() throws IOException {
-    restartWith(Provider.BORING_SSL);
+    restartWith(Setup.ECDSA);
     try (SSLSocket operator = encrypt(plain());
         Socket afterHello = greeting();
         Socket inHello = plain()) {

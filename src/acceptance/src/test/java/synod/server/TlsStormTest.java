@@ -34,9 +34,9 @@ final class TlsStormTest extends TlsFixture {
   private record Attempt(SocketChannel socket, long since) {}
 
   @ParameterizedTest
-  @EnumSource(names = {"BORING_SSL", "JDK_MUTUAL"})
-  void allGetInAndFewHandshakesAreWasted(Provider provider) throws IOException {
-    restartWith(provider);
+  @EnumSource(names = {"ECDSA", "MUTUAL"})
+  void allGetInAndFewHandshakesAreWasted(Setup setup) throws IOException {
+    restartWith(setup);
     byte[] hello = hello();
     try (SSLSocket operator = encrypt(plain())) {
       operator.startHandshake();

@@ -37,12 +37,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Optional for a replica. With it, LinkageTest can check the calls into BoringSSL too. -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-classes</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

@@ -82,14 +82,6 @@ public record PemFiles(Path authorities, Optional<Identity> identity) {
    *     certificate do not belong together
    */
   public SSLContext load() {
-    return read().context();
-  }
-
-  /** The content of the files, also in the form that another provider of TLS takes. */
-  public record Loaded(SSLContext context, KeyManagerFactory keys, TrustManagerFactory trust) {}
-
-  /** Like {@link #load}. */
-  public Loaded read() {
     try {
       KeyStore trusted = emptyStore();
       for (X509Certificate authority : validAuthorities()) {
@@ -107,7 +99,7 @@ public record PemFiles(Path authorities, Optional<Identity> identity) {
       keys.init(own, NO_PASSWORD);
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-      return new Loaded(context, keys, trust);
+      return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new CertificateFileException(authorities, "cannot be used: " + e.getMessage());
     }

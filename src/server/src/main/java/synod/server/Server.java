@@ -98,7 +98,8 @@ public final class Server implements AutoCloseable {
             .member(replica.self())
             .map(self -> replica.announced(self).host())
             .orElse(settings.host());
-    Optional<Tls> tls = settings.access().encryption().map(wanted -> openTls(wanted, name));
+    Optional<Tls> tls =
+        settings.access().encryption().map(encryption -> Tls.forClients(encryption.files(), name));
     ServerParts parts = new ServerParts(settings, replica, loop, host);
     Server server = new Server(loop, loop.call(() -> new ClientService(parts, replica, tls)), tls);
     try {
@@ -112,14 +113,6 @@ public final class Server implements AutoCloseable {
     }
     server.metrics = loop.call(parts::writeMetrics);
     return server;
-  }
-
-  private static Tls openTls(ServerSettings.Encryption encryption, String host) {
-    Tls tls = Tls.forClients(encryption.files(), host);
-    if (!encryption.isMutual()) {
-      tls.expectClients();
-    }
-    return tls;
   }
 
   @SuppressWarnings("deprecation") // Netty 4.1 has only the old name RCVBUF_ALLOCATOR

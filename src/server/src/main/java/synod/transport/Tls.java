@@ -20,7 +20,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -40,6 +39,10 @@ import synod.tls.PemFiles;
  * <p>The costly part of a handshake runs on a thread of its own. Strangers who begin many
  * handshakes therefore do not delay the open connections. The client port and the links each have
  * such a thread, so a link never waits behind the handshakes of clients.
+ *
+ * <p>All engines are the JDK's. Netty's engine for BoringSSL has cheaper handshakes, but closes its
+ * output at a client's {@code close_notify}, which loses the replies. It also ignores the security
+ * settings of the JDK.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the task catches everything
 public final class Tls implements AutoCloseable {
@@ -56,11 +59,7 @@ public final class Tls implements AutoCloseable {
   private final PemFiles files;
   private final Check check;
   private final ScheduledThreadPoolExecutor thread;
-  private volatile PemFiles.Loaded loaded;
-
-  /** Makes the engines of {@link #fromClient()}; null until the first is needed. */
-  private @Nullable Supplier<SSLEngine> forClients;
-
+  private volatile SSLContext context;
   private volatile Instant expires;
   private List<FileTime> used;
   private List<FileTime> seen;
@@ -71,10 +70,10 @@ public final class Tls implements AutoCloseable {
     Optional<String> refusal(SSLContext context);
   }
 
-  private Tls(PemFiles files, PemFiles.Loaded loaded, Check check) {
+  private Tls(PemFiles files, SSLContext context, Check check) {
     this.files = files;
     this.check = check;
-    this.loaded = loaded;
+    this.context = context;
     this.expires = files.expires();
     this.used = timesOf(files);
     this.seen = used;
@@ -99,8 +98,8 @@ public final class Tls implements AutoCloseable {
   public static Tls forReplicas(PemFiles files, String host, BooleanSupplier hasPeers) {
     Check check =
         context -> hasPeers.getAsBoolean() ? refusalByPeer(context, host) : Optional.empty();
-    PemFiles.Loaded loaded = files.read();
-    require(check, loaded.context(), files);
+    SSLContext loaded = files.load();
+    require(check, loaded, files);
     warn(files);
     return new Tls(files, loaded, check);
   }
@@ -112,8 +111,8 @@ public final class Tls implements AutoCloseable {
    * @throws CertificateFileException if they cannot be used
    */
   public static Tls forClients(PemFiles files, String host) {
-    PemFiles.Loaded loaded = files.read();
-    RenewalCheck check = new RenewalCheck(loaded.context(), host);
+    SSLContext loaded = files.load();
+    RenewalCheck check = new RenewalCheck(loaded, host);
     warn(files);
     Tls tls = new Tls(files, loaded, check);
     // The trial must not delay the start, but has to come before these certificates expire.
@@ -185,7 +184,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection to a replica. Its certificate must name the host. */
   public SSLEngine toReplica(String host, int port) {
-    return toReplica(loaded.context(), host, port);
+    return toReplica(context, host, port);
   }
 
   private static SSLEngine toReplica(SSLContext context, String host, int port) {
@@ -200,7 +199,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection from a replica. */
   public SSLEngine fromReplica() {
-    return fromReplica(loaded.context());
+    return fromReplica(context);
   }
 
   private static SSLEngine fromReplica(SSLContext context) {
@@ -210,26 +209,9 @@ public final class Tls implements AutoCloseable {
     return engine;
   }
 
-  /**
-   * For a connection from a client, which may be as old as TLS 1.2. The first call may load {@link
-   * BoringSsl}, so the event loop must leave it to the {@link #worker}. An engine that gets no
-   * {@link SslHandler} needs a release.
-   */
+  /** For a connection from a client, which may be as old as TLS 1.2. */
   public SSLEngine fromClient() {
-    return enginesForClients().get();
-  }
-
-  /** Has the worker prepare {@link #fromClient()}, so that the first client need not wait. */
-  public void expectClients() {
-    thread.execute(this::enginesForClients);
-  }
-
-  private synchronized Supplier<SSLEngine> enginesForClients() {
-    if (forClients == null) {
-      SSLContext context = loaded.context();
-      forClients = BoringSsl.servers(loaded).orElse(() -> fromClient(context));
-    }
-    return forClients;
+    return fromClient(context);
   }
 
   private static SSLEngine fromClient(SSLContext context) {
@@ -240,7 +222,7 @@ public final class Tls implements AutoCloseable {
 
   /** For a connection from a client that has to show a certificate. */
   public SSLEngine fromKnownClient() {
-    SSLEngine engine = fromClient(loaded.context());
+    SSLEngine engine = fromClient(context);
     engine.setNeedClientAuth(true);
     return engine;
   }
@@ -327,16 +309,15 @@ public final class Tls implements AutoCloseable {
       return;
     }
     try {
-      PemFiles.Loaded next = files.read();
+      SSLContext next = files.load();
       Instant end = files.expires();
       if (!now.equals(timesOf(files))) {
         // The files were replaced meanwhile, so the expiry may be that of other certificates.
         return;
       }
-      require(check, next.context(), files);
+      require(check, next, files);
       expires = end;
-      loaded = next;
-      forClients = null;
+      context = next;
       used = now;
       LOG.info("new connections use the new certificates: {}", files.all());
       warn(files);

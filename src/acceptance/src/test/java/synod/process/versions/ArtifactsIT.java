@@ -225,7 +225,7 @@ class ArtifactsIT {
             "-Dclient.port=" + ports.get(2));
 
     Set<String> expected = names(HOME.resolve("target/lib"));
-    expected.removeIf(name -> name.matches("(logback|jline|netty-tcnative).*"));
+    expected.removeIf(name -> name.matches("(logback|jline).*"));
     expected.add("synod-" + version() + ".jar");
     Stream.of("base", "paxos", "lua", "state", "core", "client")
         .forEach(module -> expected.add("synod-" + module + "-" + version() + ".jar"));

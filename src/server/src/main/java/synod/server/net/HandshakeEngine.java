@@ -7,7 +7,6 @@ import static javax.net.ssl.SSLEngineResult.HandshakeStatus.NOT_HANDSHAKING;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * arrived, and returns the bytes to send. One thread at a time may use it.
  *
  * <p>Netty could give only the delegated tasks of an {@link SSLEngine} to another thread. But the
- * JDK also works when it creates an engine, and BoringSSL signs outside of its tasks.
+ * JDK also works when it creates an engine.
  */
 final class HandshakeEngine {
   /** A record begins with its type, two bytes of version, and its length: RFC 8446, 5.1. */
@@ -97,11 +96,6 @@ final class HandshakeEngine {
     return Objects.requireNonNull(engine);
   }
 
-  /** Frees the native memory of an engine that nobody will use. */
-  void release() {
-    ReferenceCountUtil.release(engine);
-  }
-
   /** Goes on until the handshake has ended, or needs more input. Requests stay in the input. */
   Result step(byte[] bytes) {
     ByteBuffer input = ByteBuffer.wrap(bytes);
@@ -146,15 +140,8 @@ final class HandshakeEngine {
     status = engine().getHandshakeStatus();
   }
 
-  /**
-   * Returns whether the handshake has moved on. BoringSSL reports its end only in the call after
-   * the last record. That call must get no input, or it would decrypt the first request.
-   */
+  /** Returns whether the handshake has moved on. */
   private boolean unwrap(ByteBuffer input, ByteBuffer scratch) throws SSLException {
-    follow(engine().unwrap(ByteBuffer.allocate(0), scratch.clear()));
-    if (status != NEED_UNWRAP) {
-      return true;
-    }
     SSLEngineResult result = engine().unwrap(input, scratch.clear());
     follow(result);
     if (result.bytesProduced() > 0) {

@@ -152,7 +152,6 @@ public final class TlsHandshake extends ChannelDuplexHandler {
   private void stepEnded(Step ended, Result result) {
     step = null;
     if (isClosed) {
-      handshake.release();
       return;
     }
     if (ended.isFirst) {
@@ -261,9 +260,7 @@ public final class TlsHandshake extends ChannelDuplexHandler {
     if (!isClosed) {
       isClosed = true;
       timeout.cancel();
-      if (step == null || abandonStep()) {
-        handshake.release();
-      }
+      abandonStep();
     }
   }
 }
