@@ -47,11 +47,6 @@ public final class HandshakeWorker {
     thread.execute(this::runNext);
   }
 
-  /** Runs a step that is never abandoned. */
-  void renegotiate(Runnable step) {
-    thread.execute(step);
-  }
-
   /** Returns false if the step has started or expired. */
   synchronized boolean abandon(Step step) {
     return queue.abandon(step);

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 
 /**
@@ -22,10 +21,10 @@ final class LingeringClose extends ChannelInboundHandlerAdapter {
   private long discarded;
 
   static void begin(Channel channel) {
-    if (((DuplexChannel) channel).isInputShutdown()) {
+    TlsRecords tls = channel.pipeline().get(TlsRecords.class);
+    if (((DuplexChannel) channel).isInputShutdown() || (tls != null && tls.hasInputEnded())) {
       channel.close();
     } else if (channel.isActive()) {
-      SslHandler tls = channel.pipeline().get(SslHandler.class);
       channel.pipeline().addFirst(new LingeringClose());
       if (tls == null) {
         ((DuplexChannel) channel).shutdownOutput();

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +23,8 @@ import synod.server.net.TcpState.Phase;
 import synod.transport.EventLoop;
 
 /**
- * Runs the TLS handshake of a client, and then puts an {@link SslHandler} in its own place. The
- * costly steps wait for the {@link HandshakeWorker}.
+ * Runs the TLS handshake of a client, and then puts {@link TlsRecords} in its own place. The costly
+ * steps wait for the {@link HandshakeWorker}.
  *
  * <p>A client that leaves before the server has answered its hello has sent no request, so its step
  * is dropped. Later, requests may follow the client's last handshake message at once (RFC 8446, 2).
@@ -179,14 +178,7 @@ public final class TlsHandshake extends ChannelDuplexHandler {
 
   private void finish(ChannelHandlerContext context) {
     timeout.cancel();
-    // Only a renegotiation is costly, and TLS 1.3 has none.
-    SslHandler tls =
-        handshake.isRestCheap()
-            ? new SslHandler(handshake.engine())
-            : new SslHandler(handshake.engine(), worker::renegotiate);
-    // The handler has not seen the handshake, and would time out before the first request.
-    tls.setHandshakeTimeoutMillis(0);
-    context.pipeline().replace(this, "tls", tls);
+    context.pipeline().replace(this, "tls", new TlsRecords(handshake.engine()));
     if (input.isReadable()) {
       context.fireChannelRead(input).fireChannelReadComplete();
     }
