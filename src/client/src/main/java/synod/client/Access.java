@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import synod.client.resp.RespReader;
 import synod.client.resp.RespWriter;
 import synod.tls.CertificateFileException;
+import synod.tls.Ciphers;
 import synod.tls.PemFiles;
 
 /**
@@ -101,7 +102,7 @@ public record Access(
               .map(directory -> PemFiles.ofClient(directory).load().getSocketFactory())
               .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
       SSLSocket encrypted = (SSLSocket) factory.createSocket(socket, host, socket.getPort(), true);
-      SSLParameters parameters = encrypted.getSSLParameters();
+      SSLParameters parameters = Ciphers.restrict(encrypted.getSSLParameters());
       parameters.setEndpointIdentificationAlgorithm("HTTPS");
       encrypted.setSSLParameters(parameters);
       // Otherwise close() waits for a thread that cannot write any more.

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.tls.CertificateFileException;
+import synod.tls.Ciphers;
 import synod.tls.PemFiles;
 
 /**
@@ -190,7 +191,7 @@ public final class Tls implements AutoCloseable {
   private static SSLEngine toReplica(SSLContext context, String host, int port) {
     SSLEngine engine = context.createSSLEngine(host, port);
     engine.setUseClientMode(true);
-    SSLParameters parameters = engine.getSSLParameters();
+    SSLParameters parameters = Ciphers.restrict(engine.getSSLParameters());
     parameters.setProtocols(NEWEST);
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     engine.setSSLParameters(parameters);
@@ -217,6 +218,7 @@ public final class Tls implements AutoCloseable {
   private static SSLEngine fromClient(SSLContext context) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(false);
+    engine.setSSLParameters(Ciphers.restrict(engine.getSSLParameters()));
     return engine;
   }
 
