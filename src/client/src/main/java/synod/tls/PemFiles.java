@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import javax.security.auth.x500.X500Principal;
 
 /**
  * The files of one end of a TLS connection.
@@ -115,29 +114,59 @@ public record PemFiles(Path authorities, Optional<Identity> identity) {
 
   /**
    * When the first certificate expires on which a connection depends: that of this end, one between
-   * it and the authority, or the authority. Without an identity only the authorities count.
+   * it and the authority, or the authority that has signed it. Without an identity only the
+   * authorities count.
    */
   public Instant expires() {
-    List<X509Certificate> trusted = certificates(authorities);
-    List<X509Certificate> own =
-        identity.map(files -> chain(certificates(files.certificate()))).orElse(List.of());
-    Stream<X509Certificate> behind =
-        own.isEmpty()
-            ? trusted.stream()
-            : trusted.stream().filter(one -> isIssuer(one, own.get(own.size() - 1)));
-    return Stream.concat(own.stream(), latest(behind).stream())
-        .map(one -> one.getNotAfter().toInstant())
-        .min(Comparator.naturalOrder())
-        .orElse(Instant.MAX);
+    Instant now = Instant.now();
+    List<X509Certificate> trusted =
+        certificates(authorities).stream()
+            .filter(one -> !one.getNotBefore().toInstant().isAfter(now))
+            .toList();
+    if (identity.isEmpty()) {
+      return latest(trusted.stream().map(PemFiles::end));
+    }
+    List<X509Certificate> own = chain(certificates(identity.get().certificate()));
+    Instant above = endAbove(own.get(own.size() - 1), trusted);
+    return own.stream().map(PemFiles::end).reduce(above, PemFiles::earlier);
   }
 
+  /**
+   * When the last path from a certificate to its root expires. There are several if an authority
+   * was renewed with its key.
+   */
+  private static Instant endAbove(X509Certificate certificate, List<X509Certificate> trusted) {
+    List<X509Certificate> others = new ArrayList<>(trusted);
+    others.removeIf(one -> one.getPublicKey().equals(certificate.getPublicKey()));
+    return latest(
+        others.stream()
+            .filter(one -> isIssuer(one, certificate))
+            .map(issuer -> earlier(end(issuer), endAbove(issuer, others))));
+  }
+
+  /** The name is not enough: all authorities that Synod makes have the same. */
   private static boolean isIssuer(X509Certificate authority, X509Certificate certificate) {
-    return authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+    if (!authority.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
-  /** An authority may have been renewed under its name. */
-  private static Optional<X509Certificate> latest(Stream<X509Certificate> authorities) {
-    return authorities.max(Comparator.comparing(X509Certificate::getNotAfter));
+  private static Instant end(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant();
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return one.isBefore(other) ? one : other;
+  }
+
+  private static Instant latest(Stream<Instant> ends) {
+    return ends.max(Comparator.naturalOrder()).orElse(Instant.MAX);
   }
 
   /** While an authority is replaced, the file has the old one and the new one. */
@@ -201,11 +230,11 @@ public record PemFiles(Path authorities, Optional<Identity> identity) {
         found.stream().filter(one -> one.getBasicConstraints() == NO_AUTHORITY).findFirst();
     for (X509Certificate last = next.orElse(found.get(0)); left.remove(last); ) {
       chain.add(last);
-      X500Principal issuer = last.getIssuerX500Principal();
+      X509Certificate issued = last;
       last =
           left.stream()
-              .filter(one -> one.getSubjectX500Principal().equals(issuer))
-              .filter(one -> !one.getIssuerX500Principal().equals(issuer))
+              .filter(one -> isIssuer(one, issued))
+              .filter(one -> !one.getIssuerX500Principal().equals(one.getSubjectX500Principal()))
               .findFirst()
               .orElse(last);
     }

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import synod.tools.certificates.Certificates;
+import synod.transport.OddCertificates;
 
 /** What is wrong with a file is said by its name. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -71,6 +72,60 @@ class PemFilesTest {
 
     Files.copy(made.resolve("ca.pem"), directory.resolve("ca.pem"));
     assertEquals(authority, PemFiles.ofClient(directory).expires());
+  }
+
+  /** All authorities of Synod have the same name. */
+  @Test
+  void onlyTheAuthorityThatHasSignedCounts(@TempDir Path directory) throws Exception {
+    Path old = authority(directory, "old", 10);
+    PemFiles files = signedBy("old", directory);
+
+    trust(directory, old, authority(directory, "new", 90));
+    assertEquals(notAfter(old), files.expires());
+
+    Path renewed = renewal(directory, "old", "+0d", 60);
+    trust(directory, old, renewed, directory.resolve("new.pem"));
+    assertEquals(notAfter(renewed), files.expires());
+
+    trust(directory, old, renewal(directory, "old", "+20d", 60));
+    assertEquals(notAfter(old), files.expires());
+  }
+
+  /** Clients with OpenSSL follow the chain up to the root. */
+  @Test
+  void theAuthorityAboveATrustedOneCounts(@TempDir Path directory) throws Exception {
+    Path root = authority(directory, "root", 10);
+    new OddCertificates(directory)
+        .issue("middle", "-signer", "root", "-ext", "bc=ca:true", "-validity", "90");
+
+    trust(directory, directory.resolve("middle.pem"), root);
+
+    assertEquals(notAfter(root), signedBy("middle", directory).expires());
+  }
+
+  private static Path authority(Path directory, String name, int days) throws Exception {
+    new OddCertificates(directory)
+        .issue(name, "-dname", "CN=authority", "-ext", "bc=ca:true", "-validity", "" + days);
+    return directory.resolve(name + ".pem");
+  }
+
+  private static Path renewal(Path directory, String name, String start, int days)
+      throws Exception {
+    return new OddCertificates(directory)
+        .renew(name, "-startdate", start, "-ext", "bc=ca:true", "-validity", "" + days);
+  }
+
+  private static PemFiles signedBy(String authority, Path directory) throws Exception {
+    new OddCertificates(directory).issue("replica-1", "-signer", authority, "-validity", "900");
+    return PemFiles.ofReplica(directory, 1);
+  }
+
+  private static void trust(Path directory, Path... authorities) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Path authority : authorities) {
+      text.append(Files.readString(authority));
+    }
+    Files.writeString(directory.resolve("ca.pem"), text);
   }
 
   private static Instant notAfter(Path file) throws Exception {
