@@ -27,7 +27,7 @@ import synod.store.log.SessionId;
 
 class MessageTextTest {
   private static final Set<String> ROLES =
-      Set.of("proposer", "acceptor", "learner", "elector", "gateway");
+      Set.of("proposer", "acceptor", "learner", "elector", "gateway", "server");
   private static final Ballot BALLOT = new Ballot(7, new ReplicaId(4));
 
   /** Each message, by the class of what it is for. */

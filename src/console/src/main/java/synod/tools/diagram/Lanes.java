@@ -26,7 +26,14 @@ record Lanes(List<Integer> replicas, List<String> roles) {
   private static final double WIDEST_ROLE = 22;
   private static final List<String> ORDER =
       List.of(
-          "gateway", "elector", "proposer", "acceptor", "learner", "coordinator", "participant");
+          "server",
+          "gateway",
+          "elector",
+          "proposer",
+          "acceptor",
+          "learner",
+          "coordinator",
+          "participant");
 
   /** The lanes of the replicas and roles that occur in the entries. */
   static Lanes of(List<Entry> entries) {
