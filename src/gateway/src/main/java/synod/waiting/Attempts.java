@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Popped;
 import synod.commands.Reply;
@@ -210,14 +211,16 @@ final class Attempts {
   private void send(Waiter waiter) {
     Permission permission = waiter.client().permission();
     if (permission instanceof Granted granted) {
+      List<Bytes> take =
+          isReport(waiter)
+              ? WaitingCommands.reportOfPoll(waiter.command(), waiter.until(), host.self().number())
+              : take(waiter, waiter.until());
       waiter.isUnseen = false;
       window.sent(bytesPerElement(waiter));
       long sentAt = timers.now();
-      Command.Call call =
-          new Command.Call(
-              take(waiter, waiter.until()), granted.limits().in(waiter.request().database()));
+      Command.Call call = new Command.Call(take, granted.limits().in(waiter.request().database()));
       if (waiter.request().removes()) {
-        deliveries.take(call, (take, outcome) -> tried(waiter, sentAt, outcome, Optional.of(take)));
+        deliveries.take(call, (pop, outcome) -> tried(waiter, sentAt, outcome, Optional.of(pop)));
       } else {
         host.write(call, outcome -> tried(waiter, sentAt, outcome, Optional.empty()));
       }
@@ -225,6 +228,11 @@ final class Attempts {
       endAttempt(waiter, ((Denied) permission).error());
       offerKeysOf(waiter);
     }
+  }
+
+  /** The consumer may be deleted in a slot that this replica has not applied yet. */
+  private boolean isReport(Waiter waiter) {
+    return waiter.isUnseen && host.level() >= Level.POLL_REPORTS && findsNothing(waiter);
   }
 
   private long bytesPerElement(Waiter waiter) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.store.log.Command;
 import synod.tools.sim.script.Knob;
 
 /** {@code XREAD} and {@code XREADGROUP} with {@code BLOCK}. */
@@ -213,6 +215,25 @@ final class WaitingForStreamsTest extends SimulatedFixture {
       assertEquals("nil array", worker.reply());
       assertEquals("[]", ask("XINFO", "CONSUMERS", "s", "g"));
     }
+  }
+
+  @Test
+  void aReportThatIsOnItsWayDoesNotBringTheConsumerBack() {
+    TestClient worker = pollingAgain();
+    Command deletion = Command.Call.of("XGROUP", "DELCONSUMER", "s", "g", "c1");
+    List<Command> overtaken = new ArrayList<>();
+    tap.surroundNextWrite(
+        report -> {
+          overtaken.add(report);
+          return deletion;
+        },
+        Command.Call.of("PING"));
+    await("the replica reports the poll", () -> tap.held() == 1);
+    tap.releaseAll();
+
+    assertEquals("nil array", worker.reply());
+    assertEquals(1, overtaken.size());
+    assertEquals("[]", ask("XINFO", "CONSUMERS", "s", "g"));
   }
 
   @Test

@@ -220,6 +220,14 @@ public final class WaitingCommands {
     return arguments;
   }
 
+  /**
+   * A {@link #take} that only reports a poll: it does nothing if its consumer is gone. The log
+   * marks it by the sign of the replica.
+   */
+  public static List<Bytes> reportOfPoll(List<Bytes> command, long until, int replica) {
+    return take(command, until, -replica);
+  }
+
   /** The command within the arguments of a {@link #take}. Throws a {@link CommandError}. */
   public static Wait waitOf(Arguments take, int database) {
     if (!TAKE.usage().accepts(take.size())) {
@@ -246,9 +254,14 @@ public final class WaitingCommands {
     if (database.now() > arguments.integer(2)) {
       return Reply.NIL;
     }
+    boolean isReport = database.rules().knowsPollReports() && arguments.integer(3) < 0;
+    if (isReport && wait.idleMsOfConsumer(database, database.now()) == Long.MAX_VALUE) {
+      return Reply.NIL;
+    }
     Reply reply = database.call(arguments.from(4), false);
     if (isNothing(reply)) {
-      wait.keys().forEach(key -> database.missed(arguments.integer(3), key));
+      long replica = isReport ? -arguments.integer(3) : arguments.integer(3);
+      wait.keys().forEach(key -> database.missed(replica, key));
     }
     return reply;
   }
