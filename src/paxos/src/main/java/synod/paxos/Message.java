@@ -526,10 +526,22 @@ public sealed interface Message {
    * once. The receiver slows its publishers. It is sent from {@link Level#MESSAGE_BACKLOGS} on.
    *
    * @param slot the messages up to this slot are handed over; {@link #OVER} ends the backpressure
-   * @param isEmpty no message waits, although the sender may not have applied all slots yet
    */
-  record Backlog(long slot, boolean isEmpty) implements ToServer {
-    public static final Backlog OVER = new Backlog(Long.MAX_VALUE, true);
+  record Backlog(long slot, Length length) implements ToServer {
+    public static final Backlog OVER = new Backlog(Long.MAX_VALUE, Length.EMPTY);
+
+    public enum Length {
+      /** No message waits, although the sender may not have applied all slots yet. */
+      EMPTY,
+      /** Few messages wait, but they may have many subscribers. */
+      SHORT,
+      /** The messages take so much memory that all publishers have to wait. */
+      LONG
+    }
+
+    public boolean isEmpty() {
+      return length == Length.EMPTY;
+    }
   }
 
   /** Whether a message travels around the ring. In a server, only these use Akka remoting. */

@@ -446,8 +446,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   }
 
   @Override
-  public boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns) {
-    return reads.hasSubscriber(channel, patterns);
+  public long subscribers(Topic channel, Predicate<Bytes> patterns) {
+    return reads.subscribers(channel, patterns);
   }
 
   @Override

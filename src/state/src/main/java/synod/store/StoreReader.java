@@ -100,10 +100,10 @@ public interface StoreReader {
   SortedMap<ReplicaId, Long> registrations();
 
   /**
-   * Whether a client of any replica has subscribed to the channel, or to one of these patterns that
-   * matches it.
+   * Counts the subscriptions at all replicas to the channel, and to those of these patterns that
+   * match it.
    */
-  boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns);
+  long subscribers(Topic channel, Predicate<Bytes> patterns);
 
   /** The sessions that have sent blocking pops lately, and how many of these are still held. */
   List<StoredPops.Holding> holdings();

@@ -269,8 +269,8 @@ final class TableReader implements StoreReader {
   }
 
   @Override
-  public boolean hasSubscriber(Topic channel, Predicate<Bytes> patterns) {
-    return StoredSubscribers.hasAny(machine.tables(), channel, patterns);
+  public long subscribers(Topic channel, Predicate<Bytes> patterns) {
+    return StoredSubscribers.of(machine.tables(), channel, patterns);
   }
 
   @Override

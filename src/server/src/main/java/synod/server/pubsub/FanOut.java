@@ -14,6 +14,7 @@ import synod.commands.usage.Usage.Kind;
 import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.paxos.Message.Backlog;
+import synod.paxos.Message.Backlog.Length;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Hold;
@@ -110,8 +111,11 @@ public final class FanOut implements Hold {
   }
 
   private boolean isRoundOver() {
-    return writers > 0
-        && roundBytes >= Math.min(MAX_ROUND_BYTES, accounts.own(Account.MESSAGES) / 2);
+    return writers > 0 && roundBytes >= roundLimit();
+  }
+
+  private long roundLimit() {
+    return Math.min(MAX_ROUND_BYTES, accounts.own(Account.MESSAGES) / 2);
   }
 
   @Override
@@ -159,13 +163,14 @@ public final class FanOut implements Hold {
     }
     if (steps.isEmpty()) {
       steps = new ArrayDeque<>(); // an emptied queue keeps its size
-      publishers.progressed(new Backlog(publishers.slot(), true));
+      publishers.progressed(new Backlog(publishers.slot(), Length.EMPTY));
       return;
     }
     if (!isRoundOver()) {
       job.requestLater();
     }
-    publishers.progressed(new Backlog(steps.element().slot() - 1, false));
+    Length length = queuedBytes > 2 * roundLimit() ? Length.LONG : Length.SHORT;
+    publishers.progressed(new Backlog(steps.element().slot() - 1, length));
   }
 
   private void runNext(BiConsumer<Subscriptions, Message> receiver) {

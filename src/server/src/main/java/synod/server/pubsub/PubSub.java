@@ -152,23 +152,13 @@ public final class PubSub implements StoreEvents.Listener {
   /** Answers a write with these messages, after the backpressure of their subscribers. */
   public void answerPublisher(List<Emitted> messages, Runnable answer) {
     Publishers publishers = fanOut.publishers();
-    if (publishers.areSlowed() && haveSubscribers(messages)) {
-      publishers.afterHandOver(answer);
+    if (publishers.areSlowed()) {
+      Optional<EventClasses> classes = setting.get();
+      publishers.answer(
+          messages.stream().flatMap(each -> Routes.of(each, classes).stream()), answer);
     } else {
       answer.run();
     }
-  }
-
-  private boolean haveSubscribers(List<Emitted> messages) {
-    Optional<EventClasses> classes = setting.get();
-    return messages.stream()
-        .map(
-            each ->
-                each instanceof Notification event
-                    ? Routes.of(event, classes)
-                    : Routes.of((Publication) each))
-        .flatMap(List::stream)
-        .anyMatch(fanOut.publishers()::hasSubscriber);
   }
 
   // ---------------------------------------------------------------- statistics

@@ -3,22 +3,28 @@ package synod.server.pubsub;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import synod.paxos.Message.Backlog;
+import synod.paxos.Message.Backlog.Length;
 import synod.paxos.ReplicaId;
 import synod.replica.api.ReplicatedStore;
+import synod.server.pubsub.Routes.Route;
 import synod.transport.EventLoop;
 
 /**
- * The backpressure of subscribers on publishers (rule 50). A write is cheap for the log, however
+ * The backpressure of subscribers on publishers (rule 46). A write is cheap for the log, however
  * many subscribers get its messages, so nothing else would slow its client.
  *
  * <ol>
  *   <li>A replica whose {@link FanOut} falls behind announces its progress to all replicas, until
  *       it has kept up for a second.
- *   <li>Meanwhile each replica holds the reply to a write whose messages have subscribers, until
- *       they are handed over. So a backlog has only the messages of writes in flight.
+ *   <li>Meanwhile each replica holds the reply to a write whose messages have many subscribers,
+ *       until they are handed over.
+ *   <li>A write with few subscribers is held only while a backlog is long. Otherwise one subscriber
+ *       of keyspace notifications would make each renewal of a lock wait for a busy channel.
  *   <li>A replica that is silent for a second, or lags for another reason, holds up no reply.
  * </ol>
  */
@@ -27,6 +33,11 @@ public final class Publishers {
 
   /** How long the backpressure outlasts its cause, and a notice its arrival. */
   private static final long LINGER_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /**
+   * From this number of deliveries on, a write costs its subscribers' replica more than the log.
+   */
+  private static final int MANY = 64;
 
   private final ReplicatedStore replica;
   private final EventLoop loop;
@@ -39,7 +50,7 @@ public final class Publishers {
   private long fellBehindAt;
   private boolean isTicking;
 
-  private record Progress(long slot, long heardAt) {}
+  private record Progress(long slot, Length length, long heardAt) {}
 
   private record Held(long slot, Runnable answer) {}
 
@@ -76,14 +87,24 @@ public final class Publishers {
     return !behind.isEmpty();
   }
 
-  boolean hasSubscriber(Routes.Route route) {
-    return replica.state().hasSubscriber(route.channel(), route.reach()::includes);
+  /** Answers a write that has just sent messages on these routes: now, or after their hand-over. */
+  void answer(Stream<Route> routes, Runnable answer) {
+    boolean isLong = behind.values().stream().anyMatch(each -> each.length() == Length.LONG);
+    if (hasDeliveries(routes.iterator(), isLong ? 1 : MANY)) {
+      held.add(new Held(slot(), answer));
+      release();
+    } else {
+      answer.run();
+    }
   }
 
-  /** Runs the action once all replicas have handed over the messages that are applied here. */
-  void afterHandOver(Runnable answer) {
-    held.add(new Held(slot(), answer));
-    release();
+  private boolean hasDeliveries(Iterator<Route> routes, int atLeast) {
+    long deliveries = 0;
+    while (deliveries < atLeast && routes.hasNext()) {
+      Route route = routes.next();
+      deliveries += replica.state().subscribers(route.channel(), route.reach()::includes);
+    }
+    return deliveries >= atLeast;
   }
 
   public void heard(ReplicaId from, Backlog backlog) {
@@ -91,7 +112,7 @@ public final class Publishers {
       behind.remove(from);
     } else {
       long slot = backlog.isEmpty() ? Math.max(backlog.slot(), slot()) : backlog.slot();
-      behind.put(from, new Progress(slot, loop.now()));
+      behind.put(from, new Progress(slot, backlog.length(), loop.now()));
       keepTicking();
     }
     release();

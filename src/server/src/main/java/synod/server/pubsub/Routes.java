@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import synod.base.Bytes;
+import synod.base.Emitted;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.store.events.SlotEvents.Notification;
@@ -37,6 +38,10 @@ final class Routes {
 
   static boolean namesNotifications(Bytes pattern) {
     return NAMES_NOTIFICATIONS.matcher(pattern.utf8()).find();
+  }
+
+  static List<Route> of(Emitted emitted, Optional<EventClasses> setting) {
+    return emitted instanceof Notification event ? of(event, setting) : of((Publication) emitted);
   }
 
   /** A client cannot publish the events of a sentinel. */

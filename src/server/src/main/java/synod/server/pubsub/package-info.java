@@ -7,8 +7,8 @@
  *
  * <ul>
  *   <li>Messages before their hand-over ({@code FanOut}), and the replies that wait for it ({@code
- *       Publishers}). Bound: the writes in flight, and 3/4 of the memory for clients. At the bound:
- *       the subscribers of the oldest messages are disconnected.
+ *       Publishers}). Bound: 3/4 of the memory for clients. At the bound: the subscribers of the
+ *       oldest messages are disconnected.
  *   <li>Messages to a subscriber ({@code Subscriptions}). Bound: 48 MiB each ({@code
  *       clients.max-memory}). At the bound: the subscriber is disconnected.
  *   <li>Changes to a client that watches keys ({@code WatchStream}). Bound: 256 KiB, or one change.

@@ -25,8 +25,8 @@ import synod.tools.sim.world.SimulatedLoop;
 
 /** Replica 2 has the subscribers, and needs seconds for a burst of their messages. */
 final class PublishersTest extends SimulatedFixture {
-  private static final int SUBSCRIBERS = 20;
-  private static final int BURST = 1_500;
+  private static final int SUBSCRIBERS = 64;
+  private static final int BURST = 500;
 
   /** Far less than the burst takes, and than a silent replica is awaited. */
   private static final long SOON_MS = 400;
@@ -41,7 +41,7 @@ final class PublishersTest extends SimulatedFixture {
 
   @Override
   public ServerSettings.Limits limits() {
-    return ExampleSettings.limits(64, 1024, MIB / 4, 48 * MIB, 64, 64);
+    return ExampleSettings.limits(64, 1024, MIB / 4, 48 * MIB, 64, 256);
   }
 
   private RedisConnection at(int replica) {
@@ -123,9 +123,30 @@ final class PublishersTest extends SimulatedFixture {
   }
 
   @Test
+  void aWriteWithOneSubscriberWaitsOnlyForALongBacklog() {
+    RedisConnection monitor = at(1);
+    monitor.onMessage(reply -> true);
+    send(monitor, "PSUBSCRIBE __keyspace@0__:lock* quiet");
+    beginBurst();
+
+    List<String> early = send(at(3), "SET lock mine", "PUBLISH quiet text");
+    elapse(SOON_MS);
+    at(1).send(burstOf(40_000), reply -> {});
+    elapse(2 * SOON_MS);
+    List<String> late = send(at(3), "SET lock mine", "PUBLISH quiet text");
+    elapse(SOON_MS);
+
+    assertEquals(List.of(2, 0), List.of(early.size(), late.size()));
+    subscribers.forEach(RedisConnection::close);
+    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(0, 0));
+    await("the writes are answered", () -> late.size() == 2);
+  }
+
+  @Test
   void aSubscriberOfAQuietChannelRenewsItsLockAtOnce() {
     RedisConnection holder = at(2);
     send(holder, "HELLO 3", "SUBSCRIBE quiet", "SET lock mine");
+    pass(1_000); // the scheduler takes a new connection for a busy one
     beginBurst();
 
     List<String> replies = send(holder, "PEXPIRE lock 10000", "GET lock");
@@ -168,7 +189,7 @@ final class PublishersTest extends SimulatedFixture {
     stalled.call("SUBSCRIBE", "a").reply();
     subscribe("SUBSCRIBE", "a");
     TestClient publisher = connect();
-    int messages = 5_000;
+    int messages = 2_000;
 
     publisher.readInBackground();
     publisher.send(("PUBLISH a " + "x".repeat(1_000) + "\r\n").repeat(messages));
@@ -201,7 +222,7 @@ final class PublishersTest extends SimulatedFixture {
 
     RedisConnection publisher = at(3);
     for (int i = 0; i < 10; i++) {
-      publisher.send(burstOf(BURST), reply -> {});
+      publisher.send(burstOf(1_500), reply -> {});
       elapse(50);
     }
     pass(2_000);

@@ -64,12 +64,12 @@ public final class StoredSubscribers implements Topic.Subscribers {
     return all;
   }
 
-  /** Whether the channel has a subscriber, by its name or by one of these patterns. */
-  public static boolean hasAny(Tables tables, Topic channel, Predicate<Bytes> patterns) {
+  /** Counts the subscribers of the channel, by its name and by these patterns. */
+  public static long of(Tables tables, Topic channel, Predicate<Bytes> patterns) {
     var all = new StoredSubscribers(tables, new Undo(), Rules.NEWEST, steps -> {});
-    return all.count(channel) > 0
-        || (channel.kind() == Topic.Kind.CHANNEL
-            && all.new PatternSearch(channel.name(), patterns).run() > 0);
+    boolean hasPatterns = channel.kind() == Topic.Kind.CHANNEL;
+    return all.count(channel)
+        + (hasPatterns ? all.new PatternSearch(channel.name(), patterns).run() : 0);
   }
 
   /** A restored store has no clients yet. Returns by how much the digest changes. */

@@ -20,7 +20,6 @@ final class Audience {
   /** The plan then has 6 MiB for clients, which 20,000 queued messages fill. */
   static final int HEAP_MIB = 48;
 
-  private static final int SIZE = 150;
   private static final long DURATION = 8 * SECOND;
   private static final long TIMEOUT = 60 * SECOND;
 
@@ -38,6 +37,7 @@ final class Audience {
   private final int at;
   private final SplittableRandom random;
   private final Source source;
+  private final int size;
   private long end;
   private long sent;
   private long received;
@@ -50,6 +50,7 @@ final class Audience {
     this.at = at;
     this.random = random;
     this.source = SOURCES.get(random.nextInt(SOURCES.size()));
+    this.size = random.nextInt(3) == 0 ? 40 : 150;
   }
 
   void outrunByPublishers() {
@@ -63,12 +64,12 @@ final class Audience {
       publish(bed.connect(from), depth);
     }
     bed.pass(DURATION);
-    bed.await("all have their messages", TIMEOUT, () -> received == SIZE * sent);
+    bed.await("all have their messages", TIMEOUT, () -> received == size * sent);
   }
 
   private void subscribe() {
     List<Reply> confirmations = new ArrayList<>();
-    for (int i = 0; i < SIZE; i++) {
+    for (int i = 0; i < size; i++) {
       RedisConnection subscriber = bed.connect(at);
       subscriber.onClose(() -> Invariant.check(false, "I46: a subscriber is closed"));
       subscriber.send(
@@ -78,7 +79,7 @@ final class Audience {
             subscriber.onMessage(message -> ++received > 0);
           });
     }
-    bed.await("all have subscribed", TIMEOUT, () -> confirmations.size() == SIZE);
+    bed.await("all have subscribed", TIMEOUT, () -> confirmations.size() == size);
   }
 
   /** Sends so many writes, waits for their replies, and repeats that. */
