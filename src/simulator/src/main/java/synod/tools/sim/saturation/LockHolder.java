@@ -45,8 +45,7 @@ public final class LockHolder {
         reply -> {
           Invariant.check(
               reply.equals(new Reply.Int(1)),
-              "%s: a renewal gets %s",
-              invariant,
+              invariant + ": a renewal gets %s",
               Replies.show(reply));
           if (lock.equals(locks.get(locks.size() - 1))) {
             bed.world().timeline().at(Math.max(bed.now(), sentAt + RENEWAL), this::renewAll);
