@@ -11,7 +11,7 @@ import synod.tools.sim.world.SimulatedReplica;
 final class Bystander implements Observer {
   Bystander(Testbed bed, int at) {
     bed.world().addObserver(this);
-    new LockHolder(bed, at, "I46");
+    new LockHolder(bed, at);
   }
 
   @Override

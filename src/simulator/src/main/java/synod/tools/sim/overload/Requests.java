@@ -83,7 +83,7 @@ final class Requests {
   /** One round of these clients, which never time out, takes longer than the locks last. */
   void renewals() {
     chargeForScripts();
-    new LockHolder(bed, at, "I46", random.nextInt(500, 2_000));
+    new LockHolder(bed, at, random.nextInt(500, 2_000));
     bed.pass(SECOND);
     long end = bed.now() + 12 * SECOND;
     for (long clients = 6 * SECOND / cost; clients > 0; clients--) {

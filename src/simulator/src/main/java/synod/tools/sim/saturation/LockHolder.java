@@ -16,20 +16,17 @@ public final class LockHolder {
 
   private final Testbed bed;
   private final RedisConnection connection;
-  private final String invariant;
   private final List<String> locks;
 
-  /** {@code invariant}: the name of the check that fails if the lock is lost. */
-  public LockHolder(Testbed bed, int at, String invariant) {
-    this(bed, at, invariant, 1);
+  public LockHolder(Testbed bed, int at) {
+    this(bed, at, 1);
   }
 
   /** Renews so many locks in one pipeline. */
-  public LockHolder(Testbed bed, int at, String invariant, int count) {
+  public LockHolder(Testbed bed, int at, int count) {
     this.locks = IntStream.range(0, count).mapToObj(i -> count == 1 ? "lock" : "lock" + i).toList();
     this.bed = bed;
     this.connection = bed.connect(at);
-    this.invariant = invariant;
     locks.forEach(lock -> connection.send("SET", lock, "mine", "PX", LEASE_MS));
     renewAll();
   }
@@ -44,9 +41,7 @@ public final class LockHolder {
         List.of("PEXPIRE", lock, LEASE_MS),
         reply -> {
           Invariant.check(
-              reply.equals(new Reply.Int(1)),
-              invariant + ": a renewal gets %s",
-              Replies.show(reply));
+              reply.equals(new Reply.Int(1)), "I46: a renewal gets %s", Replies.show(reply));
           if (lock.equals(locks.get(locks.size() - 1))) {
             bed.world().timeline().at(Math.max(bed.now(), sentAt + RENEWAL), this::renewAll);
           }

@@ -102,7 +102,7 @@ final class SlowMachines implements Observer {
   }
 
   private Writers begin(int at) {
-    new LockHolder(bed, at, "I47");
+    new LockHolder(bed, at);
     return bed.write(at, Writers.Load.steady(8, 4_000, 100_000));
   }
 
