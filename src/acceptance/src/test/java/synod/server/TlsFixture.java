@@ -56,9 +56,13 @@ public abstract class TlsFixture extends ServerFixture {
   }
 
   public void restartWith(Setup setup) {
+    restartWith(setup, Optional.empty());
+  }
+
+  void restartWith(Setup setup, Optional<String> password) {
     PemFiles files = PemFiles.ofReplica(certificates, setup.replica);
     Encryption encryption = new Encryption(files, setup == Setup.MUTUAL);
-    Access access = new Access(false, Optional.empty(), Optional.empty(), Optional.of(encryption));
+    Access access = new Access(false, password, Optional.empty(), Optional.of(encryption));
     server.close();
     server =
         Server.open(

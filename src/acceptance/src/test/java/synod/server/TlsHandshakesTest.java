@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -147,6 +148,22 @@ final class TlsHandshakesTest extends TlsFixture {
       assertEquals(HANDSHAKE, afterHello.getInputStream().readAllBytes()[0]);
       assertEquals(-1, inHello.getInputStream().read());
       assertEquals(2, count(operator, "guard_login"));
+    }
+  }
+
+  /** Thousands of handshakes before it can take longer than a client has for its login. */
+  @Test
+  @Tag("limits")
+  void theWaitForAHandshakeIsNoPartOfTheTimeForALogin() throws IOException {
+    restartWith(Setup.ECDSA, Optional.of("secret"));
+    holdWorker();
+    try (Socket patient = greeting();
+        Socket silent = plain()) {
+      assertEquals(-1, silent.getInputStream().read());
+
+      releaseWorker();
+
+      assertEquals(HANDSHAKE, patient.getInputStream().read());
     }
   }
 

@@ -23,6 +23,7 @@ final class ConnectionTimeouts {
   private long lastReadAt;
   private long lastWaitedAt;
   private long resumedAt;
+  private long loginBeganAt;
 
   enum Timeout {
     CLOSE,
@@ -39,6 +40,7 @@ final class ConnectionTimeouts {
     this.lastReadAt = client.connectedAt();
     this.lastWaitedAt = client.connectedAt();
     this.resumedAt = client.connectedAt();
+    this.loginBeganAt = client.connectedAt();
   }
 
   void hasRead(long at) {
@@ -67,7 +69,12 @@ final class ConnectionTimeouts {
     if (idleLimit > 0 && Math.min(now - lastReadAt, now - lastWaitedAt) > idleLimit) {
       return Optional.of(Timeout.IDLE);
     }
-    boolean isLate = isStranger() && now - client.connectedAt() > LOGIN_NANOS;
+    if (!isStranger()) {
+      return Optional.empty();
+    }
+    // A handshake has its own timeouts, and may wait for those of other clients.
+    loginBeganAt = channel.pipeline().get(TlsHandshake.class) == null ? loginBeganAt : now;
+    boolean isLate = now - loginBeganAt > LOGIN_NANOS;
     return isLate ? Optional.of(Timeout.LOGIN) : Optional.empty();
   }
 

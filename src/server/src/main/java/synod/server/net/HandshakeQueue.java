@@ -29,8 +29,8 @@ final class HandshakeQueue<T> {
    */
   static final long OVERLOAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Longer than the usual timeouts of clients, and shorter than the time for a login. */
-  static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(25);
+  /** Twice the time that the default number of connections takes, at 7 ms for each handshake. */
+  static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /** It lets about this many handshakes start in each pass of a busy event loop. */
   static final int MAX_RUNNING = 16;

@@ -30,7 +30,7 @@
  * <ul>
  *   <li>Connections that are not yet accepted ({@code Server}). Bound: 1,024, which the event loop
  *       accepts in 8 passes. At the bound: the kernel ignores new ones, and their clients retry.
- *   <li>TLS handshakes that have not begun ({@code HandshakeQueue}). Bound: 25 s, or until the
+ *   <li>TLS handshakes that have not begun ({@code HandshakeQueue}). Bound: 60 s, or until the
  *       client leaves. At the bound: the connection is closed.
  *   <li>Input behind a step of a TLS handshake ({@code TlsHandshake}). Bound: 16 KiB. At the bound:
  *       the replica does not read.

@@ -84,6 +84,17 @@ class HandshakeQueueTest {
     assertEquals(List.of("c" + MAX_RUNNING), takeAll(0));
   }
 
+  /** With P-384, a handshake takes the JDK up to 7 ms. */
+  @Test
+  void noneOfFourThousandPatientClientsExpires() {
+    IntStream.range(0, 4_000).forEach(i -> queue.addNew("c" + i, 0));
+
+    for (long now = 0; queue.next(now).isPresent(); now += 7 * MS) {
+      queue.ended();
+      assertEquals(List.of(), queue.expire(now));
+    }
+  }
+
   @Test
   void onlyNewHandshakesExpire() {
     addNew(0, "a", "b");
