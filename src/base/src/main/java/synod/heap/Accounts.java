@@ -33,8 +33,11 @@ import synod.base.Bytes;
 public final class Accounts {
   static final int COUNT = Account.values().length;
 
-  /** Requests up to this size may borrow more, so that they do not queue behind larger ones. */
-  private static final int MEDIUM = 64 << 10;
+  /**
+   * A request may borrow beyond half of the memory while this many of its size still fit. So it
+   * does not queue behind much larger ones, whose clients may be slow.
+   */
+  private static final int FURTHER_REQUESTS = 32;
 
   final SharedStrings strings = new SharedStrings(this);
 
@@ -201,8 +204,8 @@ public final class Accounts {
     if (used(Account.REQUESTS) < own(Account.REQUESTS)) {
       return client.mayTake(Account.REQUESTS, bytes);
     }
-    boolean isMedium = client.held(Account.REQUESTS) + bytes <= MEDIUM;
-    if (total + bytes <= (isMedium ? size - margin() : size / 2)) {
+    long whole = client.held(Account.REQUESTS) + bytes;
+    if (total + bytes <= size / 2 || total + FURTHER_REQUESTS * whole <= size - margin()) {
       return true;
     }
     if (finisher != null && finisher.held(Account.REQUESTS) <= ClientMemory.SMALL) {

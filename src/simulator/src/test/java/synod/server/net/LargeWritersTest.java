@@ -131,6 +131,20 @@ final class LargeWritersTest extends SimulatedFixture {
   }
 
   @Test
+  void aMuchSmallerRequestDoesNotWaitForSlowUploads() {
+    startAnew(withClientMemory(threeReplicas(), 64 * MIB));
+    String upload = frame("SET", "k", VALUE.repeat(4));
+    sending(20, upload.substring(0, upload.length() - 1_000));
+    pass(500);
+
+    TestClient fast = connect().call("SET", "other", "x".repeat(200_000));
+    pass(500);
+
+    assertTrue(fast.hasReply());
+    assertEquals("+OK", fast.reply());
+  }
+
+  @Test
   void aSmallWriteDoesNotWaitForThem() {
     tap.hold();
     List<TestClient> writers = sending(50, Write.ONE_VALUE.requests);
