@@ -522,25 +522,21 @@ public sealed interface Message {
   sealed interface ToServer extends Message {}
 
   /**
-   * From a replica that has lately had more messages for its subscribers than it could hand over at
-   * once. The receiver slows its publishers. It is sent from {@link Level#MESSAGE_BACKLOGS} on.
+   * From a replica whose subscribers have fallen behind their messages. The receiver slows its
+   * publishers. It is sent from {@link Level#MESSAGE_BACKLOGS} on.
    *
-   * @param slot the messages up to this slot are handed over; {@link #OVER} ends the backpressure
+   * @param slot the messages up to this slot are handed over
+   * @param isEmpty no message waits, although the sender may not have applied all slots yet
+   * @param publications a write waits if it has published to at least so many subscribers
+   * @param notifications the same for its keyspace notifications
    */
-  record Backlog(long slot, Length length) implements ToServer {
-    public static final Backlog OVER = new Backlog(Long.MAX_VALUE, Length.EMPTY);
+  record Backlog(long slot, boolean isEmpty, long publications, long notifications)
+      implements ToServer {
+    /** The number of subscribers if no write has to wait. */
+    public static final long NEVER = Long.MAX_VALUE;
 
-    public enum Length {
-      /** No message waits, although the sender may not have applied all slots yet. */
-      EMPTY,
-      /** Few messages wait, but they may have many subscribers. */
-      SHORT,
-      /** The messages take so much memory that all publishers have to wait. */
-      LONG
-    }
-
-    public boolean isEmpty() {
-      return length == Length.EMPTY;
+    public boolean isOver() {
+      return publications == NEVER && notifications == NEVER;
     }
   }
 

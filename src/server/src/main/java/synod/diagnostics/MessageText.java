@@ -36,7 +36,7 @@ public final class MessageText {
     }
     if (message instanceof Message.Backlog m) {
       Route route = new Route(message, "server", "server");
-      return m.equals(Message.Backlog.OVER)
+      return m.isOver()
           ? route.says("its subscribers keep up")
           : route.says(m.slot(), "has handed over the messages up to slot " + m.slot());
     }

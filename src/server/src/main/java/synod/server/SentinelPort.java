@@ -23,6 +23,7 @@ import synod.server.general.SentinelPortCommands;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.Dispatcher;
 import synod.server.net.PipelineLimits;
+import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.PubSub;
 import synod.server.pubsub.PubSubCommands;
@@ -51,7 +52,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
     var accounts = new Accounts(settings.limits()::maxMemoryBytes);
     var publishers = new Publishers(replica, events.loop());
-    var fanOut = new FanOut(clientPort.scheduler(), events.loop(), accounts, publishers);
+    var reports = new BacklogReports(replica, events.loop(), accounts, publishers);
+    var fanOut = new FanOut(clientPort.scheduler(), events.loop(), accounts, reports);
     var pubSub = new PubSub(replica.changes(), new PubSub.Counter() {}, Optional::empty, fanOut);
     int offset = settings.discovery().sentinelPortOffset();
     this.sentinel = new SentinelCommands(replica, settings, pubSub, offset);

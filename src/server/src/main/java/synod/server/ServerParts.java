@@ -69,6 +69,7 @@ import synod.server.net.ConnectionHandler;
 import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
 import synod.server.net.PipelineLimits;
+import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
@@ -180,7 +181,8 @@ final class ServerParts implements AutoCloseable {
               replica.writeBudget().setOverloaded(isLasting);
             });
     this.publishers = new Publishers(replica, loop);
-    var fanOut = new FanOut(scheduler, loop, memory, publishers);
+    var reports = new BacklogReports(replica, loop, memory, publishers);
+    var fanOut = new FanOut(scheduler, loop, memory, reports);
     holds.addPermanent(fanOut);
     var pubSub = new PubSub(replica.changes(), subscribers, notifications::now, fanOut);
     this.tracking = new Tracking(replica, memory, loop);

@@ -1,6 +1,7 @@
 package synod.server.call;
 
 import java.util.List;
+import java.util.Set;
 import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.commands.Topic;
@@ -9,6 +10,8 @@ import synod.commands.Topic;
 public interface ClientSubscriptions {
   /** Whether the server has enough memory for these further subscriptions. */
   boolean hasRoomFor(List<Bytes> names);
+
+  boolean hasAnyOf(Set<Topic> topics);
 
   void subscribe(Topic topic);
 

@@ -1,22 +1,18 @@
 package synod.server.pubsub;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.Emitted;
-import synod.commands.Reply;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
-import synod.heap.SharedBytes;
 import synod.server.call.Call;
 import synod.server.call.StoreEvents;
 import synod.server.call.Watch;
@@ -48,7 +44,7 @@ public final class PubSub implements StoreEvents.Listener {
   private final ChangeHistory history;
   private final Counter counter;
   private final Supplier<Optional<EventClasses>> setting;
-  private final Topics topics = new Topics();
+  private final Topics topics;
   private final WatchIndex<Set<WatchStream>> watchers = new WatchIndex<>();
 
   /** The changes before this version have been passed to the clients that watch. */
@@ -81,6 +77,7 @@ public final class PubSub implements StoreEvents.Listener {
       Supplier<Optional<EventClasses>> setting,
       FanOut fanOut) {
     this.fanOut = fanOut;
+    this.topics = fanOut.topics();
     this.setting = setting;
     this.counter = counter;
     this.history = history;
@@ -153,9 +150,7 @@ public final class PubSub implements StoreEvents.Listener {
   public void answerPublisher(List<Emitted> messages, Runnable answer) {
     Publishers publishers = fanOut.publishers();
     if (publishers.areSlowed()) {
-      Optional<EventClasses> classes = setting.get();
-      publishers.answer(
-          messages.stream().flatMap(each -> Routes.of(each, classes).stream()), answer);
+      publishers.answer(messages, setting.get(), answer);
     } else {
       answer.run();
     }
@@ -191,8 +186,8 @@ public final class PubSub implements StoreEvents.Listener {
 
   @Override
   public boolean wantsNotifications() {
-    if (fanOut.publishers().areSlowed()) {
-      return true; // the subscribers may be at another replica
+    if (fanOut.publishers().needNotifications()) {
+      return true;
     }
     if (!topics.wantNotifications(true)) {
       return false;
@@ -234,22 +229,16 @@ public final class PubSub implements StoreEvents.Listener {
   private void publish(List<Publication> messages) {
     for (Publication each : messages) {
       long bytes = (long) each.channel().name().size() + each.message().size();
-      fanOut.deliver(bytes, receiver -> Routes.of(each).forEach(route -> send(route, receiver)));
+      fanOut.deliver(bytes, () -> topics.match(Routes.of(each), false, client -> true));
     }
   }
 
   private void publish(Notification notification, Optional<EventClasses> classes) {
+    Predicate<Subscriptions> mayKnow =
+        client -> client.mayRead(notification.database(), notification.key());
     fanOut.deliver(
         notification.key().size(),
-        receiver -> {
-          BiConsumer<Subscriptions, Message> ifItMayKnow =
-              (client, message) -> {
-                if (client.mayRead(notification.database(), notification.key())) {
-                  receiver.accept(client, message);
-                }
-              };
-          Routes.of(notification, classes).forEach(route -> send(route, ifItMayKnow));
-        });
+        () -> topics.match(Routes.of(notification, classes), true, mayKnow));
   }
 
   private void advancePassed(SlotEvents events) {
@@ -260,35 +249,8 @@ public final class PubSub implements StoreEvents.Listener {
 
   /** Publishes to the subscribers at this replica alone. */
   public void publish(SentinelEvent event, String message) {
-    send(
-        new Route(event.channel(), Bytes.utf8(message), Reach.ALL_PATTERNS),
-        Subscriptions::deliver);
-  }
-
-  private void send(Route route, BiConsumer<Subscriptions, Message> receiver) {
-    Bytes channel = route.channel().name();
-    var bytes = new SharedBytes((long) channel.size() + route.message().size());
-    Collection<Subscriptions> clients = topics.of(route.channel());
-    if (!clients.isEmpty()) {
-      String kind = route.channel().kind() == Topic.Kind.SHARD ? "smessage" : "message";
-      Message reply = message(bytes, kind, channel, route.message());
-      clients.forEach(client -> receiver.accept(client, reply));
-    }
-    if (route.reach() != Reach.NO_PATTERNS) {
-      topics.forEachPattern(
-          channel,
-          route.reach() == Reach.ALL_PATTERNS,
-          (pattern, subscribers) -> {
-            Message reply = message(bytes, "pmessage", pattern, channel, route.message());
-            subscribers.forEach(client -> receiver.accept(client, reply));
-          });
-    }
-  }
-
-  private static Message message(SharedBytes bytes, String kind, Bytes... arguments) {
-    List<Reply> items = new ArrayList<>(List.of(Reply.text(kind)));
-    Arrays.stream(arguments).map(Reply.Bulk::new).forEach(items::add);
-    return new Message(new Reply.Message(items), bytes.within(MessageQueue.OVERHEAD), 0);
+    var route = new Route(event.channel(), Bytes.utf8(message), Reach.ALL_PATTERNS);
+    fanOut.deliverNow(topics.match(List.of(route), false, client -> true));
   }
 
   private void passToWatchers(List<KeyChange> ofSlot) {

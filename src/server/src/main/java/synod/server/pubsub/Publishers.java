@@ -3,54 +3,39 @@ package synod.server.pubsub;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.ToLongFunction;
+import synod.base.Emitted;
 import synod.paxos.Message.Backlog;
-import synod.paxos.Message.Backlog.Length;
 import synod.paxos.ReplicaId;
 import synod.replica.api.ReplicatedStore;
 import synod.server.pubsub.Routes.Route;
+import synod.store.events.SlotEvents.Notification;
 import synod.transport.EventLoop;
 
 /**
  * The backpressure of subscribers on publishers (rule 46). A write is cheap for the log, however
  * many subscribers get its messages, so nothing else would slow its client.
  *
- * <ol>
- *   <li>A replica whose {@link FanOut} falls behind announces its progress to all replicas, until
- *       it has kept up for a second.
- *   <li>Meanwhile each replica holds the reply to a write whose messages have many subscribers,
- *       until they are handed over.
- *   <li>A write with few subscribers is held only while a backlog is long. Otherwise one subscriber
- *       of keyspace notifications would make each renewal of a lock wait for a busy channel.
- *   <li>A replica that is silent for a second, or lags for another reason, holds up no reply.
- * </ol>
+ * <p>The {@link BacklogReports} of each replica say which writes have to wait. Their replies are
+ * held until that replica has handed over their messages. A replica that is silent for a second, or
+ * lags for another reason, holds up no reply.
  */
 public final class Publishers {
-  private static final Duration HEARTBEAT = Duration.ofMillis(100);
-
-  /** How long the backpressure outlasts its cause, and a notice its arrival. */
-  private static final long LINGER_NANOS = Duration.ofSeconds(1).toNanos();
-
-  /**
-   * From this number of deliveries on, a write costs its subscribers' replica more than the log.
-   */
-  private static final int MANY = 64;
+  private static final Duration CHECK = Duration.ofMillis(100);
+  private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final ReplicatedStore replica;
   private final EventLoop loop;
-  private final Map<ReplicaId, Progress> behind = new TreeMap<>();
+  private final Map<ReplicaId, Report> behind = new TreeMap<>();
   private final Deque<Held> held = new ArrayDeque<>();
+  private boolean isChecking;
 
-  /** The last state of the local {@link FanOut}. */
-  private Backlog own = Backlog.OVER;
-
-  private long fellBehindAt;
-  private boolean isTicking;
-
-  private record Progress(long slot, Length length, long heardAt) {}
+  /** {@code passed}: the replies up to this slot need not wait for the replica. */
+  private record Report(Backlog backlog, long passed, long heardAt) {}
 
   private record Held(long slot, Runnable answer) {}
 
@@ -59,87 +44,74 @@ public final class Publishers {
     this.loop = loop;
   }
 
-  // ---------------------------------------------------------------- beside the subscribers
-
-  /** The last applied slot. A message that arrives now is of this slot or an earlier one. */
-  long slot() {
-    return replica.applied();
-  }
-
-  /** The local {@link FanOut} has ended a time slice in this state. */
-  void progressed(Backlog now) {
-    fellBehindAt = now.isEmpty() ? fellBehindAt : loop.now();
-    if (!now.equals(own) && (!now.isEmpty() || !own.equals(Backlog.OVER))) {
-      announce(now);
-    }
-  }
-
-  private void announce(Backlog backlog) {
-    own = backlog;
-    replica.announce(backlog);
-    heard(replica.self(), backlog);
-  }
-
-  // ---------------------------------------------------------------- beside the publishers
-
-  /** Whether any replica slows the publishers. */
   boolean areSlowed() {
     return !behind.isEmpty();
   }
 
-  /** Answers a write that has just sent messages on these routes: now, or after their hand-over. */
-  void answer(Stream<Route> routes, Runnable answer) {
-    boolean isLong = behind.values().stream().anyMatch(each -> each.length() == Length.LONG);
-    if (hasDeliveries(routes.iterator(), isLong ? 1 : MANY)) {
-      held.add(new Held(slot(), answer));
-      release();
-    } else {
-      answer.run();
-    }
+  /** Whether a write may have to wait for its notifications, which other replicas deliver. */
+  boolean needNotifications() {
+    return areSlowed() && least(Backlog::notifications) != Backlog.NEVER;
   }
 
-  private boolean hasDeliveries(Iterator<Route> routes, int atLeast) {
-    long deliveries = 0;
-    while (deliveries < atLeast && routes.hasNext()) {
-      Route route = routes.next();
-      deliveries += replica.state().subscribers(route.channel(), route.reach()::includes);
+  /** Answers a write that has just been applied: now, or after the hand-over of its messages. */
+  void answer(List<Emitted> messages, Optional<EventClasses> setting, Runnable answer) {
+    long ofPublications = least(Backlog::publications);
+    long ofNotifications = least(Backlog::notifications);
+    for (Emitted each : messages) {
+      long limit = each instanceof Notification ? ofNotifications : ofPublications;
+      if (limit != Backlog.NEVER && subscribers(Routes.of(each, setting)) >= limit) {
+        held.add(new Held(replica.applied(), answer));
+        release();
+        return;
+      }
     }
-    return deliveries >= atLeast;
+    answer.run();
+  }
+
+  private long least(ToLongFunction<Backlog> limit) {
+    return behind.values().stream()
+        .map(Report::backlog)
+        .mapToLong(limit)
+        .min()
+        .orElse(Backlog.NEVER);
+  }
+
+  private long subscribers(List<Route> routes) {
+    return routes.stream()
+        .mapToLong(route -> replica.state().subscribers(route.channel(), route.reach()::includes))
+        .sum();
   }
 
   public void heard(ReplicaId from, Backlog backlog) {
-    if (backlog.equals(Backlog.OVER)) {
+    if (backlog.isOver()) {
       behind.remove(from);
     } else {
-      long slot = backlog.isEmpty() ? Math.max(backlog.slot(), slot()) : backlog.slot();
-      behind.put(from, new Progress(slot, backlog.length(), loop.now()));
-      keepTicking();
+      long passed = Math.max(backlog.slot(), backlog.isEmpty() ? replica.applied() : 0);
+      behind.put(from, new Report(backlog, passed, loop.now()));
+      keepChecking();
     }
     release();
   }
 
   private void release() {
-    long passed = behind.values().stream().mapToLong(Progress::slot).min().orElse(Long.MAX_VALUE);
+    long passed = behind.values().stream().mapToLong(Report::passed).min().orElse(Long.MAX_VALUE);
     while (!held.isEmpty() && held.element().slot() <= passed) {
       held.remove().answer().run();
     }
   }
 
-  private void keepTicking() {
-    if (!isTicking && areSlowed()) {
-      isTicking = true;
-      loop.after(HEARTBEAT, this::tick);
+  private void keepChecking() {
+    if (!isChecking && areSlowed()) {
+      isChecking = true;
+      loop.after(CHECK, this::forgetSilent);
     }
   }
 
-  private void tick() {
-    isTicking = false;
+  private void forgetSilent() {
+    isChecking = false;
     long now = loop.now();
-    if (!own.equals(Backlog.OVER)) {
-      announce(own.isEmpty() && now - fellBehindAt > LINGER_NANOS ? Backlog.OVER : own);
-    }
-    behind.values().removeIf(progress -> now - progress.heardAt() > LINGER_NANOS);
+    behind.values().removeIf(report -> now - report.heardAt() > MAX_SILENCE_NANOS);
     release();
-    keepTicking();
+    keepChecking();
   }
 }

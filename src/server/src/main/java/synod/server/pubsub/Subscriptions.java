@@ -1,6 +1,7 @@
 package synod.server.pubsub;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -158,6 +159,14 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     return pubSub.bytes() + bytes <= Math.max(accounts.ceiling(), accounts.size() / 2)
         && pubSub.bytesInState() + inState <= accounts.ceiling()
         && memory.mayTake(Account.SUBSCRIPTIONS, bytes);
+  }
+
+  @Override
+  public boolean hasAnyOf(Set<Topic> others) {
+    // It visits the second set.
+    return !(topics.size() < others.size()
+        ? Collections.disjoint(others, topics)
+        : Collections.disjoint(topics, others));
   }
 
   @Override

@@ -1,16 +1,25 @@
 package synod.server.pubsub;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.heap.SharedBytes;
+import synod.server.pubsub.MessageQueue.Message;
+import synod.server.pubsub.Routes.Reach;
+import synod.server.pubsub.Routes.Route;
 
 /** The subscribers of each topic at this replica. */
 final class Topics implements Topic.Subscribers {
@@ -89,8 +98,43 @@ final class Topics implements Topic.Subscribers {
         || (withAllPatterns && !otherPatterns.isEmpty());
   }
 
+  /** Finds the topics with subscribers that these routes of one message reach. */
+  Delivery match(List<Route> routes, boolean isNotification, Predicate<Subscriptions> mayKnow) {
+    List<Delivery.Part> parts = new ArrayList<>(1);
+    long content = 0;
+    for (Route route : routes) {
+      Bytes channel = route.channel().name();
+      var shared = new SharedBytes((long) channel.size() + route.message().size());
+      content += shared.size();
+      if (!of(route.channel()).isEmpty()) {
+        String kind = route.channel().kind() == Topic.Kind.SHARD ? "smessage" : "message";
+        parts.add(
+            new Delivery.Part(route.channel(), message(shared, kind, channel, route.message())));
+      }
+      if (route.reach() != Reach.NO_PATTERNS) {
+        forEachPattern(
+            channel,
+            route.reach() == Reach.ALL_PATTERNS,
+            (pattern, clients) -> {
+              Message message = message(shared, "pmessage", pattern, channel, route.message());
+              parts.add(new Delivery.Part(new Topic(Topic.Kind.PATTERN, pattern), message));
+            });
+      }
+    }
+    long subscribers = parts.stream().mapToLong(part -> count(part.topic())).sum();
+    long memory = content + (1L + parts.size()) * MessageQueue.OVERHEAD;
+    return new Delivery(parts, isNotification, subscribers, memory, mayKnow);
+  }
+
+  private static Message message(SharedBytes bytes, String kind, Bytes... arguments) {
+    List<Reply> items = new ArrayList<>(List.of(Reply.text(kind)));
+    Arrays.stream(arguments).map(Reply.Bulk::new).forEach(items::add);
+    return new Message(new Reply.Message(items), bytes.within(MessageQueue.OVERHEAD), 0);
+  }
+
   /** Visits the patterns that match: all, or only those that name keyspace notifications. */
-  void forEachPattern(Bytes channel, boolean all, BiConsumer<Bytes, Set<Subscriptions>> visitor) {
+  private void forEachPattern(
+      Bytes channel, boolean all, BiConsumer<Bytes, Set<Subscriptions>> visitor) {
     Consumer<Bytes> visit =
         pattern -> visitor.accept(pattern, of(Topic.Kind.PATTERN).getOrDefault(pattern, Set.of()));
     ofNotifications.forEachMatch(channel, visit);

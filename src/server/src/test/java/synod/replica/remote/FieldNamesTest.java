@@ -32,7 +32,7 @@ class FieldNamesTest {
       AskReceipt question
       AskSuspicion round
       AskVotes ballot first last question
-      Backlog length slot
+      Backlog isEmpty notifications publications slot
       Busy ballot
       Change epoch
       Coordinator initiator path path.chosen path.eligible path.promised path.reach \

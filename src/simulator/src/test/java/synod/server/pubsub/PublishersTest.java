@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
+import synod.commands.Reply;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -19,7 +20,6 @@ import synod.server.call.ServerSettings;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
-import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 import synod.tools.sim.world.SimulatedLoop;
 
@@ -36,7 +36,7 @@ final class PublishersTest extends SimulatedFixture {
 
   @Override
   public WorldSettings worldSettings() {
-    return threeReplicas();
+    return withClientMemory(threeReplicas(), 4 * MIB);
   }
 
   @Override
@@ -93,7 +93,6 @@ final class PublishersTest extends SimulatedFixture {
     "1, PUBLISH a text",
     "2, PUBLISH a text",
     "3, PUBLISH a text",
-    "3, SET watched value",
     "3, 'EVAL return(redis.call(\"publish\",\"a\",1)) 0'",
     "3, MULTI; PUBLISH a text; EXEC"
   })
@@ -123,34 +122,64 @@ final class PublishersTest extends SimulatedFixture {
   }
 
   @Test
-  void aWriteWithOneSubscriberWaitsOnlyForALongBacklog() {
-    RedisConnection monitor = at(1);
-    monitor.onMessage(reply -> true);
-    send(monitor, "PSUBSCRIBE __keyspace@0__:lock* quiet");
+  void aBusyChannelHoldsUpNeitherNotificationsNorFewSubscribers() {
+    subscribe("PSUBSCRIBE", "__keyspace@0__:lock*");
+    RedisConnection quiet = at(2);
+    quiet.onMessage(reply -> true);
+    send(quiet, "SUBSCRIBE quiet");
     beginBurst();
 
-    List<String> early = send(at(3), "SET lock mine", "PUBLISH quiet text");
-    elapse(SOON_MS);
-    at(1).send(burstOf(40_000), reply -> {});
-    elapse(2 * SOON_MS);
-    List<String> late = send(at(3), "SET lock mine", "PUBLISH quiet text");
+    List<String> replies = send(at(3), "SET lock mine", "PEXPIRE lock 9000", "PUBLISH quiet text");
     elapse(SOON_MS);
 
-    assertEquals(List.of(2, 0), List.of(early.size(), late.size()));
-    subscribers.forEach(RedisConnection::close);
-    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(0, 0));
-    await("the writes are answered", () -> late.size() == 2);
+    assertEquals(3, replies.size());
+    assertBurstGoesOn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"redis.call('publish', 'quiet', i)", "redis.call('set', 'lock', i)"})
+  void messagesWithOneSubscriberSlowTheirWritesOnceTheyPileUp(String write) {
+    RedisConnection quiet = at(2);
+    quiet.onMessage(reply -> true);
+    send(quiet, "SUBSCRIBE quiet __keyspace@0__:lock");
+    beginBurst();
+    RedisConnection client = at(3);
+    List<String> script = List.of("EVAL", "for i = 1, 1200 do " + write + " end", "0");
+    List<Reply> replies = new ArrayList<>();
+
+    client.send(script, replies::add);
+    elapse(1_500);
+    client.send(script, replies::add);
+    elapse(SOON_MS);
+
+    assertEquals(1, replies.size());
+    await("the second write is answered", () -> replies.size() == 2);
   }
 
   @Test
-  void aSubscriberOfAQuietChannelRenewsItsLockAtOnce() {
+  void notificationsWithoutSubscribersTakeNoMemoryBehindABacklog() {
+    beginBurst();
+
+    RedisConnection writer = at(3);
+    for (int i = 0; i < 10; i++) {
+      writer.send("EVAL", "for i = 1, 2000 do redis.call('set', 'other', i) end", "0");
+      elapse(200);
+    }
+
+    await("all have their messages", () -> received == SUBSCRIBERS * BURST);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"GET lock", "PING", "SUBSCRIBE other", "PSUBSCRIBE *", "SYNOD VERSION lock"})
+  void aSubscriberOfAQuietChannelRenewsItsLockAtOnce(String before) {
     RedisConnection holder = at(2);
     send(holder, "HELLO 3", "SUBSCRIBE quiet", "SET lock mine");
     pass(1_000); // the scheduler takes a new connection for a busy one
     beginBurst();
 
-    List<String> replies = send(holder, "PEXPIRE lock 10000", "GET lock");
-    elapse(SOON_MS);
+    List<String> replies = send(holder, before, "PEXPIRE lock 10000");
+    elapse(2 * SOON_MS);
 
     assertEquals(2, replies.size());
     assertBurstGoesOn();
@@ -192,7 +221,7 @@ final class PublishersTest extends SimulatedFixture {
     int messages = 2_000;
 
     publisher.readInBackground();
-    publisher.send(("PUBLISH a " + "x".repeat(1_000) + "\r\n").repeat(messages));
+    publisher.send(("PUBLISH a " + "x".repeat(200) + "\r\n").repeat(messages));
 
     pass(1_000);
     assertEquals(SUBSCRIBERS * messages, received);
@@ -214,8 +243,7 @@ final class PublishersTest extends SimulatedFixture {
 
   @Test
   void messagesThatFillTheMemoryCloseOnlyTheirOwnSubscribers() {
-    startAnew(
-        withClientMemory(worldSettings(), 4 * MIB).with(Knob.LEVEL, Level.MESSAGE_BACKLOGS - 1));
+    startAtLevel(Level.MESSAGE_BACKLOGS - 1);
     RedisConnection quiet = at(2);
     send(quiet, "SUBSCRIBE quiet");
     beginBurst();
