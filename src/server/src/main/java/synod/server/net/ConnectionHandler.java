@@ -164,7 +164,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
   @Override
   public void answerPublisher(List<Emitted> messages, Runnable answer) {
-    shared.pubSub().answerPublisher(messages, answer);
+    shared.pubSub().answerPublisher(this, messages, answer);
   }
 
   @Override

@@ -14,6 +14,7 @@ import synod.base.Emitted;
 import synod.commands.SentinelEvent;
 import synod.commands.Topic;
 import synod.server.call.Call;
+import synod.server.call.Connection;
 import synod.server.call.StoreEvents;
 import synod.server.call.Watch;
 import synod.server.pubsub.MessageQueue.Message;
@@ -147,10 +148,10 @@ public final class PubSub implements StoreEvents.Listener {
   // ---------------------------------------------------------------- publishers
 
   /** Answers a write with these messages, after the backpressure of their subscribers. */
-  public void answerPublisher(List<Emitted> messages, Runnable answer) {
+  public void answerPublisher(Connection client, List<Emitted> messages, Runnable answer) {
     Publishers publishers = fanOut.publishers();
-    if (publishers.areSlowed()) {
-      publishers.answer(messages, setting.get(), answer);
+    if (publishers.areSlowed() && publishers.mustWait(client, messages, setting.get())) {
+      publishers.afterHandOver(answer);
     } else {
       answer.run();
     }

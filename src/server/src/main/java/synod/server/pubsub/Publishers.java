@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.function.ToLongFunction;
 import synod.base.Emitted;
 import synod.paxos.Message.Backlog;
 import synod.paxos.ReplicaId;
 import synod.replica.api.ReplicatedStore;
+import synod.server.call.Connection;
 import synod.server.pubsub.Routes.Route;
 import synod.store.events.SlotEvents.Notification;
 import synod.transport.EventLoop;
@@ -23,15 +25,30 @@ import synod.transport.EventLoop;
  * <p>The {@link BacklogReports} of each replica say which writes have to wait. Their replies are
  * held until that replica has handed over their messages. A replica that is silent for a second, or
  * lags for another reason, holds up no reply.
+ *
+ * <p>Each connection has an allowance of notifications for which it never waits. The renewal of a
+ * lock has notifications like any other write, and differs from a flood only by its rate.
  */
 public final class Publishers {
   private static final Duration CHECK = Duration.ofMillis(100);
   private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** The allowance grows by 500 deliveries a second, up to 1,000. */
+  private static final long NANOS_PER_DELIVERY = Duration.ofMillis(2).toNanos();
+
+  private static final long MAX_ALLOWANCE = 1_000;
+
+  /** A write with more deliveries gets no allowance, or new connections could bypass the wait. */
+  private static final long MAX_ALLOWED_WRITE = 256;
+
   private final ReplicatedStore replica;
   private final EventLoop loop;
   private final Map<ReplicaId, Report> behind = new TreeMap<>();
   private final Deque<Held> held = new ArrayDeque<>();
+
+  /** When the allowance of a connection will be whole again, by the clock of the loop. */
+  private final Map<Connection, Long> restoredAt = new WeakHashMap<>();
+
   private boolean isChecking;
 
   /** {@code passed}: the replies up to this slot need not wait for the replica. */
@@ -53,19 +70,39 @@ public final class Publishers {
     return areSlowed() && least(Backlog::notifications) != Backlog.NEVER;
   }
 
-  /** Answers a write that has just been applied: now, or after the hand-over of its messages. */
-  void answer(List<Emitted> messages, Optional<EventClasses> setting, Runnable answer) {
+  /** Whether a write of this client, which has just been applied, has to wait for its messages. */
+  boolean mustWait(Connection client, List<Emitted> messages, Optional<EventClasses> setting) {
     long ofPublications = least(Backlog::publications);
     long ofNotifications = least(Backlog::notifications);
+    long notified = 0;
     for (Emitted each : messages) {
       long limit = each instanceof Notification ? ofNotifications : ofPublications;
-      if (limit != Backlog.NEVER && subscribers(Routes.of(each, setting)) >= limit) {
-        held.add(new Held(replica.applied(), answer));
-        release();
-        return;
+      long subscribers = limit == Backlog.NEVER ? 0 : subscribers(Routes.of(each, setting));
+      if (subscribers >= limit) {
+        notified += subscribers;
+        if (!(each instanceof Notification) || notified > MAX_ALLOWED_WRITE) {
+          return true;
+        }
       }
     }
-    answer.run();
+    return notified > 0 && !spendsAllowance(client, notified);
+  }
+
+  private boolean spendsAllowance(Connection client, long deliveries) {
+    long now = loop.now();
+    long spent = Math.max(0, restoredAt.getOrDefault(client, now) - now);
+    long wanted = spent + deliveries * NANOS_PER_DELIVERY;
+    boolean fits = wanted <= MAX_ALLOWANCE * NANOS_PER_DELIVERY;
+    if (fits) {
+      restoredAt.put(client, now + wanted);
+    }
+    return fits;
+  }
+
+  /** Runs the action once the messages that are applied here have been handed over. */
+  void afterHandOver(Runnable answer) {
+    held.add(new Held(replica.applied(), answer));
+    release();
   }
 
   private long least(ToLongFunction<Backlog> limit) {
@@ -111,6 +148,7 @@ public final class Publishers {
     isChecking = false;
     long now = loop.now();
     behind.values().removeIf(report -> now - report.heardAt() > MAX_SILENCE_NANOS);
+    restoredAt.values().removeIf(at -> at - now <= 0 || !areSlowed());
     release();
     keepChecking();
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,26 @@ final class PublishersTest extends SimulatedFixture {
 
     assertEquals(1, replies.size());
     await("the second write is answered", () -> replies.size() == 2);
+  }
+
+  @Test
+  void whileNotificationsPileUpOnlyAFastWriterWaits() {
+    RedisConnection monitor = at(2);
+    monitor.onMessage(reply -> true);
+    send(monitor, "PSUBSCRIBE __keyspace@0__:lock*");
+    ask("SET", "lock", "mine");
+    beginBurst();
+    at(3).send("EVAL", "for i = 1, 1200 do redis.call('set', 'lock2', i) end", "0");
+    elapse(1_500);
+
+    List<String> flood =
+        send(at(3), Collections.nCopies(1_500, "SET lock3 x").toArray(String[]::new));
+    List<String> renewals = send(at(3), "PEXPIRE lock 9000", "PEXPIRE lock 9000");
+    elapse(SOON_MS);
+
+    assertEquals(2, renewals.size());
+    assertTrue(flood.size() < 1_500, flood.size() + " writes are answered");
+    await("the flood is answered", () -> flood.size() == 1_500);
   }
 
   @Test
