@@ -303,11 +303,4 @@ public record Rules(int level, Prices prices) {
   public boolean boundsCleanup() {
     return level >= Level.BOUNDED_CLEANUP;
   }
-
-  // ---------------------------------------------------------------- level 14
-
-  /** A replica can report the poll of a consumer, without creating a deleted consumer again. */
-  public boolean knowsPollReports() {
-    return level >= Level.POLL_REPORTS;
-  }
 }

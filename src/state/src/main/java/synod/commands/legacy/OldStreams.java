@@ -20,6 +20,7 @@ import synod.commands.stream.GroupCommands;
 import synod.commands.stream.PendingEntryCommands;
 import synod.commands.stream.StreamEntry;
 import synod.commands.stream.StreamReadCommands;
+import synod.commands.table.WaitingCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.StreamRead;
 
@@ -27,6 +28,7 @@ import synod.commands.usage.StreamRead;
 final class OldStreams {
   static final List<Difference> ALL =
       List.of(
+          below(Level.POLL_REPORTS, "synod take").runs(WaitingCommands::takeInTime),
           below(
                   Level.CONSUMER_REFUSALS,
                   "xinfo stream",

@@ -130,7 +130,7 @@ public final class WaitingCommands {
               Keys.NONE,
               O_M,
               "until replica command...: for a client that waits",
-              WaitingCommands::takeInTime)
+              WaitingCommands::takeOrReport)
           .since(Level.LISTS);
 
   static final List<RedisCommand> ALL =
@@ -248,20 +248,24 @@ public final class WaitingCommands {
     return isTake ? new Arguments(request.from(4)) : request;
   }
 
+  private static Reply takeOrReport(Arguments arguments, Database database) {
+    boolean isOfDeletedConsumer =
+        arguments.integer(3) < 0
+            && waitOf(arguments, database.databases().selected())
+                    .idleMsOfConsumer(database, database.now())
+                == Long.MAX_VALUE;
+    return isOfDeletedConsumer ? Reply.NIL : takeInTime(arguments, database);
+  }
+
   /** A replica that finds nothing lets the others know, so that they leave it the next one. */
-  private static Reply takeInTime(Arguments arguments, Database database) {
+  public static Reply takeInTime(Arguments arguments, Database database) {
     Wait wait = waitOf(arguments, database.databases().selected());
     if (database.now() > arguments.integer(2)) {
       return Reply.NIL;
     }
-    boolean isReport = database.rules().knowsPollReports() && arguments.integer(3) < 0;
-    if (isReport && wait.idleMsOfConsumer(database, database.now()) == Long.MAX_VALUE) {
-      return Reply.NIL;
-    }
     Reply reply = database.call(arguments.from(4), false);
     if (isNothing(reply)) {
-      long replica = isReport ? -arguments.integer(3) : arguments.integer(3);
-      wait.keys().forEach(key -> database.missed(replica, key));
+      wait.keys().forEach(key -> database.missed(Math.abs(arguments.integer(3)), key));
     }
     return reply;
   }
