@@ -12,8 +12,6 @@ services:
           { id = 1, host = 127.0.0.1, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = redis }
         ]
         listen.client-host = 0.0.0.0
-        # As in Redis, keys expire while the container is stopped.
-        clocks.count-downtime = always
         # As with the image of Redis, clients need no password.
         insecure = true
     ports: ["127.0.0.1:6379:6379"]

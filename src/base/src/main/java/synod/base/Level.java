@@ -212,6 +212,9 @@ public final class Level {
    */
   public static final int FLOW_CONTROL = 13;
 
+  /** No wall clock shortens a lock or the place of a waiter, so a sole voter counts downtime. */
+  public static final int LOCKS_IN_DOWNTIME = 14;
+
   /** A replica whose subscribers fall behind slows the publishers at its peers. */
   public static final int MESSAGE_BACKLOGS = 14;
 

@@ -303,4 +303,11 @@ public record Rules(int level, Prices prices) {
   public boolean boundsCleanup() {
     return level >= Level.BOUNDED_CLEANUP;
   }
+
+  // ---------------------------------------------------------------- level 14
+
+  /** Neither downtime nor an absolute time shortens a lock, and downtime ends no waiter. */
+  public boolean shieldsLocksFromWallClocks() {
+    return level >= Level.LOCKS_IN_DOWNTIME;
+  }
 }

@@ -302,8 +302,8 @@ public final class EventText {
   private static Sentence downtime(Event.Downtime e) {
     String text =
         e.counted()
-            ? "by the wall clocks, the store did not serve for {ms} ms: times to live are shorter by"
-                + " that (clocks.count-downtime)"
+            ? "by the wall clocks, the store did not serve for {ms} ms: ordinary keys expire sooner"
+                + " by that (clocks.count-downtime)"
             : "by the wall clock, the store did not serve for {ms} ms: times to live do not count"
                 + " that (clocks.count-downtime)";
     return notice(text).fill(e.ms()).with("counted", e.counted());

@@ -48,7 +48,6 @@ public abstract class SimulatedFixture {
           .with(Knob.PENDING_BYTES, 32 * MIB)
           .with(Knob.WAITING_BYTES, 32 * MIB)
           .with(Knob.TIMEOUT, 10_000)
-          .with(Knob.SOLE_DOWNTIME, 1)
           .with(Knob.SYNC, 0);
 
   /** In microseconds of the world. */

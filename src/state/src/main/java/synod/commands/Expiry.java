@@ -30,6 +30,14 @@ public record Expiry(long at, long timeOfDay) {
     return at > 0 ? this : new Expiry(1, timeOfDay);
   }
 
+  /**
+   * This expiry, so many ms later. It must not be {@link #NONE}. The result has no time of day,
+   * because the stored one would be wrong.
+   */
+  public Expiry plus(long ms) {
+    return inLog(at + Math.min(ms, Lifetime.NEVER - 1 - at));
+  }
+
   public boolean hasTimeOfDay() {
     return timeOfDay > 0;
   }

@@ -14,6 +14,7 @@ import synod.store.keys.Keyspace;
 import synod.store.keys.ParsedUsers;
 import synod.store.keys.ReadView;
 import synod.store.keys.StagedSlot;
+import synod.store.locks.LocksInDowntime;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
 import synod.store.members.StoredCapacities;
@@ -115,7 +116,8 @@ final class LogApplier {
   private Applied applyNext(StateSummary summary, Batch batch, ApplyWatchdog watch) {
     List<Command.Numbered> commands = CommandCodec.decode(batch.commands());
     Tables tables = storage.tables();
-    StagedSlot slot = begin(atLevelOf(summary, batch), batch, watch);
+    StateSummary before = postponeLocks(atLevelOf(summary, batch), batch, watch);
+    StagedSlot slot = begin(before, batch, watch);
     long editsBefore = tables.edits();
     List<CommandResult> results = runWithinHeap(commands, slot, watch);
     exactlyOnce.stage(summary.applied() + 1, sessions);
@@ -204,6 +206,17 @@ final class LogApplier {
       exactlyOnce = ExactlyOnce.load(storage.tables());
     }
     return before;
+  }
+
+  /** The state before the slot, in which the downtime of this batch shortens no lock. */
+  private StateSummary postponeLocks(StateSummary before, Batch batch, ApplyWatchdog watch) {
+    long ms = before.logTime().downtimeOf(batch);
+    if (ms == 0 || !Rules.of(before.levelWith(batch)).shieldsLocksFromWallClocks()) {
+      return before;
+    }
+    watch.works(true);
+    return new LocksInDowntime(storage.tables(), expiry, ms, () -> watch.works(false))
+        .postpone(before);
   }
 
   ReadView readView() {

@@ -21,6 +21,7 @@ import synod.server.Server;
 import synod.server.ServerConfiguration;
 import synod.server.settings.Host;
 import synod.store.KvStateMachine;
+import synod.store.tables.StateSummary;
 import synod.transport.EventLoopThread;
 
 /** The machine of one replica: its port and its disk in memory, and the replica while it runs. */
@@ -34,6 +35,10 @@ final class TestMachine {
   private final MemoryJournal journal = new MemoryJournal();
   private final MemoryState state = new MemoryState();
   private long incarnation;
+
+  /** The time of the log after the last {@link #leap}. As downtime, it would not end locks. */
+  private volatile long leaptTo;
+
   private volatile Optional<Running> running = Optional.empty();
 
   private record Running(StartedReplica replica, LoopRoles hosts, LogClock clock, Server server) {}
@@ -58,6 +63,9 @@ final class TestMachine {
       journal.reopen(incarnation);
     }
     LogClock clock = new LogClock(time);
+    if (leaptTo > 0) {
+      clock.leap(leaptTo);
+    }
     setTimeOfDay(clock);
     var storage =
         new ReplicaStorage(journal, KvStateMachine.open(state), incarnation, clock, Runnable::run);
@@ -104,6 +112,8 @@ final class TestMachine {
 
   /** So much time has passed since the last slot, as the next one will say. Runs on the loop. */
   void leap(long ms) {
+    long stored = Math.max(leaptTo, StateSummary.read(state.tables()).time());
+    leaptTo = running.map(one -> one.clock().time()).orElse(stored) + ms;
     running.ifPresent(one -> one.clock().leap(ms));
     followWallClock();
   }

@@ -113,6 +113,22 @@ class TestStoreTest {
   }
 
   @Test
+  void timeThatIsAdvancedWhileTheStoreIsStoppedEndsALock() {
+    try (TestStore store = TestStore.start(1)) {
+      try (Jedis jedis = connect(store.port(1))) {
+        jedis.eval("return redis.call('synod', 'lock', KEYS[1], 'ann', 'ex', 600)", 1, "report");
+      }
+      store.stop(1);
+      store.advance(Duration.ofHours(1));
+      store.restart(1);
+
+      try (Jedis jedis = connect(store.port(1))) {
+        assertFalse(jedis.exists("report"));
+      }
+    }
+  }
+
+  @Test
   void clientsGoOnWhenTheLeaderStops(TestStore store, SynodClient synod) {
     synod.put("before", "1").join();
     int leader = store.leader().orElseThrow();

@@ -3,6 +3,7 @@ package synod.paxos.proposer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Invariant;
+import synod.base.Level;
 import synod.base.Levels;
 import synod.paxos.Epoch;
 import synod.paxos.Quorums;
@@ -81,15 +82,15 @@ public record ProposerSettings(
    */
   public enum Downtime {
     /**
-     * Downtime counts only with several voters, because nothing checks the wall clock of a sole
-     * voter.
+     * Downtime counts, but not with a sole voter below {@link Level#LOCKS_IN_DOWNTIME}: one wrong
+     * wall clock would end locks.
      */
     AUTO,
     ALWAYS,
     NEVER;
 
-    boolean countsWith(int voters) {
-      return this == ALWAYS || (this == AUTO && voters > 1);
+    boolean counts(int voters, int level) {
+      return this == ALWAYS || (this == AUTO && (voters > 1 || level >= Level.LOCKS_IN_DOWNTIME));
     }
   }
 

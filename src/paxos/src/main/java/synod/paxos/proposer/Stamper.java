@@ -20,7 +20,7 @@ import synod.paxos.time.TimeOfDay;
  *       time since then, which no earlier slot can have counted: see {@link
  *       synod.paxos.time.LogTime}.
  *   <li>No clock counts while all replicas are down. The opening adds that time if the wall clocks
- *       prove it, and the operator trusts them.
+ *       prove it. It does not count against locks: see {@link synod.paxos.time.LogTime#downtimeOf}.
  *   <li>A batch is stamped after all of its commands have arrived, by the clock. The last tick may
  *       lie before a stall, and a key would then end before its time to live is over.
  * </ol>
@@ -70,20 +70,21 @@ final class Stamper {
   }
 
   private Batch open(Ballot ballot, LogClock.Applied before, Outbox out) {
-    long byDay = clock.timeOfDay().passedSince(before.time().timeOfDay());
+    level = settings.stamps().levels().after(before.level());
+    long today = clock.timeOfDay().now();
+    long byDay = clock.timeOfDay().passedBetween(before.time().timeOfDay(), today);
     long now = clock.source().elapsed();
     long passed = now - before.at();
     if (byDay > passed) {
-      boolean counts = settings.stamps().downtime().countsWith(settings.replicas().size());
+      boolean counts = settings.stamps().downtime().counts(settings.replicas().size(), level);
       out.emit(new Event.Downtime(byDay - passed, counts));
       passed = counts ? byDay : passed;
     }
-    clock.open(ballot, before.time().time() + Math.max(0, passed - ROUNDING_MS), now);
-    level = settings.stamps().levels().after(before.level());
-    run = new Run(ballot, true);
-    Batch opening = noOp();
+    long time = clock.open(ballot, before.time().time() + Math.max(0, passed - ROUNDING_MS), now);
     run = new Run(ballot, false);
-    return opening;
+    // Later readings of the clocks could hide the downtime from LogTime.downtimeOf.
+    Run opens = level < Level.RUNS ? Run.NONE : new Run(ballot, true);
+    return new Batch(level, time, today, opens, Bytes.EMPTY);
   }
 
   Batch noOp() {

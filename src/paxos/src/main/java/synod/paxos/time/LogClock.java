@@ -97,11 +97,13 @@ public final class LogClock {
 
   /**
    * Starts the clock for this ballot's {@linkplain synod.paxos.Run run}. Its log time is {@code
-   * time} when {@link Source#elapsed} reads {@code at}.
+   * time} when {@link Source#elapsed} reads {@code at}, or later after a {@link #leap}. Returns
+   * that time.
    */
-  public synchronized void open(Ballot ballot, long time, long at) {
+  public synchronized long open(Ballot ballot, long time, long at) {
     stamper = ballot;
     offset = Math.max(time, least) - at;
+    return offset + at;
   }
 
   /** Returns the current log time according to the last run that this process has opened. */

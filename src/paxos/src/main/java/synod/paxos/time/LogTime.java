@@ -22,6 +22,9 @@ import synod.paxos.Run;
  *   <li>A key of slot i expires only when these steps exceed its time to live.
  * </ol>
  *
+ * <p>Step 2 trusts the wall clocks if the opening counts downtime. Locks do not: the state
+ * postpones them by {@link #downtimeOf}.
+ *
  * @param time ms that have passed since the log began; it never falls
  * @param timeOfDay ms since 1970 at that time, or {@link TimeOfDay#UNKNOWN}
  * @param keeper the stamper of the unbroken run that ends in this slot, or {@link Ballot#NONE}
@@ -53,6 +56,22 @@ public record LogTime(long time, long timeOfDay, Ballot keeper) {
   public boolean counts(Batch batch) {
     Run run = batch.run();
     return run.opens() || (!keeper.equals(Ballot.NONE) && keeper.equals(run.stamper()));
+  }
+
+  /**
+   * Returns the ms that the batch adds in the next slot if they may come from wall clocks, or else
+   * 0. An opening that counts downtime adds less than the difference of the times of day minus
+   * {@link TimeOfDay#MARGIN_MS}: see {@code Stamper}. Any other opening that adds so little has
+   * missed a part of an outage too.
+   */
+  public long downtimeOf(Batch batch) {
+    long step = Math.max(0, batch.time() - time);
+    boolean hasDays = timeOfDay != TimeOfDay.UNKNOWN && batch.timeOfDay() != TimeOfDay.UNKNOWN;
+    boolean isDowntime =
+        batch.run().opens()
+            && hasDays
+            && step < batch.timeOfDay() - timeOfDay - TimeOfDay.MARGIN_MS;
+    return isDowntime ? step : 0;
   }
 
   /**

@@ -73,12 +73,12 @@ public final class TimeOfDay {
   }
 
   /**
-   * Returns a lower bound on the ms that have passed since the time of day {@code ofLog}, or 0 if
-   * the wall clocks cannot tell. A clock correction that this process has seen does not count as
-   * elapsed time.
+   * Returns a lower bound on the ms between the time of day {@code ofLog} and {@code today}, a
+   * result of {@link #now}, or 0 if the wall clocks cannot tell. A clock correction that this
+   * process has seen does not count as elapsed time.
    */
-  public synchronized long passedSince(long ofLog) {
-    boolean canTell = isAgreed && !isCorrected && ofLog != UNKNOWN;
-    return canTell ? Math.max(0, now() - ofLog - MARGIN_MS) : 0;
+  public synchronized long passedBetween(long ofLog, long today) {
+    boolean canTell = today != UNKNOWN && !isCorrected && ofLog != UNKNOWN;
+    return canTell ? Math.max(0, today - ofLog - MARGIN_MS) : 0;
   }
 }

@@ -40,15 +40,17 @@ class StamperTest {
   private Stamper stamper = stamper(3, Downtime.AUTO);
 
   private Stamper stamper(int voters, Downtime downtime) {
-    return new Stamper(
-        new ProposerSettings(
-            Probe.replicas(voters),
-            Quorums.majority(voters),
-            new ProposerSettings.Group(0, 1, List.of()),
-            new ProposerSettings.Timing(100, 50, 500),
-            new ProposerSettings.Sizes(2, 8, 16),
-            new ProposerSettings.Stamps(Levels.SPOKEN, downtime)),
-        clock);
+    return new Stamper(settings(voters, downtime), clock);
+  }
+
+  private static ProposerSettings settings(int voters, Downtime downtime) {
+    return new ProposerSettings(
+        Probe.replicas(voters),
+        Quorums.majority(voters),
+        new ProposerSettings.Group(0, 1, List.of()),
+        new ProposerSettings.Timing(100, 50, 500),
+        new ProposerSettings.Sizes(2, 8, 16),
+        new ProposerSettings.Stamps(Levels.SPOKEN, downtime));
   }
 
   private boolean applied(long slot, long time, long timeOfDay) {
@@ -108,15 +110,17 @@ class StamperTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3, AUTO, true",
-    "2, AUTO, true",
-    "1, AUTO, false",
-    "1, ALWAYS, true",
-    "3, NEVER, false"
+    "3, AUTO, 13, true",
+    "2, AUTO, 13, true",
+    "1, AUTO, 13, false",
+    "1, AUTO, 14, true",
+    "1, ALWAYS, 13, true",
+    "3, NEVER, 14, false"
   })
-  void downtimeCountsAsTheOperatorWantsAndIsReported(int voters, Downtime rule, boolean counts) {
+  void downtimeCountsAsTheOperatorWantsAndIsReported(
+      int voters, Downtime rule, int level, boolean counts) {
     stamper = stamper(voters, rule);
-    applied(9, 7_000, DAY - HOUR);
+    clock.applied(9, new LogTime(7_000, DAY - HOUR, FORMER), level);
     clock.timeOfDay().agreed(DAY, VOTERS);
 
     Batch opening = open(10);
@@ -124,6 +128,31 @@ class StamperTest {
     assertEquals(counts ? 7_000 + HOUR - MARGIN_MS - 1 : 7_000, opening.time());
     assertEquals(DAY, opening.timeOfDay());
     assertEquals(List.of(new Event.Downtime(HOUR - MARGIN_MS, counts)), events());
+  }
+
+  @Test
+  void theOpeningShowsAllOfItsDowntimeWhileTheClocksRun() {
+    LogClock running = Clocks.by(() -> elapsed += 3, () -> DAY + elapsed);
+    LogTime before = new LogTime(7_000, DAY - HOUR, FORMER);
+    running.applied(9, before, Level.NEWEST);
+    running.timeOfDay().agreed(DAY, VOTERS);
+
+    Batch opening =
+        new Stamper(settings(3, Downtime.AUTO), running)
+            .open(OURS, 10, probe.outbox())
+            .orElseThrow();
+
+    assertTrue(opening.time() >= 7_000 + HOUR - MARGIN_MS);
+    assertEquals(opening.time() - 7_000, before.downtimeOf(opening));
+  }
+
+  @Test
+  void anOutageThatTheLeaderHasMeasuredIsNoDowntime() {
+    clock.timeOfDay().agreed(DAY, VOTERS);
+    applied(9, 7_000, DAY);
+    elapsed += HOUR;
+
+    assertEquals(0, clock.last().time().downtimeOf(open(10)));
   }
 
   @Test

@@ -124,7 +124,7 @@ class SeedsTest {
           switch (scenario) {
             case OUTAGE -> 50;
             case MISTAKES -> 24;
-            case DATABASES, LIMITS -> 12;
+            case DATABASES, LIMITS, STEPPED_CLOCKS -> 12;
             case DISTANT_QUORUM, HABITS, ORDINARY_DAY -> 8;
             case PIPELINES, LEASES, LOCKS, DRIFT, FAST_PUBLISHERS -> 6;
             case TOO_MANY_SCRIPTS, TOO_MANY_READS, SLOW_LEADER -> 4;

@@ -373,6 +373,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
   @Override
   public void expire(Lifetime lifetime) {
     Expiry expiry = lifetime.expiry(expiry(), keys);
+    if (lifetime instanceof Lifetime.Until && shortensLock(expiry)) {
+      throw CommandError.of("an absolute time cannot shorten a lock: use PEXPIRE or SYNOD UNLOCK");
+    }
     Expiry next = expiry.withinLog();
     if (!outlives(expiry)) {
       end();
@@ -385,6 +388,13 @@ final class StagedKey extends CachedRecord implements Database.Key {
         keys.heldPops().setExpiry(database(), name, next);
       }
     }
+  }
+
+  private boolean shortensLock(Expiry next) {
+    return keys.rules().shieldsLocksFromWallClocks()
+        && exists()
+        && StoredValue.isLock(record.head())
+        && next.at() < record.expiresAt();
   }
 
   private boolean mayHaveHeldPops() {

@@ -182,6 +182,22 @@ public final class StoredLockQueues implements LockQueues {
     return keys;
   }
 
+  /** Lets each waiter expire later. The last one moves first, so that no rank changes. */
+  void postponeAll(long ms) {
+    for (Bytes firstKey : firstOfEachDatabase()) {
+      int database = ByteReader.of(firstKey).readInt();
+      long first = rankOf(database);
+      long waiters = (rankOf(database + 1) - first) / RECORDS_OF_WAITER;
+      for (long rank = first + waiters - 1; rank >= first; rank--) {
+        Entry entry = entryOf(table.keyAt(rank));
+        Waiter later = new Waiter(entry.waiter().owner(), entry.waiter().expiry().plus(ms));
+        remove(entry);
+        add(new Entry(entry.lock(), entry.number(), later));
+        countWork();
+      }
+    }
+  }
+
   /** Two databases are swapped. The same transaction may have released any of their locks. */
   public void swap(int one, int other) {
     List<Entry> entries = removeAllOf(one);

@@ -214,6 +214,12 @@ public final class StoredValue {
     return withHeader(record, version, expiry, token(record), marks(record.array()) & MARK_OF_LOCK);
   }
 
+  /** Encodes the same record with an expiry that is so many ms later. */
+  public static Bytes postponed(Bytes record, long ms) {
+    int marks = marks(record.array()) & (MARK_OF_LOCK | MARK_OF_SUM);
+    return withHeader(record, version(record), expiry(record).plus(ms), token(record), marks);
+  }
+
   /** Encodes a lock: a string that is never evicted, until it gets another value or name. */
   public static Bytes lock(long version, Expiry expiry, long token, Bytes owner) {
     return begin(version, expiry, token, MARK_OF_LOCK, owner.size()).raw(owner).done();

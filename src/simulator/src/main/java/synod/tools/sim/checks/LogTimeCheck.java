@@ -1,5 +1,7 @@
 package synod.tools.sim.checks;
 
+import static synod.tools.sim.world.FastestClock.ROUNDING;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,15 +26,13 @@ import synod.tools.sim.world.World;
  * <ol>
  *   <li>I18, not early: between the stamp of a slot with commands and the moment at which a later
  *       slot is applied, the time of the log advances no more than the fastest clock. Below {@link
- *       Level#RUNS} the step of a stray batch is excused.
+ *       Level#RUNS} the step of a stray batch is excused. An opening may take a step of most wall
+ *       clocks for downtime. That ends no lock: I41 checks locks by the fastest clock alone.
  *   <li>I29, not late: within a run the time advances as the leader's clock does. An opening adds
  *       the time since its replica has applied the slot before it.
  * </ol>
  */
 public final class LogTimeCheck implements Observer {
-  /** In ms: the leader rounds once, and this class does too. */
-  private static final long ROUNDING = 2;
-
   /**
    * A batch as it was proposed first.
    *
@@ -46,12 +46,6 @@ public final class LogTimeCheck implements Observer {
   private final TreeMap<Ballot, Long> ownNoOps = new TreeMap<>();
   private final TreeMap<ReplicaId, Long> appliedAt = new TreeMap<>();
 
-  /** The readings of {@link #fastest}, in microseconds. */
-  private final TreeMap<ReplicaId, Long> readings = new TreeMap<>();
-
-  private long readAt;
-  private long fastestMicros;
-
   private Optional<World> world = Optional.empty();
   private long lastApplied;
   private long time;
@@ -63,6 +57,9 @@ public final class LogTimeCheck implements Observer {
    * How far the time of the log was ahead of the fastest clock, at the slot where that was least.
    */
   private long minAhead = Long.MAX_VALUE / 2;
+
+  /** The ms by which most wall clocks were stepped ahead, and that no opening has added yet. */
+  private long stepped;
 
   private long strays;
 
@@ -76,18 +73,13 @@ public final class LogTimeCheck implements Observer {
     world = Optional.of(started);
   }
 
-  /** A clock in ms that has always run as fast as the fastest one, and as real time at least. */
   private long fastest() {
-    long now = world.orElseThrow().timeline().now();
-    long most = now - readAt;
-    for (SimulatedReplica one : world.orElseThrow().replicas()) {
-      long reading = one.clockMicros();
-      most = Math.max(most, reading - readings.getOrDefault(one.self(), reading));
-      readings.put(one.self(), reading);
-    }
-    readAt = now;
-    fastestMicros += most;
-    return fastestMicros / 1_000;
+    return world.orElseThrow().fastestClock().ms();
+  }
+
+  @Override
+  public void wallClocksStepped(long ms) {
+    stepped += Math.max(0, ms);
   }
 
   @Override
@@ -137,6 +129,11 @@ public final class LogTimeCheck implements Observer {
     lastOfRun = counts ? Optional.of(stamp) : Optional.empty();
     strays += isStray ? 1 : 0;
     minAhead += isStray && !hasRuns ? step : 0;
+    if (slot == own) {
+      long ofStep = Math.max(0, Math.min(stepped, time - stamp.fastest() - minAhead));
+      stepped -= ofStep;
+      minAhead += ofStep;
+    }
     if (counts || !stamp.batch().noOp()) {
       minAhead = Math.min(minAhead, time - stamp.fastest());
     }

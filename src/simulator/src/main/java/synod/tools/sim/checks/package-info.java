@@ -37,7 +37,7 @@
  *   <li>I17: the same seed gives the same transcript, also in two JVMs. Checked by {@code
  *       SameSeedTest}.
  *   <li>I18: no key ends early: the time of the log advances no faster than the fastest monotonic
- *       clock. Checked at each applied slot.
+ *       clock, unless most wall clocks step during downtime. Checked at each applied slot.
  *   <li>I19: no level that a running process does not know gets into the log. Checked at each
  *       accept, in worlds with {@code mixed}.
  *   <li>I20: each epoch has both quorums at the addresses that it lists. Checked at each change of
@@ -87,7 +87,8 @@
  *   <li>I40: a replica that is cut off closes the connections of its clients. Checked in some
  *       worlds with {@code habits}.
  *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;
- *       no lock or place ends early. Checked after each slot, in worlds with {@code locks}.
+ *       no lock or place ends early, whatever the wall clocks show. Checked after each slot, in
+ *       worlds with {@code locks}.
  *   <li>I42: a replica that wakes from a pause grants nothing by rights that were taken meanwhile.
  *       Checked in the scenario {@code old-rights}.
  *   <li>I43: it starts no write of a client that has left. Checked in {@code late-writes}.

@@ -7,6 +7,7 @@ import synod.commands.Reply;
 import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
+import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.Timeline;
 import synod.tools.sim.world.World;
 
@@ -34,7 +35,7 @@ public final class LockClients {
     this.world = network.world();
     this.timeline = world.timeline();
     this.random = new SplittableRandom(world.settings().seed() + 56).split();
-    this.ledger = new LockLedger(timeline, end);
+    this.ledger = new LockLedger(world, end);
     this.end = end;
   }
 
@@ -46,7 +47,8 @@ public final class LockClients {
   }
 
   private void beginNextOwner() {
-    afterPause(() -> new Owner("owner" + ++owners, 60 + random.nextInt(600)).begin());
+    int spread = world.settings().number(Knob.LOCK_TIME);
+    afterPause(() -> new Owner("owner" + ++owners, 60 + random.nextInt(spread)).begin());
   }
 
   private void afterPause(Runnable step) {

@@ -11,26 +11,31 @@ import synod.commands.Database;
 import synod.commands.Reply;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
+import synod.paxos.time.LogTime;
+import synod.paxos.time.TimeOfDay;
 import synod.tools.sim.net.Replies;
+import synod.tools.sim.world.FastestClock;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.Timeline;
+import synod.tools.sim.world.World;
 
 /**
  * Compares the lock of the {@link LockClients} with what their replies have promised, after each
- * slot. A promise lasts for the time to live after its request was sent, by the time of the log:
- * I18 ties that time to the true one. I41:
+ * slot. A promise lasts for the time to live after its request was sent, by the time of the log and
+ * also by the {@link FastestClock}, whatever the wall clocks show. I41:
  *
  * <ol>
  *   <li>An owner that was told a token has the lock with that token.
  *   <li>While an owner waits, the lock is never free, and goes to no owner that came later.
  *   <li>An owner that has left does not get the lock.
- *   <li>An owner loses the lock within its time to live after its last reply.
+ *   <li>An owner loses the lock within its time to live after its last reply, downtime aside.
  *   <li>Each owner has a greater token than the one before.
  * </ol>
  */
 final class LockLedger implements Observer {
   private final Timeline timeline;
+  private final FastestClock clock;
   private final long end;
   private final Map<String, Claim> claims = new LinkedHashMap<>();
   private Holder last = new Holder("", 0);
@@ -38,6 +43,8 @@ final class LockLedger implements Observer {
 
   /** The time of the last slot. */
   private long time;
+
+  private long timeOfDay;
 
   private record Holder(String owner, long token) {
     static Optional<Holder> of(Database.Key key) {
@@ -60,6 +67,11 @@ final class LockLedger implements Observer {
 
     private long maxUntil;
     private long askedAt;
+
+    /** The same as {@link #minUntil} and {@link #askedAt}, by the fastest clock. */
+    private long minUntilByClock = Long.MIN_VALUE;
+
+    private long askedAtByClock;
     private long token;
     private boolean isAsking;
 
@@ -85,14 +97,16 @@ final class LockLedger implements Observer {
     void asks() {
       isAsking = true;
       askedAt = time;
+      askedAtByClock = clock.ms();
     }
 
     void answered(Reply reply) {
       isAsking = false;
       hasUnknownOutcome |= Replies.isUnknown(reply);
       if (reply instanceof Reply.Int || reply instanceof Reply.Array) {
-        queuedAt = minUntil < time ? timeline.now() : queuedAt;
+        queuedAt = hasLapsed(clock.ms()) ? timeline.now() : queuedAt;
         minUntil = askedAt + ms;
+        minUntilByClock = askedAtByClock + ms - FastestClock.ROUNDING;
         maxUntil = time + ms;
       }
       if (reply instanceof Reply.Int given) {
@@ -118,6 +132,10 @@ final class LockLedger implements Observer {
       hasLeft = reply instanceof Reply.Int && isKnown();
     }
 
+    private boolean hasLapsed(long now) {
+      return minUntil < time && minUntilByClock < now;
+    }
+
     private boolean isKnown() {
       return !isAsking && !hasUnknownOutcome;
     }
@@ -131,8 +149,8 @@ final class LockLedger implements Observer {
           time - maxUntil);
     }
 
-    private void checkPromise(Optional<Holder> holder) {
-      if (isLeaving || minUntil < time) {
+    private void checkPromise(Optional<Holder> holder, long now) {
+      if (isLeaving || hasLapsed(now)) {
         return;
       }
       boolean isKept =
@@ -146,14 +164,15 @@ final class LockLedger implements Observer {
           "I41: %s %s for %s ms more, and the lock is %s",
           owner,
           holds() ? "has the token " + token : "waits",
-          minUntil - time,
+          Math.max(minUntil - time, minUntilByClock - now),
           holder.map(Holder::toString).orElse("free"));
     }
   }
 
   /** {@code end} is in microseconds. A restore may follow it. */
-  LockLedger(Timeline timeline, long end) {
-    this.timeline = timeline;
+  LockLedger(World world, long end) {
+    this.timeline = world.timeline();
+    this.clock = world.fastestClock();
     this.end = end;
   }
 
@@ -167,11 +186,21 @@ final class LockLedger implements Observer {
       return;
     }
     lastSlot = slot;
-    time = at.state().summary().time();
+    advanceTo(at.state().logTime(), batch);
     Optional<Holder> holder =
         at.state().reader().inspect(0, keys -> Holder.of(keys.key(Bytes.utf8(LockClients.KEY))));
     holder.ifPresent(this::check);
-    claims.values().forEach(claim -> claim.checkPromise(holder));
+    long now = clock.ms();
+    claims.values().forEach(claim -> claim.checkPromise(holder, now));
+  }
+
+  /** Only an opening after a long outage, by the wall clocks, may prolong locks. */
+  private void advanceTo(LogTime next, Batch batch) {
+    if (batch.run().opens() && next.timeOfDay() - timeOfDay > TimeOfDay.MARGIN_MS) {
+      claims.values().forEach(claim -> claim.maxUntil += next.time() - time);
+    }
+    time = next.time();
+    timeOfDay = next.timeOfDay();
   }
 
   private Claim claimOf(Holder holder) {

@@ -87,6 +87,8 @@ public enum Knob {
   EXPIRIES(0),
   /** Clients that wait for one lock: see {@link synod.tools.sim.clients.LockClients}. */
   LOCKS(0),
+  /** In ms: the times to live of these clients exceed 60 ms by less than this. */
+  LOCK_TIME(600),
   /** Processes that run the Java client: see {@link synod.tools.sim.applications.Applications}. */
   APPLICATIONS(0),
   /**

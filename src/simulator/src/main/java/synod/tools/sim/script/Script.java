@@ -40,6 +40,7 @@ public record Script(WorldSettings settings, List<Action> actions, long ms) {
    * jump N MS                                   its monotonic clock jumps ahead
    * drift N PER-THOUSAND                        its clocks run so much too fast from now on
    * wall-clock N MS                             its wall clock is ahead by so much
+   * step-clocks MS N...                         a majority of the wall clocks steps by so much
    * cut A&gt;B ... | isolate N | heal              links
    * disk N cut-at-write|cut-before-sync|cut-after-sync|fail-write|fail-sync|full
    * commit N                                    the process dies after its next commit

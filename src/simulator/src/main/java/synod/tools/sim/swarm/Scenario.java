@@ -118,6 +118,8 @@ public enum Scenario {
   STRAYS(StrayFaults::draw),
   /** After an outage of all replicas, leaders disagree about its length. */
   OUTAGE(TimeScenarios::outage),
+  /** Wall clocks step while all replicas are down, and clients hold and await a lock. */
+  STEPPED_CLOCKS(TimeScenarios::steppedClocks),
   /** Rivals prepare while the leader holds a lease and serves reads. */
   RIVALS_OF_A_LEASE(TimeScenarios::rivalsOfALease),
   /** The same, with clocks that drift as far as leases allow. */

@@ -1,5 +1,6 @@
 package synod.tools.sim.swarm;
 
+import java.util.ArrayList;
 import java.util.List;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.Script;
@@ -57,6 +58,30 @@ final class TimeScenarios {
       now += 100;
     }
     return draft.until(now + 500);
+  }
+
+  /**
+   * All replicas restart again and again, and each time their wall clocks step. On one machine all
+   * of them step. On several machines one clock may stay right.
+   */
+  static Script steppedClocks(long seed) {
+    Draft draft = new Draft(seed, 1, 3, 3, 5).set(Knob.CLIENTS, 0).set(Knob.LOCKS, 4, 6);
+    List<Integer> all = draft.set(Knob.LOCK_TIME, 3_000).shuffled();
+    boolean isOneMachine = all.size() == 1 || draft.oneIn(2);
+    long at = 0;
+    for (int outage = 0; outage < 5; outage++) {
+      at += draft.between(1_000, 2_000);
+      long down = draft.pick(20, 20, 100, 5_000);
+      for (int one : all) {
+        draft.restart(at, one, down);
+      }
+      List<Object> words = new ArrayList<>(List.of("step-clocks"));
+      words.add(draft.pick(4_200, 60_000, 3_600_000, 315_000_000_000L, -3_600_000));
+      words.addAll(all.subList(isOneMachine ? 0 : 1, all.size()));
+      draft.at(at + 10, words.toArray());
+      at += down;
+    }
+    return draft.until(at + 1_500);
   }
 
   private static void put(Draft draft, long after, int at) {

@@ -39,6 +39,7 @@ public final class FaultInjector {
     world.log(() -> "-- " + String.join(" ", words));
     switch (words.get(0)) {
       case "cut" -> words.subList(1, words.size()).forEach(this::cut);
+      case "step-clocks" -> stepClocks(words);
       case "heal" -> world.network().heal();
       case "max-memory" ->
           world
@@ -106,6 +107,12 @@ public final class FaultInjector {
         one.crash(role(part));
       }
     }
+  }
+
+  private void stepClocks(List<String> words) {
+    long ms = Long.parseLong(words.get(1));
+    words.stream().skip(2).forEach(one -> replica(one).stepWall(ms));
+    world.publish(observer -> observer.wallClocksStepped(ms));
   }
 
   private void cut(String link) {

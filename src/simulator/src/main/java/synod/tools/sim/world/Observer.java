@@ -84,4 +84,7 @@ public interface Observer {
 
   /** A line for the transcript. */
   default void logged(Supplier<String> line) {}
+
+  /** A majority of the wall clocks has stepped by so many ms. */
+  default void wallClocksStepped(long ms) {}
 }

@@ -396,6 +396,10 @@ public final class SimulatedReplica implements Storage.Listener {
     return last.orElseThrow().logClock();
   }
 
+  void stepWall(long ms) {
+    clock.stepWall(ms);
+  }
+
   void setWallAhead(long ms) {
     clock.setWallAhead(ms);
   }

@@ -84,6 +84,10 @@ final class SkewedClock implements Clock {
     return WALL_START + (timeline.now() * wallRate / 1_000 + wallOffset) / 1_000 + wallAhead;
   }
 
+  void stepWall(long ms) {
+    wallAhead += ms;
+  }
+
   /** From now on the wall clock is ahead by so many ms. */
   void setWallAhead(long ms) {
     wallAhead = ms;

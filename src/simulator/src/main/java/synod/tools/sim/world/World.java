@@ -30,6 +30,7 @@ public final class World {
   private final List<Epoch> proposed = new ArrayList<>();
   private final TreeSet<Long> incarnations = new TreeSet<>();
   private final LeaseOperator leases = new LeaseOperator(this);
+  private final FastestClock fastest = new FastestClock(this);
   private boolean isCalm;
 
   public World(WorldSettings settings, List<Observer> observers) {
@@ -75,6 +76,10 @@ public final class World {
 
   public WorldSettings settings() {
     return settings;
+  }
+
+  public FastestClock fastestClock() {
+    return fastest;
   }
 
   public Timeline timeline() {
