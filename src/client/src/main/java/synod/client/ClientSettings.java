@@ -17,7 +17,7 @@ import synod.client.core.ClientCore;
  * @param timeout how long a request may take, elections included
  * @param silence the failover timeout. The client switches to another replica if a request gets no
  *     reply within min(silence, timeout / 3)
- * @param clockDrift how much faster one clock may be than another: 0.01 for 1 %. The client counts
+ * @param clockDrift how much faster one clock may be than another: 0.1 for 10 %. The client counts
  *     a lock as lost earlier by this fraction of its time to live
  * @param access the credentials and TLS settings; a login in a URL takes precedence
  * @param executor see {@link #withExecutor}
@@ -52,10 +52,10 @@ public record ClientSettings(
     this(replicas, timeout, silence, clockDrift, access, Optional.empty(), false);
   }
 
-  /** Settings with a timeout of 30 s, a silence of 5 s and a clock drift of 1 %. */
+  /** Settings with a timeout of 30 s, a silence of 5 s and a clock drift of 10 %. */
   public static ClientSettings of(List<String> replicas) {
     return new ClientSettings(
-        replicas, Duration.ofSeconds(30), Duration.ofSeconds(5), 0.01, Access.OPEN);
+        replicas, Duration.ofSeconds(30), Duration.ofSeconds(5), 0.1, Access.OPEN);
   }
 
   public ClientSettings withTimeout(Duration next) {

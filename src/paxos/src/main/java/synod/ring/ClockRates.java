@@ -49,7 +49,7 @@ public final class ClockRates {
 
   /**
    * Returns the replicas whose clocks drift from the local one by more than {@link
-   * ClockRate#MAX_DRIFT}, each with its relative rate: 1.08 is 8 % faster than the local clock.
+   * ClockRate#MAX_DRIFT}, each with its relative rate: 1.18 is 18 % faster than the local clock.
    */
   public synchronized SortedMap<ReplicaId, Double> apart(long now) {
     peers.values().removeIf(peer -> now - peer.windowFrom > FORGET_MS);

@@ -114,12 +114,12 @@ class ClockRatesTest {
   @ParameterizedTest
   @CsvSource({
     // rate, delay each way, jitter, ms until the warning
-    "1.08, 0, 2, 25000",
-    "0.92, 0, 2, 25000",
-    "1.08, 50, 50, 30000",
-    "0.92, 50, 50, 30000",
-    "1.015, 0, 2, 35000",
-    "1.02, 100, 20, 150000"
+    "1.18, 0, 2, 25000",
+    "0.84, 0, 2, 25000",
+    "1.18, 50, 50, 30000",
+    "0.84, 50, 50, 30000",
+    "1.105, 0, 2, 35000",
+    "1.11, 100, 20, 150000"
   })
   @Tag("slow")
   void noticesAClockBeyondTheBoundAndItsReturn(double rate, long delay, long jitter, long ms) {
@@ -148,7 +148,7 @@ class ClockRatesTest {
   void delaysPausesAndCutsRaiseNoAlarm() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Link link = new Link(seed);
-      link.rate = link.random.nextDouble(0.991, 1.009);
+      link.rate = link.random.nextDouble(0.91, 1.099);
       for (int fault = 0; fault < 100; fault++) {
         link.disturb();
         assertFalse(link.run(link.random.nextLong(15_000)), "seed " + seed);
@@ -172,7 +172,7 @@ class ClockRatesTest {
   @Test
   void forgetsAPeerThatIsGone() {
     Link link = new Link(1);
-    link.rate = 1.08;
+    link.rate = 1.18;
     assertTrue(link.run(30_000));
 
     assertEquals(Map.of(), link.rates.apart(link.now + 130_000));
@@ -181,13 +181,13 @@ class ClockRatesTest {
   @Test
   void pingsWithAnotherPurposeDoNotHideAWrongClock() {
     Link link = new Link(1);
-    link.rate = 1.08;
+    link.rate = 1.18;
     for (int second = 0; second < 30; second++) {
       link.rates.hear(PEER, new Message.Ping(Long.MIN_VALUE + 8), link.now);
       link.rates.hear(PEER, new Message.Pong(Long.MIN_VALUE, 0), link.now);
       link.run(1_000);
     }
 
-    assertEquals(1.08, link.rates.apart(link.now).get(PEER), 0.01);
+    assertEquals(1.18, link.rates.apart(link.now).get(PEER), 0.01);
   }
 }

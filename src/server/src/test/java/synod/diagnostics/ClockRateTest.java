@@ -15,6 +15,19 @@ import synod.paxos.lease.LeaseTimes;
 
 /** All that depends on the rates of clocks uses one bound. The client cannot import it. */
 class ClockRateTest {
+  /** By default chrony changes the rate of a clock by up to a twelfth. */
+  private static final double SLEW = 1.0 / 12;
+
+  @Test
+  void theBoundCoversAClockThatChronySlowsDownOrSpeedsUp() {
+    assertTrue(1 / (1 - SLEW) < 1 + ClockRate.MAX_DRIFT);
+  }
+
+  @Test
+  void aLeaseIsSafeWhileChronySlowsTheLeaderAndSpeedsUpTheAcceptors() {
+    assertTrue((LeaseTimes.USE_MS + 1) / (1 - SLEW) < (LeaseTimes.GRANT_MS - 1) / (1 + SLEW));
+  }
+
   /** Readings in whole ms can cost each side one. */
   @Test
   void aLeaderWithTheSlowestClockEndsItsLeaseBeforeTheGrantEnds() {
@@ -30,11 +43,11 @@ class ClockRateTest {
 
   @Test
   void theWarningNamesEachClockAndTheRemedy() {
-    var apart = new TreeMap<>(Map.of(new ReplicaId(2), 1 / 1.08, new ReplicaId(3), 1 / 0.98));
+    var apart = new TreeMap<>(Map.of(new ReplicaId(2), 1 / 1.18, new ReplicaId(3), 1 / 0.88));
 
     assertEquals(
-        "its monotonic clock runs 8.0 % faster than that of replica 2, 2.0 % slower than that of"
-            + " replica 3. Above 1 %, locks can end early: with chrony, set 'maxslewrate 1000' on"
+        "its monotonic clock runs 18.0 % faster than that of replica 2, 12.0 % slower than that of"
+            + " replica 3. Above 10 %, locks can end early: with chrony, set 'maxslewrate 1000' on"
             + " all machines",
         ClockRateText.of(apart));
     assertEquals("right", ClockRateText.of(new TreeMap<>()));

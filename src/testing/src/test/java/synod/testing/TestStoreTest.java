@@ -113,6 +113,15 @@ class TestStoreTest {
   }
 
   @Test
+  void anOwnerGivesUpBeforeAClockThatChronySlewsCanEndItsLock(TestStore store, SynodClient synod) {
+    HeldLock held = synod.lock("report", Duration.ofMinutes(120)).acquire().join();
+
+    store.advance(Duration.ofMinutes(110));
+
+    assertFalse(held.isHeld());
+  }
+
+  @Test
   void timeThatIsAdvancedWhileTheStoreIsStoppedEndsALock() {
     try (TestStore store = TestStore.start(1)) {
       try (Jedis jedis = connect(store.port(1))) {

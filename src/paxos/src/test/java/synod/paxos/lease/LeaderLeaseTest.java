@@ -178,7 +178,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void readsInARowNeverWaitAndCostSomeTwentyQuestionsASecond() {
+  void readsInARowNeverWaitAndCostTwentyFiveQuestionsASecond() {
     choose(1);
     probe.all();
     int slots = 0;
@@ -201,7 +201,7 @@ class LeaderLeaseTest {
       }
     }
 
-    assertEquals(List.of(0, 22), List.of(slots, confirmations));
+    assertEquals(List.of(0, 25), List.of(slots, confirmations));
   }
 
   @Test

@@ -324,7 +324,7 @@ public final class Metrics {
               Reading::ahead),
           gauge(
               "synod_clock_rate_wrong",
-              "1 if the monotonic clocks of this replica and a peer differ in rate by more than 1"
+              "1 if the monotonic clocks of this replica and a peer differ in rate by more than 10"
                   + " %, else 0",
               now -> flag(!now.status.clockRate().equals("right"))),
           time(

@@ -61,7 +61,7 @@ class PeerChecksTest {
     try {
       pingForHalfAMinute(500);
       assertEquals("right", checks.clockRate());
-      pingForHalfAMinute(540);
+      pingForHalfAMinute(590);
       assertTrue(checks.clockRate().contains("slower than that of replica 2"), checks::clockRate);
       pingForHalfAMinute(500);
       assertEquals("right", checks.clockRate());

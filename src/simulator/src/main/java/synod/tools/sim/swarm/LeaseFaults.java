@@ -16,7 +16,7 @@ import synod.tools.sim.script.WorldSettings;
  */
 public final class LeaseFaults {
   /** In a thousand: the bound that {@code LeaseTimes} assumes of each clock. */
-  public static final long MAX_DRIFT = 40;
+  public static final long MAX_DRIFT = 90;
 
   /** In microseconds: late answers must still fit into a lease. */
   private static final long MAX_JITTER = 30_000;
