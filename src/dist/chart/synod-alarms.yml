@@ -174,3 +174,18 @@ groups:
           description: >-
             Locks and keys can end early. The command status names the clocks. With chrony, set maxslewrate 1000.
             See docs/operate/monitoring.md#alarms
+
+      # One alarm for the cluster, so that the restart of a replica does not begin the day anew.
+      - alert: SynodUpgradeUnfinished
+        expr: |
+          min by (cluster_name, job, namespace, app_kubernetes_io_name) (
+            synod_upgrade_unfinished and changes(synod_alive_timestamp_seconds[2m]) > 0
+          ) == 1
+        for: 1d
+        labels:
+          severity: warning
+        annotations:
+          summary: The upgrade of {{ $labels.cluster_name }}{{ with $labels.namespace }} in {{ . }}{{ end }} is unfinished
+          description: >-
+            Some fixes and features are off. When all replicas run the new version, type 'upgrade finish' in the
+            console. See docs/operate/monitoring.md#alarms

@@ -241,6 +241,11 @@ public final class Level {
     return level == FIRST || level == MEMBERS || (level >= LISTS && level <= NEWEST);
   }
 
+  /** Whether a log of this level has yet to be raised. An empty log has the level 0. */
+  public static boolean awaitsUpgrade(int level) {
+    return level > 0 && level < NEWEST;
+  }
+
   /** Ends a replica that lacks the rules of the log: it would reach another state than others. */
   public static void require(int level, long slot) {
     if (level > NEWEST) {

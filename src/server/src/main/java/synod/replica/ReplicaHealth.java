@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ import synod.replica.resources.DiskGuard;
 import synod.replica.resources.LargeWriteQuota;
 import synod.replica.resources.RefusalLog;
 import synod.replica.resources.StateMemory;
+import synod.replica.resources.UpgradeReminder;
 import synod.storage.Backups;
 import synod.transport.EventLoop;
 
@@ -49,6 +51,8 @@ final class ReplicaHealth {
   private final CertificateExpiry certificate = new CertificateExpiry(LOG::warn);
   private final BackupLog backupLog = new BackupLog(ReplicaHealth::log);
   private final BottleneckLog bottleneckLog = new BottleneckLog(ReplicaHealth::log);
+  private final UpgradeReminder upgrade = new UpgradeReminder(ReplicaHealth::log);
+  private final IntSupplier level;
   private Optional<Supplier<Instant>> clientCertificate = Optional.empty();
   private volatile Optional<Bottleneck> bottleneck = Optional.empty();
 
@@ -61,6 +65,7 @@ final class ReplicaHealth {
     this.loop = parts.loop();
     this.disk = parts.storage().disk();
     this.recorder = recorder;
+    this.level = parts.storage().machine()::level;
     this.membership = parts.membership();
     this.linkCertificate = linkCertificate;
     this.memory = new StateMemory(parts.storage().machine(), parts.capacities());
@@ -106,6 +111,7 @@ final class ReplicaHealth {
             .or(() -> space.describeShortage().map(why -> "its disk is almost full: " + why)),
         loop.nowMs());
     backupState().ifPresent(state -> backupLog.check(state, loop.nowMs()));
+    upgrade.check(level.getAsInt(), loop.nowMs());
   }
 
   Optional<BackupState> backupState() {

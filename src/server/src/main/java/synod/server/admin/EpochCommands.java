@@ -62,6 +62,12 @@ public final class EpochCommands {
     return fields;
   }
 
+  /** The field {@code upgrade} of the status. */
+  static String upgradeState(Diagnostics replica) {
+    int level = replica.level();
+    return level == 0 ? "" : Level.awaitsUpgrade(level) ? "unfinished" : "finished";
+  }
+
   private void leases(Call call) {
     String choice = call.size() == 3 ? call.text(2).toLowerCase(Locale.ROOT) : "";
     if (call.size() == 2) {

@@ -149,6 +149,7 @@ public final class MemberCommands {
     fields.put("sessions", Long.toString(replica.state().clientSessions()));
     fields.put("disk_wait_ms", Long.toString(replica.flightRecorder().waitsForDisk() / 1_000));
     fields.put("progress", String.join("; ", replica.upkeep().progress()));
+    fields.put("upgrade", EpochCommands.upgradeState(replica));
     fields.putAll(EpochCommands.leaseFields(replica));
     fields.putAll(BackupFields.of(replica, now));
     fields.putAll(FigureFields.of(replica));

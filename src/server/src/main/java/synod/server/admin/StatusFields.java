@@ -42,6 +42,7 @@ import synod.paxos.ReplicaId;
  *   sessions       12                           the sessions of clients in the whole cluster
  *   disk_wait_ms   0                            how long the present sync has lasted
  *   progress       loads a snapshot: 40 % of…   its long tasks, separated by "; ", if it has any
+ *   upgrade        finished                     or unfinished; empty while its log is empty
  *   leases         on                           or off
  *   lease_ms       63                           for how long it may still read under its lease
  *   lease_reads    4711                         confirmations that its leases have spared

@@ -16,6 +16,7 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import synod.base.Level;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
@@ -130,6 +131,10 @@ public final class Metrics {
                       ReplicaInfo.SYNOD_VERSION,
                       "level",
                       String.valueOf(now.replica().level()))),
+          gauge(
+              "synod_upgrade_unfinished",
+              "1 if the cluster's level is lower than that of this version, else 0",
+              now -> flag(Level.awaitsUpgrade(now.replica().level()))),
           gauge(
               "synod_leading",
               "1 if this replica leads and a quorum answers it, else 0",

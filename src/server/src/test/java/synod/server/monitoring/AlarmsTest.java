@@ -95,6 +95,28 @@ class AlarmsTest {
     tests.add(test.toString());
   }
 
+  /** Whether the alarm fires at this time, if the gauge has this value for 25 hours. */
+  private void expectOfUpgrade(int gauge, String at, boolean fires) {
+    tests.add(
+        String.format(
+            Locale.ROOT,
+            """
+            - interval: 30s
+              input_series:
+              - { series: '%s', values: '100+30x3000' }
+              - { series: '%s', values: '%dx3000' }
+              promql_expr_test:
+              - eval_time: %s
+                expr: count(ALERTS{alertname="SynodUpgradeUnfinished",alertstate="firing"})
+                exp_samples: [%s]
+            """,
+            of("alive_timestamp_seconds", 1),
+            of("upgrade_unfinished", 1),
+            gauge,
+            at,
+            fires ? "{ labels: '{}', value: 1 }" : ""));
+  }
+
   /** The series of a replica that has gone, with its machine or gracefully. */
   private static Map<String, String> gone(int... ids) {
     Map<String, String> change = new TreeMap<>();
@@ -189,6 +211,9 @@ class AlarmsTest {
     expect("no snapshots", Map.of(of("backup_failing", 2), constant(1)), "SynodBackupsStale");
     expect("a wrong clock", Map.of(of("clock_wrong", 3), constant(1)), "SynodClocksApart");
     expect("a fast clock", Map.of(of("clock_rate_wrong", 3), constant(1)), "SynodClockRatesApart");
+    expectOfUpgrade(1, "23h", false);
+    expectOfUpgrade(1, "25h", true);
+    expectOfUpgrade(0, "25h", false);
     for (String label : List.of("job", "namespace", "app_kubernetes_io_name")) {
       expect(
           "two were killed, by " + label,

@@ -177,10 +177,23 @@ public final class ClusterStatus {
     if (leader().filter(leader -> field(leader, "leases").equals("on")).isPresent()) {
       screen.print("leases: on");
     }
+    upgradeLine().ifPresent(screen::print);
     roomLines().forEach(screen::print);
     BackupLines.of(up.values()).forEach(screen::print);
     // Without a quorum the read would wait.
     return serves() && bestInformed().map(printImports::test).orElse(false);
+  }
+
+  /**
+   * A replica that is behind may have missed the end of an upgrade. Older versions tell nothing.
+   */
+  Optional<String> upgradeLine() {
+    List<String> states = up.values().stream().map(replica -> replica.text("upgrade")).toList();
+    return states.contains("unfinished") && !states.contains("finished")
+        ? Optional.of(
+            "upgrade: unfinished, so some fixes and features are off. When all replicas run the"
+                + " new version, type 'upgrade finish'")
+        : Optional.empty();
   }
 
   /** What limits the cluster, and one line for each other replica that is slow or behind. */

@@ -18,6 +18,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import synod.client.Access;
 import synod.tools.console.ConsoleFixture;
 import synod.tools.console.FakeReplica;
@@ -118,6 +120,24 @@ final class ClusterStatusTest {
               "sessions: 12",
               "replica 2 " + task),
           ClusterStatus.query(List.of(one.address(1), two.address(2))).roomLines());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unfinished, unfinished, true",
+    "'', unfinished, true",
+    "finished, unfinished, false",
+    "finished, finished, false",
+    "'', '', false"
+  })
+  void anUnfinishedUpgradeIsNamed(String ofLeader, String ofFollower, boolean isNamed)
+      throws IOException {
+    try (FakeReplica one = new FakeReplica(arguments -> status(1, 1, "upgrade", ofLeader));
+        FakeReplica two = new FakeReplica(arguments -> status(2, 1, "upgrade", ofFollower))) {
+      ClusterStatus status = ClusterStatus.query(List.of(one.address(1), two.address(2)));
+
+      assertEquals(isNamed, status.upgradeLine().orElse("").contains("'upgrade finish'"));
     }
   }
 
