@@ -23,7 +23,7 @@ import synod.store.log.Outcome;
  * crash. {@code Jobs.tla} is the model.
  *
  * <ol>
- *   <li>A pop is reported as delivered only after the socket has taken its whole reply.
+ *   <li>A pop is reported as delivered only after its whole reply has reached the client.
  *   <li>Each other pop that may hold elements is reported as undelivered.
  *   <li>A report is repeated until the log has it.
  *   <li>Pending reports precede the next take. So the log knows of a worker's last job before it
@@ -45,7 +45,7 @@ final class Deliveries {
   private final WaitingHost host;
   private final Timers timers;
 
-  /** The replies that their sockets have not taken yet, the oldest first. */
+  /** The replies that have not reached their clients yet, the oldest first. */
   private final Map<WaitingClient, Unsent> unsent = new LinkedHashMap<>();
 
   private final List<Long> delivered = new ArrayList<>();
@@ -106,7 +106,7 @@ final class Deliveries {
     unsent.put(client, new Unsent(take, elements));
   }
 
-  /** Records whether the socket took the client's reply. Ignores a reply without elements. */
+  /** Records whether the reply has reached the client. Ignores a reply without elements. */
   void sent(WaitingClient client, boolean isDelivered) {
     Unsent reply = unsent.remove(client);
     if (reply == null) {

@@ -260,7 +260,7 @@ public final class Waiters {
    * Records whether a reply was delivered. The host calls this once for each reply to a command
    * that {@link Wait#removes}.
    *
-   * @param isDelivered whether the socket has taken all of it. Otherwise it never will
+   * @param isDelivered whether all of it has reached the client
    */
   public void sent(WaitingClient client, boolean isDelivered) {
     deliveries.sent(client, isDelivered);

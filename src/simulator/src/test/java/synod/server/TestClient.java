@@ -98,6 +98,11 @@ public final class TestClient implements AutoCloseable {
     close();
   }
 
+  /** Its machine dies, and resets the connection when it is back. */
+  public void die(long downtimeMs) {
+    wire.die(1_000 * downtimeMs);
+  }
+
   @Override
   public void close() {
     wire.close();

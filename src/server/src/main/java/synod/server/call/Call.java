@@ -25,7 +25,7 @@ import synod.store.log.Outcome;
  *
  * <pre>
  *   handler --answer--> continuations, the newest first --> reply --written--> afterAnswer
- *                                                        --taken by the socket--> afterSending
+ *                                                        --acknowledged by TCP--> afterSending
  * </pre>
  *
  * <p>A request may contain other commands, as {@code SYNOD DO} and {@code EXEC} do. Each has a call
@@ -281,8 +281,8 @@ public final class Call {
   }
 
   /**
-   * Sets the only listener that is told whether the socket has taken the whole reply. It does not
-   * run for a reply that comes after the connection has closed.
+   * Sets the only listener that is told whether the whole reply was delivered. It does not run for
+   * a reply that comes after the connection has closed.
    */
   public void afterSending(Consumer<Boolean> action) {
     whole.afterSending = action;

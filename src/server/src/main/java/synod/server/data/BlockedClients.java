@@ -57,7 +57,14 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
       call.afterSending(isDelivered -> run(() -> role.sent(client, isDelivered)));
     }
     call.whenInputEnds(() -> run(() -> role.inputEnded(client)));
-    run(() -> call.run(() -> role.begin(client, request)));
+    Runnable begin = () -> call.run(() -> role.begin(client, request));
+    if (request.removes()) {
+      // Each worker's request acknowledges its last job. Once the loop has read all of them, one
+      // report covers these jobs. Otherwise each pop would need a report of its own.
+      loop.post(() -> run(call.answered() ? () -> {} : begin));
+    } else {
+      run(begin);
+    }
   }
 
   /** {@code CLIENT UNBLOCK}: answers the call with whether that client waited. */

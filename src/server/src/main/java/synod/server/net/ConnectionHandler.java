@@ -219,6 +219,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     inBatch = true;
+    writer.receipts().check();
     readAt = loop.now();
     timeouts.hasRead(readAt);
     job.hasRead(readAt);
@@ -250,6 +251,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent) {
+      writer.receipts().check();
       departure.begin();
     }
     updateAutoRead();
@@ -295,7 +297,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException) {
-      channel.close();
+      writer.receipts().close();
     } else if (!(cause instanceof CodecException)) {
       closeAfterFault(cause);
     } else if (!input.hasEnded()) {
@@ -390,7 +392,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   /** After a failed write no more input arrives, so the kernel's buffer bounds what is read. */
   private void updateAutoRead() {
     if (writer.hasFailed() && (input.hasEnded() || writer.hasEnded())) {
-      channel.close();
+      writer.receipts().close();
     }
     boolean on =
         !input.hasEnded()
@@ -457,7 +459,9 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
         () -> {
           if (!input.hasEnded()) {
             Reply last = new Reply.Deferred(() -> shared.tracking().lastMessages(client));
-            input.endAfter(last).afterAnswer(() -> finished.complete(null));
+            input
+                .endAfter(last)
+                .afterAnswer(() -> writer.receipts().afterAll(() -> finished.complete(null)));
           }
         });
     return finished;
@@ -560,7 +564,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
   @Override
   public void close() {
     closed.complete(null);
-    channel.close();
+    writer.receipts().close();
     if (isDraining) {
       writer.end();
       shared.connections().markClosing(this);

@@ -97,6 +97,10 @@ final class ConnectionWriter {
     this.lastProgressAt = loop.now();
   }
 
+  Receipts receipts() {
+    return receipts;
+  }
+
   long unsentBytes() {
     return unsentBytes;
   }

@@ -18,7 +18,7 @@ import jdk.net.ExtendedSocketOptions;
  * closes it after twice that time. It sends no probes while bytes are unacknowledged, so {@code
  * TCP_USER_TIMEOUT} sets the same bound for these (tcp(7)).
  *
- * <p>A job that is sent to a vanished worker is lost. So a connection that has used a blocking
+ * <p>A job that is sent to a vanished worker is held up. So a connection that has used a blocking
  * command is probed each second, and counts as silent long before it is closed. The sockets of Java
  * do not show unanswered probes, so there the kernel closes such a connection after a few. For
  * unacknowledged bytes, they have only the system's timeout.

@@ -74,6 +74,22 @@ class ClosingWorkersTest extends ServerFixture {
     assertEquals("[]", ask("LRANGE jobs 0 -1"));
   }
 
+  /** Jedis closes like this. The reset takes the place of its delayed acknowledgement. */
+  @Test
+  void aWorkerThatResetsItsConnectionAfterItsJobKeepsTheJob() throws IOException {
+    for (int job = 0; job < 10; job++) {
+      ask("RPUSH jobs a");
+      try (RawClient client = new RawClient(server)) {
+        client.socket.setSoLinger(true, 0);
+        assertEquals("+PONG", client.call("PING").reply());
+        assertEquals("[jobs, a]", client.call("BLPOP", "jobs", "0").reply());
+      }
+    }
+
+    awaitUntil("nothing is held", () -> ask("INFO clients").contains("held_pops:0"));
+    assertEquals("[]", ask("LRANGE jobs 0 -1"));
+  }
+
   /** Releases the pop. The event loop runs the action at the start of its slot. */
   private void applyAfter(Executable action) {
     replica.measureWith(

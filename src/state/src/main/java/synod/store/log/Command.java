@@ -257,7 +257,7 @@ public sealed interface Command {
      * Ends pops of this session, and shows that its replica lives. It ignores a number that is not
      * held, so a repeat does no harm. Answer: {@link AnswerCodec#DONE}.
      *
-     * @param delivered the socket of the client has taken the reply
+     * @param delivered the reply has reached the client
      * @param undelivered the elements go back to their keys
      */
     record Report(List<Long> delivered, List<Long> undelivered) implements OfPops {}

@@ -26,7 +26,7 @@ import synod.waiting.Waiters;
 
 /**
  * A producer of jobs, and {@link Knob#WAITERS} workers that wait for them at any replica. Workers
- * leave, close their sides, fall silent and lose their rights at any moment. {@link JobLedger}
+ * leave, close their sides, fall silent, die and lose their rights at any moment. {@link JobLedger}
  * checks what becomes of the jobs.
  *
  * <p>W1: when the faults have ended, no job stays in a queue for which a worker waits, and each
@@ -43,6 +43,9 @@ public final class Workers {
 
   private static final long SERVED_WITHIN = 5_000_000;
   private static final long SETTLED_WITHIN = 40_000_000;
+
+  /** A dead machine misses the first probes, so it gets no job just before it is back. */
+  private static final long DOWNTIME = 4_000_000;
 
   /** So long the workers go on after the faults. */
   private static final long AFTER_FAULTS = 1_500_000;
@@ -193,7 +196,7 @@ public final class Workers {
 
   private void disturb(Worker worker) {
     RedisConnection connection = worker.connection();
-    switch (random.nextInt(4)) {
+    switch (random.nextInt(5)) {
       case 0 -> changeUser(connection.replica(), worker.queues().get(0));
       case 1 -> {
         world.log(() -> worker + " is silent");
@@ -201,10 +204,21 @@ public final class Workers {
         timeline.in(random.nextLong(1_500_000), () -> connection.wire().setSilent(false));
       }
       case 2 -> unblock(worker);
+      case 3 -> die(worker);
       default -> {
         world.log(() -> worker + " leaves");
         worker.leave();
       }
+    }
+  }
+
+  /** A stream keeps the job of a dead consumer pending, so only the other workers die. */
+  private void die(Worker worker) {
+    if (!worker.queues().contains(JobQueue.STREAM) && !worker.connection().wire().hasUnread()) {
+      world.log(() -> "the machine of " + worker + " dies");
+      busy.remove(worker);
+      worker.connection().wire().die(DOWNTIME);
+      timeline.in(DOWNTIME + 1_000_000, worker.connection()::close);
     }
   }
 

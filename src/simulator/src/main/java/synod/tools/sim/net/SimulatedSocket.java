@@ -153,7 +153,7 @@ final class SimulatedSocket extends AbstractChannel implements DuplexChannel, Tc
         return;
       } else if (length > 0) {
         wire.outbound.writeBytes(next, next.readerIndex(), length);
-        wire.serverHasWritten();
+        wire.serverHasWritten(length);
       }
       flushed.removeBytes(length);
     }

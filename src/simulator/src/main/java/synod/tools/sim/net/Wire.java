@@ -28,6 +28,9 @@ public final class Wire {
   /** In microseconds: the time of a keep-alive probe of a worker. */
   private static final long PROBE = 1_000_000;
 
+  /** In microseconds: Linux's shortest retransmission timeout. */
+  private static final long RETRANSMISSION = 200_000;
+
   private final World world;
   private final Line line;
   private final SplittableRandom random;
@@ -47,9 +50,13 @@ public final class Wire {
   private boolean hasServerEnded;
   private boolean hasServerGone;
   private boolean isReset;
+  private boolean hasDied;
   private boolean isAcknowledged = true;
   private OptionalLong silentSince = OptionalLong.empty();
   private long deliveredAt;
+  private long unacknowledgedSince;
+  private long writtenBytes;
+  private long acknowledgedBytes;
 
   /** The program at the client's end. */
   public interface Listener {
@@ -109,7 +116,7 @@ public final class Wire {
   /** Gives the client all that the server's socket has taken so far. */
   public void receiveAll() {
     if (outbound.isReadable() && !hasClientGone) {
-      isAcknowledged = true;
+      acknowledge();
       deliver(outbound.readableBytes());
     }
   }
@@ -118,7 +125,7 @@ public final class Wire {
   public void close() {
     hasClientGone = true;
     hasClientEnded = true;
-    silentSince = OptionalLong.empty();
+    silentSince = hasDied ? silentSince : OptionalLong.empty();
     unsent.clear();
     if (outbound.isReadable()) {
       reset();
@@ -130,9 +137,16 @@ public final class Wire {
 
   /** While it is silent, nothing arrives at either end, and neither is told. */
   public void setSilent(boolean on) {
-    silentSince = on ? OptionalLong.of(now()) : OptionalLong.empty();
+    silentSince = on || hasDied ? OptionalLong.of(now()) : OptionalLong.empty();
     planSend(line.latency());
     planDelivery(line.latency());
+  }
+
+  /** The client's machine dies. It resets the connection when it is back, after this many µs. */
+  public void die(long downtime) {
+    hasDied = true;
+    setSilent(true);
+    world.timeline().in(downtime, this::reset);
   }
 
   /** Whether the server still has its end of the connection. */
@@ -204,16 +218,24 @@ public final class Wire {
     if (silentSince.isPresent() || (hasClientGone && isAcknowledged)) {
       return;
     }
-    isAcknowledged = true;
     if (hasClientGone) {
+      isAcknowledged = true;
       reset();
-    } else if (isReading && outbound.isReadable() && !breaks()) {
+      return;
+    }
+    acknowledge();
+    if (isReading && outbound.isReadable() && !breaks()) {
       deliver(segment(outbound.readableBytes()));
       planDelivery(1 + random.nextInt(20));
     } else if (isReading && hasServerEnded) {
       close();
       client.ended();
     }
+  }
+
+  private void acknowledge() {
+    isAcknowledged = true;
+    acknowledgedBytes = isReset ? acknowledgedBytes : writtenBytes;
   }
 
   private void deliver(int length) {
@@ -262,7 +284,9 @@ public final class Wire {
     planSend(line.latency());
   }
 
-  void serverHasWritten() {
+  void serverHasWritten(int bytes) {
+    writtenBytes += bytes;
+    unacknowledgedSince = isAcknowledged ? now() : unacknowledgedSince;
     isAcknowledged = false;
     planDelivery(line.latency());
   }
@@ -287,9 +311,12 @@ public final class Wire {
     TcpState.Phase open = hasEndArrived ? TcpState.Phase.PEER_HAS_CLOSED : TcpState.Phase.OPEN;
     return new TcpState(
         hasServerEnded ? TcpState.Phase.OVER : open,
-        !isAcknowledged,
-        silent > PROBE,
+        !isAcknowledged && !isReset,
+        silent > PROBE
+            || (silent > 0 && !isAcknowledged && now() - unacknowledgedSince > RETRANSMISSION),
         (now() - deliveredAt) / 1_000,
-        silent / 1_000);
+        silent / 1_000,
+        writtenBytes,
+        acknowledgedBytes);
   }
 }
