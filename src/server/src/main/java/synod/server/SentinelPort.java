@@ -73,7 +73,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             holds,
             this,
             pubSub,
-            new Tracking(replica, accounts, events.loop()),
+            new Tracking(replica, accounts, events),
             events,
             stats,
             () -> limits,

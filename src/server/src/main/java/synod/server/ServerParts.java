@@ -185,7 +185,7 @@ final class ServerParts implements AutoCloseable {
     var fanOut = new FanOut(scheduler, loop, memory, reports);
     holds.addPermanent(fanOut);
     var pubSub = new PubSub(replica.changes(), subscribers, notifications::now, fanOut);
-    this.tracking = new Tracking(replica, memory, loop);
+    this.tracking = new Tracking(replica, memory, events);
     this.sentinel = new SentinelCommands(replica, settings, pubSub, 0);
     this.costs = new Costs(replica.self(), loop::now);
     var monitor = new CommandMonitor(replica.self(), stats, commands, loop);

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 
 /**
- * The commands that the scripts of one request have called, for {@code MONITOR} and {@code INFO
- * commandstats}, and the first limit that one of the scripts has met. They decide nothing, so they
- * count as neither work nor memory.
+ * The commands that the scripts of one request have called, for {@code MONITOR}, {@code INFO
+ * commandstats} and {@code CLIENT TRACKING}, and the first limit that one of the scripts has met.
+ * They decide nothing, so they count as neither work nor memory.
  */
 public final class CalledCommands {
   /** Later calls are only counted. */
@@ -27,6 +27,9 @@ public final class CalledCommands {
 
   private final List<Call> first = new ArrayList<>(4);
   private final Map<String, Count> counts = new LinkedHashMap<>(8);
+  private List<Bytes> keysOfPatterns = List.of();
+  private @Nullable List<Bytes> request;
+  private boolean hasUnlistedKeys;
   private long listedBytes;
   private long unlisted;
   private @Nullable Bytes script;
@@ -55,6 +58,34 @@ public final class CalledCommands {
     public long failed() {
       return failed;
     }
+  }
+
+  /** A command begins that may read keys which it does not name. Only the first one is kept. */
+  public void beginRequest(List<Bytes> arguments) {
+    request = request == null ? arguments : request;
+  }
+
+  public Optional<List<Bytes>> request() {
+    return Optional.ofNullable(request);
+  }
+
+  /** A pattern of {@code SORT} has named this key. */
+  public void addKeyOfPattern(Bytes key) {
+    hasUnlistedKeys |= keysOfPatterns.size() == MAX_LISTED || listedBytes + key.size() > MAX_BYTES;
+    if (!hasUnlistedKeys) {
+      keysOfPatterns = keysOfPatterns.isEmpty() ? new ArrayList<>() : keysOfPatterns;
+      keysOfPatterns.add(key);
+      listedBytes += ITEM_BYTES + key.size();
+    }
+  }
+
+  public List<Bytes> keysOfPatterns() {
+    return keysOfPatterns;
+  }
+
+  /** Whether it lists all calls, and all keys of patterns. */
+  public boolean isComplete() {
+    return unlisted == 0 && !hasUnlistedKeys;
   }
 
   /** A script begins, with this hash or name. */
@@ -110,6 +141,8 @@ public final class CalledCommands {
   public void unlist() {
     unlisted += first.size();
     first.clear();
+    hasUnlistedKeys |= !keysOfPatterns.isEmpty();
+    keysOfPatterns = List.of();
     listedBytes = 0;
   }
 

@@ -130,8 +130,13 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
     post(() -> tell(listener -> listener.ran(command, version)));
   }
 
+  /** A slow read calls it on its own thread, before it posts its reply. */
   @Override
   public void scriptsCalled(OptionalLong session, CalledCommands called) {
+    loop.run(() -> postCalled(session, called));
+  }
+
+  private void postCalled(OptionalLong session, CalledCommands called) {
     called.limit().ifPresent(met -> stats.scriptLimits.add(met, loop.now()));
     if (any(listener -> listener.wantsScripts(session))) {
       if (queuedBytes + called.memory() > MAX_VALUE_BYTES) {

@@ -24,6 +24,7 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.Client;
+import synod.server.call.ClientTracker;
 import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.RequestLimits;
@@ -126,6 +127,12 @@ public final class StoreAccess {
     CallLimits limits = databases.limitsOf(usage, limits(call, level, isRead));
     if (call.kind() == Usage.Kind.EXCLUSIVE) {
       Wait wait = Wait.of(usage, call.arguments(), call.database()).orElseThrow();
+      if (wait.onlyReads()) { // it reads the state in the step that writes its reply
+        call.client()
+            .tracker()
+            .filter(ClientTracker::tracksReads)
+            .ifPresent(tracker -> call.afterAnswer(() -> tracker.track(wait.keys())));
+      }
       blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait);
     } else if (isRead) {
       reads.begin(call, Query.of(call.arguments()), limits);

@@ -40,14 +40,17 @@ final class TrackedWrite {
     this.earlierReadShows = earlierReadShows;
     this.call = call;
     this.command = command;
-    if (command instanceof Command.Call single) {
-      addKeys(new Arguments(single.arguments()));
-    } else if (command instanceof Command.Transaction transaction) {
-      transaction.calls().forEach(arguments -> addKeys(new Arguments(arguments)));
-    }
+    callsOf(command).forEach(arguments -> addKeys(new Arguments(arguments)));
     if (call.commandId().isPresent()) { // a repeat gets the first answer, however old that is
       reads.forEach(key -> changes.put(key, SEVERAL));
     }
+  }
+
+  static List<List<Bytes>> callsOf(Command command) {
+    if (command instanceof Command.Call single) {
+      return List.of(single.arguments());
+    }
+    return command instanceof Command.Transaction transaction ? transaction.calls() : List.of();
   }
 
   private void addKeys(Arguments arguments) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import synod.acl.User;
 import synod.base.Bytes;
 import synod.commands.usage.Trait;
@@ -16,6 +17,7 @@ import synod.gateway.Pipeline;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.ClientTracker;
+import synod.server.call.StoreEvents;
 import synod.server.tracking.TrackingOptions.Flag;
 import synod.store.keys.Query;
 import synod.store.log.Command;
@@ -32,10 +34,12 @@ import synod.store.log.Command;
  *       then follow its reply at once: {@link PendingReads}.
  *   <li>A write holds the messages about its keys back: {@link TrackedWrite}. If a read before it
  *       may show the change, the message is sent both at once and after the write.
+ *   <li>Keys that a request does not name are tracked after its reply: {@link IndirectReads}.
  * </ol>
  */
 final class Tracker implements ClientTracker {
   private final Tracking.Tables tables;
+  private final StoreEvents events;
   private final Client client;
 
   /** The messages for the client's own connection, also with {@code REDIRECT}. */
@@ -45,6 +49,7 @@ final class Tracker implements ClientTracker {
   private Set<Bytes> keys = new LinkedHashSet<>();
 
   private final PendingReads reads;
+  private final Set<IndirectReads.Request> indirect = new LinkedHashSet<>();
   private final Deque<TrackedWrite> writes = new ArrayDeque<>();
 
   /** The last of these writes that names each key. */
@@ -62,7 +67,8 @@ final class Tracker implements ClientTracker {
 
   private boolean isClosed;
 
-  Tracker(Client client, Invalidations own, Tracking.Tables tables) {
+  Tracker(Client client, Invalidations own, Tracking.Tables tables, StoreEvents events) {
+    this.events = events;
     this.client = client;
     this.own = own;
     this.tables = tables;
@@ -165,6 +171,34 @@ final class Tracker implements ClientTracker {
   public void reads(Call call, Pipeline.Read read, Query query) {
     reads.add(read, tracksReads() || options.has(Flag.BCAST) ? query.keys() : List.of());
     call.afterAnswer(this::answeredRead);
+    followIndirect(call, query.commands().stream().map(each -> each.arguments().all()));
+  }
+
+  private void followIndirect(Call call, Stream<List<Bytes>> commands) {
+    List<List<Bytes>> readers =
+        tracksReads() ? commands.filter(IndirectReads::areMadeBy).toList() : List.of();
+    if (!readers.isEmpty()) {
+      IndirectReads.Request request = tables.indirect().begin(readers);
+      indirect.add(request);
+      // The report of a read that has just run is still among the events.
+      call.afterAnswer(() -> events.run(() -> answeredIndirect(request, call)));
+    }
+  }
+
+  /** The repeat of a numbered script gets its first answer, and does not run. */
+  private void answeredIndirect(IndirectReads.Request request, Call call) {
+    if (!indirect.remove(request)) {
+      return;
+    }
+    request.end();
+    if (request.hasUnknownKeys() || (call.commandId().isPresent() && request.hasNoKeysAtAll())) {
+      invalidateAll();
+      return;
+    }
+    List<Bytes> read =
+        request.keys().stream().filter(key -> client.has(rights -> rights.allowRead(key))).toList();
+    track(read);
+    read.stream().filter(request::mayHaveChanged).forEach(this::invalidate);
   }
 
   /** A message that the next write holds stays there, since {@code NOLOOP} may drop it. */
@@ -193,6 +227,7 @@ final class Tracker implements ClientTracker {
     }
     Set<Bytes> read = tracksReads() ? write.reads() : Set.of();
     call.afterAnswer(() -> answered(write, read));
+    followIndirect(call, TrackedWrite.callsOf(command).stream());
   }
 
   private void answered(TrackedWrite write, Set<Bytes> read) {
@@ -285,6 +320,8 @@ final class Tracker implements ClientTracker {
   void close() {
     isClosed = true;
     reads.close();
+    indirect.forEach(IndirectReads.Request::end);
+    indirect.clear();
     List.copyOf(writes).forEach(this::end);
     List.copyOf(keys).forEach(this::forget);
     options.prefixes().forEach(prefix -> tables.prefixes().remove(prefix, client.id()));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import synod.commands.CalledCommands;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.heap.Account;
@@ -48,6 +49,7 @@ public final class Tracking implements StoreEvents.Listener {
   private static final int EVICTED_PART = 16;
 
   private final MajorityCheck majority;
+  private final StoreEvents events;
   private final Clock clock;
   private final Accounts accounts;
   private final ClientMemory memory;
@@ -61,6 +63,7 @@ public final class Tracking implements StoreEvents.Listener {
           new KeyIndex(),
           new KeyIndex(),
           new LinkedHashMap<>(),
+          new IndirectReads(),
           this::enforceLimits);
 
   /**
@@ -78,10 +81,12 @@ public final class Tracking implements StoreEvents.Listener {
       KeyIndex read,
       KeyIndex written,
       Map<Command, Set<TrackedWrite>> noLoop,
+      IndirectReads indirect,
       Runnable enforceLimits) {}
 
-  public Tracking(ReplicatedStore replica, Accounts accounts, Clock clock) {
-    this.clock = clock;
+  public Tracking(ReplicatedStore replica, Accounts accounts, StoreEvents events) {
+    this.events = events;
+    this.clock = events.loop();
     this.majority = new MajorityCheck(replica);
     this.accounts = accounts;
     this.memory = accounts.newClient();
@@ -101,7 +106,8 @@ public final class Tracking implements StoreEvents.Listener {
       majority.begin(clock.now());
     }
     Invalidations own = invalidationsOf(connection);
-    Tracker tracker = trackers.computeIfAbsent(client.id(), id -> new Tracker(client, own, tables));
+    Tracker tracker =
+        trackers.computeIfAbsent(client.id(), id -> new Tracker(client, own, tables, events));
     if (receiver != connection) {
       redirectedTo.add(receiver.client().id());
     }
@@ -179,12 +185,17 @@ public final class Tracking implements StoreEvents.Listener {
   }
 
   @Override
-  public void applied(SlotEvents events) {
+  public void scriptsCalled(CalledCommands called) {
+    tables.indirect().ran(called);
+  }
+
+  @Override
+  public void applied(SlotEvents slot) {
     if (trackers.isEmpty()) {
       return;
     }
     long copies = 0;
-    for (SlotEvents.KeyChange change : events.changes()) {
+    for (SlotEvents.KeyChange change : slot.changes()) {
       copies += Math.max(0, changed(change) - 1);
       if (copies > MAX_COPIES) {
         tellAll(Tracker::distrust);
@@ -199,6 +210,7 @@ public final class Tracking implements StoreEvents.Listener {
       tellAll(Tracker::allChanged);
       return 0;
     }
+    tables.indirect().changed(change.key());
     Set<Long> clients = new LinkedHashSet<>();
     tables.keys().find(change.key(), clients);
     tables.read().find(change.key(), clients);
@@ -225,6 +237,7 @@ public final class Tracking implements StoreEvents.Listener {
   }
 
   private void tellAll(Consumer<Tracker> news) {
+    tables.indirect().allChanged();
     trackers.values().forEach(news);
     enforceLimits();
   }

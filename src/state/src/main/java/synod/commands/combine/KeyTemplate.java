@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.commands.Database;
@@ -19,12 +20,15 @@ final class KeyTemplate {
   private static final Bytes ITSELF = Bytes.utf8("#");
 
   private final Bytes pattern;
+  private final Consumer<Bytes> reads;
   private final int star;
 
   /** Where the name of the key ends. */
   private final int end;
 
-  KeyTemplate(Bytes pattern) {
+  /** {@code reads} is told of each key that the pattern names. */
+  KeyTemplate(Bytes pattern, Consumer<Bytes> reads) {
+    this.reads = reads;
     String text = new String(pattern.array(), StandardCharsets.ISO_8859_1);
     this.pattern = pattern;
     this.star = text.indexOf('*');
@@ -46,7 +50,9 @@ final class KeyTemplate {
     Prices.Steps steps = work.prices().steps();
     long bytes = (long) pattern.size() + element.size();
     work.spend(steps.sortedKey() + bytes / steps.sortedKeyBytesPerStep());
-    Database.Key key = database.key(nameFor(element));
+    Bytes name = nameFor(element);
+    reads.accept(name);
+    Database.Key key = database.key(name);
     DataType wanted = end < pattern.size() ? DataType.HASH : DataType.STRING;
     if (!key.type().equals(Optional.of(wanted))) {
       return Optional.empty();

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
+import synod.commands.CalledCommands;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
@@ -80,6 +81,7 @@ public final class SortCommands {
     this.database = database;
     this.memory = MemoryLimit.ofWork(database);
     this.work = new WorkLimit(database);
+    Consumer<Bytes> reads = mayStore ? key -> {} : key -> report(key, arguments);
     for (int at = 2; at < arguments.size(); at++) {
       if (arguments.is(at, "ASC") || arguments.is(at, "DESC")) {
         descending = arguments.is(at, "DESC");
@@ -92,14 +94,21 @@ public final class SortCommands {
       } else if (mayStore && arguments.isOption(at, "STORE")) {
         target = Optional.of(arguments.get(++at));
       } else if (arguments.isOption(at, "BY")) {
-        sortBy(new KeyTemplate(arguments.get(++at)));
+        sortBy(new KeyTemplate(arguments.get(++at), reads));
       } else if (arguments.isOption(at, "GET")) {
         checkRights("GET");
-        outputs.add(new KeyTemplate(arguments.get(++at)));
+        outputs.add(new KeyTemplate(arguments.get(++at), reads));
       } else {
         throw CommandError.syntax();
       }
     }
+  }
+
+  /** Client-side caches keep only the replies of commands that cannot write. */
+  private void report(Bytes keyOfPattern, Arguments request) {
+    CalledCommands called = database.scripts().called();
+    called.beginRequest(request.all());
+    called.addKeyOfPattern(keyOfPattern);
   }
 
   /** A pattern that is the same for all elements leaves them in their order. */

@@ -15,6 +15,7 @@ import synod.commands.Reply;
 import synod.commands.legacy.ByLevel;
 import synod.commands.table.ImportCommands;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.store.encoding.ByteSink;
@@ -255,6 +256,9 @@ public final class Calls {
     }
     keys.rights().runs(command.usage(), addsData(command, arguments, keys));
     keys.beginCall(command);
+    if (command.usage().has(Trait.RUNS_SCRIPT)) {
+      keys.accounting().called().beginRequest(arguments.all());
+    }
     Reply reply = command.function().run(arguments, keys);
     keys.endCall(command);
     keys.ran(command, arguments);
