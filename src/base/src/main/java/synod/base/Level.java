@@ -221,6 +221,9 @@ public final class Level {
   /** The report of a consumer's poll does nothing if the consumer has been deleted. */
   public static final int POLL_REPORTS = 14;
 
+  /** {@code CLIENT PAUSE} and {@code CLIENT KILL} reach all replicas through the log. */
+  public static final int CLIENT_ORDERS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

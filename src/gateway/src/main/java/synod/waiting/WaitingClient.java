@@ -9,7 +9,7 @@ public interface WaitingClient {
   /** Whether a reply can reach the client. */
   enum Presence {
     PRESENT,
-    /** The client's machine does not answer at the moment, so a reply would probably be lost. */
+    /** It gets no element at the moment: its machine does not answer, or writes are paused. */
     SILENT,
     /**
      * No further input comes from the client, but the requests that have arrived still run. The

@@ -47,6 +47,7 @@ import synod.server.general.ClientCommands;
 import synod.server.general.ClientLists;
 import synod.server.general.CommandCommands;
 import synod.server.general.ConnectionCommands;
+import synod.server.general.Kills;
 import synod.server.general.LoginCommands;
 import synod.server.general.Pause;
 import synod.server.general.ServerCommands;
@@ -103,6 +104,7 @@ final class ServerParts implements AutoCloseable {
   private final Holds holds = new Holds();
   private final StartupHold startupHold;
   private final Pause pause;
+  private final Kills kills;
   private final CommandTable commands = new CommandTable();
   private final AuditLog audit;
   private final RunningSettings running;
@@ -148,7 +150,8 @@ final class ServerParts implements AutoCloseable {
     this.events = new StoreEvents(loop, memory, stats);
     this.startupHold = new StartupHold(replica, replica, events, this::triedToCatchUp);
     holds.add(startupHold);
-    this.pause = new Pause(holds, replica, loop, connections);
+    this.pause = new Pause(holds, replica, replica::lacksQuorum, loop, connections);
+    this.kills = new Kills(replica, connections);
     this.metrics =
         new Metrics(settings.cluster(), replica, stats, connections, memory, commands, loop);
     Passwords passwords = new Passwords();
@@ -212,7 +215,7 @@ final class ServerParts implements AutoCloseable {
             overload,
             new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             memory);
-    List.of(monitor, users, blocked, pubSub, tracking).forEach(events::add);
+    List.of(monitor, users, pause, kills, blocked, pubSub, tracking).forEach(events::add);
   }
 
   /** Connects the parts with the replica. From here on they belong to the event loop. */
@@ -227,6 +230,8 @@ final class ServerParts implements AutoCloseable {
     followers.add(afterPauses.follow());
     followers.add(replica.followCuts(() -> giveUpScriptsIfCutOff(replica)));
     access.users().skipped();
+    pause.skipped();
+    kills.start();
     startupHold.tryAgain();
   }
 
@@ -271,7 +276,8 @@ final class ServerParts implements AutoCloseable {
             .specs();
     commands.add(
         List.of(
-            new ClientCommands(connections, access.users(), pause, blocked, lists).spec(caches)));
+            new ClientCommands(connections, access.users(), pause, kills, blocked, lists)
+                .spec(caches)));
     commands.add(new LoginCommands(access, logins, role, replica).specs());
     commands.add(new AclCommands(replica, events, access, logins, commands).specs());
     var saves = new SaveCommands(replica, replica, events::changes, loop);

@@ -1,6 +1,7 @@
 package synod.server.data;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import synod.commands.Reply;
 import synod.server.auth.AccessControl;
@@ -16,9 +17,12 @@ final class BlockedCall implements WaitingClient {
   private final Call call;
   private final AccessControl access;
   private final Supplier<CallLimits> limits;
+  private final BooleanSupplier isPaused;
 
   /** {@code limits} is used only while the client has a user. */
-  BlockedCall(Call call, AccessControl access, Supplier<CallLimits> limits) {
+  BlockedCall(
+      Call call, AccessControl access, Supplier<CallLimits> limits, BooleanSupplier isPaused) {
+    this.isPaused = isPaused;
     this.call = call;
     this.access = access;
     this.limits = limits;
@@ -35,7 +39,7 @@ final class BlockedCall implements WaitingClient {
     if (connection.hasEnded()) {
       return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
     }
-    return connection.isSilent() ? Presence.SILENT : Presence.PRESENT;
+    return connection.isSilent() || isPaused.getAsBoolean() ? Presence.SILENT : Presence.PRESENT;
   }
 
   @Override

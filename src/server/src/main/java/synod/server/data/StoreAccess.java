@@ -3,6 +3,7 @@ package synod.server.data;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import synod.base.Level;
@@ -31,6 +32,8 @@ import synod.server.call.RequestLimits;
 import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
 import synod.server.scripts.ScriptWrites;
+import synod.store.StoreReader;
+import synod.store.keys.ClientOrders;
 import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -133,12 +136,18 @@ public final class StoreAccess {
             .filter(ClientTracker::tracksReads)
             .ifPresent(tracker -> call.afterAnswer(() -> tracker.track(wait.keys())));
       }
-      blocked.begin(call, new BlockedCall(call, access, () -> limits(call)), wait);
+      BooleanSupplier isPaused = wait.onlyReads() ? () -> false : this::isPaused;
+      blocked.begin(call, new BlockedCall(call, access, () -> limits(call), isPaused), wait);
     } else if (isRead) {
       reads.begin(call, Query.of(call.arguments()), limits);
     } else {
       write(call, new Command.Call(call.arguments(), limits), reply -> reply);
     }
+  }
+
+  private boolean isPaused() {
+    StoreReader state = replica.state();
+    return new ClientOrders(state::setting).pauseAt(state.time()).isPresent();
   }
 
   /**

@@ -27,6 +27,7 @@ public final class ClientCommands {
   private final Connections connections;
   private final Users users;
   private final Pause pause;
+  private final Kills kills;
   private final BlockedClients blocked;
   private final ClientLists lists;
 
@@ -34,12 +35,14 @@ public final class ClientCommands {
       Connections connections,
       Users users,
       Pause pause,
+      Kills kills,
       BlockedClients blocked,
       ClientLists lists) {
     this.lists = lists;
     this.connections = connections;
     this.users = users;
     this.pause = pause;
+    this.kills = kills;
     this.blocked = blocked;
   }
 
@@ -60,8 +63,9 @@ public final class ClientCommands {
                 ofAll("list", -2, "[filters]: connections", this::list),
                 ofAll("kill", -3, "address, or filters: closes connections", this::kill)
                     .with(Trait.AUDITED),
-                ofAll("pause", -3, "ms [WRITE|ALL]: the clients of this replica wait", this::pause)
-                    .with(Trait.AUDITED),
+                CommandSpec.exclusive("pause", -3, "ms [WRITE|ALL]: all clients wait", this::pause)
+                    .in(Category.ADMIN, Category.CONNECTION)
+                    .with(Trait.AUDITED, Trait.PASSES_CATCH_UP),
                 ofAll("unpause", 2, "Ends a pause", this::unpause)
                     .with(Trait.AUDITED, Trait.PASSES_PAUSE),
                 ofAll("unblock", -3, "id [TIMEOUT|ERROR]: ends the wait of a client", this::unblock)
@@ -182,17 +186,29 @@ public final class ClientCommands {
     call.answer(lists.replyTo(call, found));
   }
 
-  /** The old form takes an address and answers OK. The new form answers a number of connections. */
+  /**
+   * The old form takes an address and answers OK. The new form answers the number of connections
+   * that this replica has closed.
+   */
   private void kill(Call call) {
-    boolean oldForm = call.size() == 3;
-    Predicate<Connection> isMeant =
-        oldForm
-            ? each -> each.client().address().equals(call.text(2))
-            : ClientFilters.of(call, users);
+    if (call.size() == 3) {
+      int closed = closeAll(each -> each.client().address().equals(call.text(2)), call);
+      call.answer(closed == 0 ? Reply.error("No such client") : Reply.OK);
+      return;
+    }
+    ClientFilters filters = ClientFilters.of(call, users);
+    Reply closed = new Reply.Int(closeAll(filters, call));
+    if (filters.concernsAllReplicas()) {
+      kills.passOn(call, () -> call.answer(closed));
+    } else {
+      call.answer(closed);
+    }
+  }
+
+  private int closeAll(Predicate<Connection> isMeant, Call call) {
     List<Connection> found = connections.present().filter(isMeant).toList();
     found.forEach(each -> close(each, call));
-    Reply none = Reply.error("No such client");
-    call.answer(oldForm ? (found.isEmpty() ? none : Reply.OK) : new Reply.Int(found.size()));
+    return found.size();
   }
 
   /** A client that closes its own connection still receives the reply. */
@@ -216,13 +232,11 @@ public final class ClientCommands {
     if (ms < 0) {
       throw CommandError.of("timeout is negative");
     }
-    pause.begin(call.client(), ms, onlyWrites);
-    call.answer(Reply.OK);
+    pause.begin(call, ms, onlyWrites);
   }
 
   private void unpause(Call call) {
-    pause.end();
-    call.answer(Reply.OK);
+    pause.end(call);
   }
 
   private void unblock(Call call) {

@@ -21,7 +21,7 @@ import synod.server.call.Connection;
  * The filters of {@code CLIENT LIST} and {@code CLIENT KILL}: options with a value each, which all
  * have to fit. {@code NOT-} before most of them inverts them.
  */
-final class ClientFilters {
+final class ClientFilters implements Predicate<Connection> {
   /** The client types of Redis. Here all are normal, except for those that get messages. */
   private static final Set<String> TYPES =
       Set.of("normal", "master", "primary", "replica", "slave", "pubsub");
@@ -30,52 +30,71 @@ final class ClientFilters {
   private static final String FLAGS = "AbcdeMNOPrSuUxtTRBI";
 
   private static final Set<String> WITHOUT_INVERSE = Set.of("SKIPME", "MAXAGE", "IDLE");
+
+  /** These describe a program, whichever replica it uses. */
+  private static final Set<String> OF_PROGRAM = Set.of("USER", "NAME", "IP", "LIB-NAME", "LIB-VER");
+
   private static final String NOT = "NOT-";
 
-  private final Call call;
-  private final Users users;
+  private final Arguments request;
+  private final Predicate<String> isUser;
   private final boolean kills;
+  private final List<Predicate<Connection>> all = new ArrayList<>();
+  private boolean describesProgram;
   private int next = 2;
 
-  private ClientFilters(Call call, Users users) {
-    this.call = call;
-    this.users = users;
-    this.kills = call.is(1, "KILL");
+  private ClientFilters(List<Bytes> request, Predicate<String> isUser) {
+    this.request = new Arguments(request);
+    this.isUser = isUser;
+    this.kills = this.request.is(1, "KILL");
   }
 
   /** By default, {@code KILL} skips the connection of its caller. */
-  static Predicate<Connection> of(Call call, Users users) {
-    return new ClientFilters(call, users).parse();
+  static ClientFilters of(Call call, Users users) {
+    return new ClientFilters(call.arguments(), name -> users.find(name, true).isPresent())
+        .parse(each -> each != call.connection());
   }
 
-  private Predicate<Connection> parse() {
+  /** The other replica has checked the request. */
+  static ClientFilters ofOtherReplica(List<Bytes> request) {
+    return new ClientFilters(request, name -> true).parse(each -> true);
+  }
+
+  boolean concernsAllReplicas() {
+    return describesProgram;
+  }
+
+  @Override
+  public boolean test(Connection connection) {
+    for (Predicate<Connection> filter : all) {
+      if (!filter.test(connection)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private ClientFilters parse(Predicate<Connection> isNotOfCaller) {
     boolean skipsOwn = kills;
-    List<Predicate<Connection>> all = new ArrayList<>();
-    while (next < call.size()) {
-      String option = call.text(next++).toUpperCase(Locale.ROOT);
+    while (next < request.size()) {
+      String option = request.get(next++).utf8().toUpperCase(Locale.ROOT);
       boolean isInverse = option.startsWith(NOT);
       String name = isInverse ? option.substring(NOT.length()) : option;
-      if (next == call.size() || (isInverse && WITHOUT_INVERSE.contains(name))) {
+      if (next == request.size() || (isInverse && WITHOUT_INVERSE.contains(name))) {
         throw CommandError.syntax();
       }
-      if (name.equals("SKIPME") && (call.is(next, "YES") || call.is(next, "NO"))) {
-        skipsOwn = call.is(next++, "YES");
+      if (name.equals("SKIPME") && (request.is(next, "YES") || request.is(next, "NO"))) {
+        skipsOwn = request.is(next++, "YES");
       } else {
-        Predicate<Connection> filter = filter(name, call.argument(next++));
+        Predicate<Connection> filter = filter(name, request.get(next++));
         all.add(isInverse ? filter.negate() : filter);
+        describesProgram |= OF_PROGRAM.contains(name);
       }
     }
     if (skipsOwn) {
-      all.add(each -> each != call.connection());
+      all.add(isNotOfCaller);
     }
-    return each -> {
-      for (Predicate<Connection> filter : all) {
-        if (!filter.test(each)) {
-          return false;
-        }
-      }
-      return true;
-    };
+    return this;
   }
 
   private Predicate<Connection> filter(String option, Bytes argument) {
@@ -94,7 +113,7 @@ final class ClientFilters {
       case "MAXAGE" -> atLeast(Traffic::age, "maxage", argument);
       case "IDLE" -> atLeast(Traffic::idle, "idle", argument);
       case "DB" -> {
-        long number = integer(call.text(next - 2).toUpperCase(Locale.ROOT), argument);
+        long number = integer(request.get(next - 2).utf8().toUpperCase(Locale.ROOT), argument);
         yield each -> each.client().database() == number;
       }
       default -> throw CommandError.syntax();
@@ -104,8 +123,8 @@ final class ClientFilters {
   /** Further ids may follow the first. */
   private Predicate<Connection> ids(Bytes first) {
     Set<Long> ids = new HashSet<>(Set.of(Decimal.parse(first).orElse(0)));
-    while (next < call.size() && Decimal.parse(call.argument(next)).isPresent()) {
-      ids.add(call.integer(next++));
+    while (next < request.size() && Decimal.parse(request.get(next)).isPresent()) {
+      ids.add(request.integer(next++));
     }
     if (ids.stream().anyMatch(id -> id <= 0)) {
       throw CommandError.of(kills ? "client-id should be greater than 0" : "Invalid client ID");
@@ -115,7 +134,7 @@ final class ClientFilters {
 
   private Predicate<Connection> user(Bytes argument) {
     String name = argument.utf8();
-    if (users.find(name, true).isEmpty()) {
+    if (!isUser.test(name)) {
       throw CommandError.of("No such user '" + Arguments.quoted(argument) + "'");
     }
     return each -> each.client().user().filter(user -> user.name().equals(name)).isPresent();

@@ -7,8 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
+import synod.commands.Reply;
 import synod.commands.script.ReadOnlyScripts;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Trait;
@@ -16,36 +20,57 @@ import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
-import synod.server.call.Client;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
+import synod.server.call.Outcomes;
+import synod.server.call.StoreEvents;
+import synod.store.keys.ClientOrders;
+import synod.store.log.Command.OfClients;
+import synod.store.log.Outcome;
 import synod.transport.EventLoop;
 
 /**
- * Holds back the requests of this server's clients for a time: {@code CLIENT PAUSE}. As in Redis, a
- * later pause neither shortens nor loosens an earlier one.
+ * Holds back the requests of clients for a time: {@code CLIENT PAUSE}. As in Redis, a later pause
+ * neither shortens nor loosens an earlier one.
+ *
+ * <p>The pause is in the state ({@link ClientOrders}), and runs by the time of the log. It is first
+ * announced, so that all replicas hold new writes while those in flight end. Then it is enforced,
+ * and its caller gets the reply. Below {@link Level#CLIENT_ORDERS} it holds only at this replica.
  */
-public final class Pause implements Hold {
+public final class Pause implements Hold, StoreEvents.Listener {
   static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
+
+  /** The time that other replicas get to obey an order, and to end their writes in flight. */
+  private static final Duration NOTICE = Duration.ofMillis(100);
+
+  /** The pause is enforced after this many notices, even if {@link #exempt} clients remain. */
+  private static final int MAX_NOTICES = 20;
 
   private final Holds holds;
   private final ReplicatedStore store;
+  private final BooleanSupplier lacksQuorum;
   private final EventLoop loop;
   private final Connections connections;
+  private final ClientOrders orders;
 
   /**
    * The ids of the clients that had left before the pause began. Redis would have run their
-   * requests by then, so the pause neither holds nor drops them.
+   * requests by then, so the pause neither holds nor drops them until it is enforced.
    */
   private final Set<Long> exempt = new HashSet<>();
 
-  /** The pause lasts until then, by the clock of the loop. */
-  private long end;
+  private Optional<ClientOrders.Pause> ofCluster = Optional.empty();
 
-  private boolean isOfWrites;
+  /** The pause of only this replica lasts until then, by the clock of the loop. */
+  private long ownEnd;
+
+  private boolean isOwnOfWrites;
+
+  /** Present during a pause. */
+  private Optional<EventLoop.Timer> expectedEnd = Optional.empty();
 
   /** As in Redis, {@code PUBLISH} counts as a write, and so does a script that may write. */
   private boolean mayWrite(Call call) {
@@ -67,10 +92,17 @@ public final class Pause implements Hold {
   }
 
   /** {@code holds} contains this one during a pause. */
-  public Pause(Holds holds, ReplicatedStore store, EventLoop loop, Connections connections) {
+  public Pause(
+      Holds holds,
+      ReplicatedStore store,
+      BooleanSupplier lacksQuorum,
+      EventLoop loop,
+      Connections connections) {
+    this.lacksQuorum = lacksQuorum;
     this.store = store;
     this.loop = loop;
-    this.end = loop.now();
+    this.ownEnd = loop.now();
+    this.orders = new ClientOrders(name -> store.state().setting(name));
     this.holds = holds;
     this.connections = connections;
   }
@@ -80,9 +112,11 @@ public final class Pause implements Hold {
   public boolean admits(Call call) {
     return call.answered()
         || passes(call)
-        || (isOfWrites && !mayWrite(call))
+        || (isOfWrites() && !mayWrite(call))
         || exempt.contains(call.client().id())
-        || remainingNanos() <= 0;
+        || remainingNanos() <= 0
+        // The time of the log stands still then, and the request could wait for good.
+        || (ownNanos() <= 0 && lacksQuorum.getAsBoolean());
   }
 
   @Override
@@ -105,38 +139,115 @@ public final class Pause implements Hold {
         Locale.ROOT,
         "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT UNPAUSE"
             + " ends that",
-        isOfWrites ? "writes" : "all commands",
-        TimeUnit.NANOSECONDS.toSeconds(left));
+        isOfWrites() ? "writes" : "all commands",
+        TimeUnit.NANOSECONDS.toSeconds(left - 1));
   }
 
   private long remainingNanos() {
-    return end - loop.now();
+    return Math.max(ownNanos(), TimeUnit.MILLISECONDS.toNanos(msOfCluster()));
   }
 
-  /** {@code ms}: from 0 to {@link #MAX_MS}. */
-  void begin(Client caller, long ms, boolean onlyWrites) {
-    if (remainingNanos() <= 0) {
-      connections.all().stream()
-          .filter(Connection::hasEnded)
-          .forEach(left -> exempt.add(left.client().id()));
+  private long ownNanos() {
+    return ownEnd - loop.now();
+  }
+
+  private long msOfCluster() {
+    return ofCluster.map(pause -> pause.until() - store.state().time()).orElse(0L);
+  }
+
+  private boolean isOfWrites() {
+    return (isOwnOfWrites || ownNanos() <= 0)
+        && ofCluster.map(ClientOrders.Pause::isOfWrites).orElse(true);
+  }
+
+  // ---------------------------------------------------------------- commands
+
+  /** Answers the call once the pause holds. {@code ms}: from 0 to {@link #MAX_MS}. */
+  void begin(Call call, long ms, boolean onlyWrites) {
+    if (store.level() < Level.CLIENT_ORDERS) {
+      isOwnOfWrites = onlyWrites && (isOwnOfWrites || ownNanos() <= 0);
+      ownEnd += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - ownNanos());
+      update();
+      exempt.remove(call.client().id());
+      call.answer(Reply.OK);
+    } else {
+      var announced = new OfClients.Pause(ms + NOTICE.toMillis(), onlyWrites, false);
+      var enforced = new OfClients.Pause(ms, onlyWrites, true);
+      announce(store, announced, call, () -> enforce(enforced, call, 1));
     }
-    exempt.remove(caller.id());
-    isOfWrites = onlyWrites && (isOfWrites || remainingNanos() <= 0);
-    end += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - remainingNanos());
-    holds.add(this);
-    loop.after(Duration.ofMillis(ms + 1), this::endIfOver);
   }
 
+  /** Writes an order, and goes on when the replicas that follow the log have had time for it. */
+  static void announce(ReplicatedStore store, OfClients order, Call call, Runnable then) {
+    // A follower may hear only with the next slot that this one is chosen.
+    Consumer<Outcome> afterNextSlot = Outcomes.ifDone(call, slot -> call.after(NOTICE, then));
+    store.write(order, Outcomes.ifDone(call, done -> store.readAfterSlot(afterNextSlot)));
+  }
+
+  private void enforce(OfClients.Pause pause, Call call, int notices) {
+    exempt.removeIf(id -> id == call.client().id() || connections.find(id).isEmpty());
+    if (!exempt.isEmpty() && notices < MAX_NOTICES) {
+      call.after(NOTICE, () -> enforce(pause, call, notices + 1));
+    } else {
+      store.write(pause, Outcomes.ifDone(call, done -> call.answer(Reply.OK)));
+    }
+  }
+
+  /** Answers the call once the pause has ended. */
+  void end(Call call) {
+    ownEnd = loop.now();
+    update();
+    if (store.level() < Level.CLIENT_ORDERS) {
+      call.answer(Reply.OK);
+    } else {
+      store.write(new OfClients.Unpause(), Outcomes.ifDone(call, done -> call.answer(Reply.OK)));
+    }
+  }
+
+  // ---------------------------------------------------------------- the state
+
+  @Override
+  public void usersChanged() {
+    update();
+  }
+
+  @Override
+  public void skipped() {
+    update();
+  }
+
+  private void update() {
+    boolean wasOn = expectedEnd.isPresent();
+    expectedEnd.ifPresent(EventLoop.Timer::cancel);
+    expectedEnd = Optional.empty();
+    ofCluster = orders.pauseAt(store.state().time());
+    if (remainingNanos() > 0) {
+      if (!wasOn) {
+        connections.all().stream()
+            .filter(Connection::hasEnded)
+            .forEach(left -> exempt.add(left.client().id()));
+      }
+      if (ofCluster.filter(ClientOrders.Pause::isEnforced).isPresent()) {
+        exempt.clear();
+      }
+      holds.add(this);
+      Duration left = Duration.ofNanos(remainingNanos()).plusMillis(1);
+      expectedEnd = Optional.of(loop.after(left, this::endIfOver));
+    } else if (wasOn) {
+      holds.remove(this);
+      exempt.clear();
+      connections.all().forEach(Connection::wake);
+    }
+  }
+
+  /** Only a slot advances the time of the log. */
   private void endIfOver() {
-    if (remainingNanos() <= 0) {
-      end();
+    if (msOfCluster() > 0) {
+      store.readAfterSlot(
+          outcome ->
+              loop.after(outcome instanceof Outcome.Done ? Duration.ZERO : NOTICE, this::update));
+    } else {
+      update();
     }
-  }
-
-  void end() {
-    end = loop.now();
-    holds.remove(this);
-    exempt.clear();
-    connections.all().forEach(Connection::wake);
   }
 }

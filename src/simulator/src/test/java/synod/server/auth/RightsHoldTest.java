@@ -156,7 +156,8 @@ final class RightsHoldTest extends SimulatedFixture {
     TestClient bob = connect();
 
     assertEquals("+OK", bob.ask("AUTH bob any"));
-    assertEquals("+OK", bob.ask("CLIENT UNPAUSE"));
+    assertEquals(":0", bob.ask("CLIENT KILL ID 99"));
+    assertTrue(bob.ask("CLIENT UNPAUSE").startsWith("-BUSY"));
     assertEquals("+OK", bob.ask("CONFIG SET slowlog-max-len 64"));
     assertTrue(bob.ask("SYNOD CACHE ADD 5").startsWith("-BUSY "));
 

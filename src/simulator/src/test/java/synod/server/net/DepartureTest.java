@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.log.Outcome.Cause;
@@ -95,7 +96,29 @@ final class DepartureTest extends SimulatedFixture {
 
   @ParameterizedTest
   @EnumSource
-  void aPauseSparesAClientThatHadLeftBefore(End end) {
+  void aPauseIsAnsweredAfterTheWritesOfAClientThatHadLeftBefore(End end) {
+    TestClient operator = connect();
+    tap.hold();
+    TestClient client = sending("INCR n;HELLO 2;INCR n");
+    end.accept(client);
+    operator.call("CLIENT", "PAUSE", "60000", "WRITE");
+    tap.releaseNewest(); // the check of the operator's rights
+    tap.releaseNewest(); // the announcement
+    tap.releaseNewest(); // the slot after it
+    pass(500);
+    assertFalse(operator.hasReply());
+    tap.releaseAll();
+
+    assertEquals("+OK", operator.reply());
+    operator.close();
+    assertFreed(client);
+    assertEquals("2", ask("GET", "n"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPauseOfOneReplicaSparesAClientThatHadLeftBefore(End end) {
+    startAtLevel(Level.CLIENT_ORDERS - 1);
     TestClient operator = connect();
     tap.hold();
     TestClient client = sending("INCR n;HELLO 2;INCR n");

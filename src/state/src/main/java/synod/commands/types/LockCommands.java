@@ -60,6 +60,7 @@ public final class LockCommands {
                   O_1,
                   "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
                   LockCommands::renew)
+              .passesPause()
               .claims(LockCommands::claim),
           removes(
               "synod unlock",

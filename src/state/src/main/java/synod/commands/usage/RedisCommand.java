@@ -101,6 +101,11 @@ public record RedisCommand(
     return with(usage.with(Trait.RETURNS_DATA));
   }
 
+  /** {@link Trait#PASSES_PAUSE}. */
+  public RedisCommand passesPause() {
+    return with(usage.with(Trait.PASSES_PAUSE));
+  }
+
   /** {@link Trait#AUDITED}. */
   public RedisCommand audited() {
     return with(usage.with(Trait.AUDITED));

@@ -44,7 +44,10 @@ public enum Trait {
   FOR_SUBSCRIBERS,
   /** It begins or ends subscriptions. Later requests need not wait for its reply. */
   SUBSCRIBES,
-  /** It starts during {@code CLIENT PAUSE}, since a client needs it to end the pause. */
+  /**
+   * It starts during {@code CLIENT PAUSE}, since a client needs it to end the pause, or to keep a
+   * lock.
+   */
   PASSES_PAUSE,
   /** It needs no other replica, and so starts before this one has caught up. */
   PASSES_CATCH_UP,

@@ -21,7 +21,7 @@ import synod.store.tables.StoredValue;
  * @param messages of {@code PUBLISH}
  * @param misses the attempts of blocked clients that found nothing to take
  * @param log lines that scripts have written
- * @param changeUsers whether a user has changed
+ * @param changeUsers whether a user has changed, or the orders for clients
  * @param expired how many expired keys were removed, by the clean-up or by a write
  * @param evicted how many of the changes are evictions
  * @param orphaned held pops whose replicas have not reported on them

@@ -34,6 +34,7 @@ final class CallRights {
   private boolean usesReserve;
   private boolean adds;
   private boolean writes;
+  private boolean changesData;
 
   /** Whether the rights of a user limit the command. */
   private boolean hasUser;
@@ -57,6 +58,7 @@ final class CallRights {
     pressure = ofCommand.pressure().tighter(ofState);
     adds = false;
     writes = false;
+    changesData = false;
     user = null;
     hasUser = limits.user().size() > 0 ? !limits.user().equals(UserId.RESCUE) : isAnonymousWrite();
     usesReserve = false;
@@ -98,7 +100,15 @@ final class CallRights {
   void runs(Usage usage, boolean addsData) {
     running = usage;
     adds |= addsData;
-    writes = writes || (usage.kind().isWrite() && !usage.has(Trait.RUNS_SCRIPT));
+    if (!changesData && usage.kind().isWrite() && !usage.has(Trait.RUNS_SCRIPT)) {
+      writes = true;
+      changesData = ClientOrders.isPaused(usage);
+    }
+  }
+
+  /** Whether the command is that of a client, and has run a write that a pause forbids. */
+  boolean isSubjectToPause() {
+    return changesData && limits.areOfClient();
   }
 
   /** Whether the command has run a write. A script counts only if it has called one. */

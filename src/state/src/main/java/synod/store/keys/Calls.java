@@ -64,6 +64,10 @@ public final class Calls {
       keys.settings().put(setting.name(), setting.value());
       return AnswerCodec.DONE;
     }
+    if (command instanceof Command.OfClients ofClients) {
+      ClientOrders.apply(ofClients, keys);
+      return AnswerCodec.DONE;
+    }
     if (command instanceof Command.OfCaches ofCaches) {
       return AnswerCodec.encode(keys.openCaches().apply(ofCaches));
     }
@@ -143,6 +147,9 @@ public final class Calls {
           () -> {
             Bytes answer = AnswerCodec.encode(effect.get());
             keys.accounting().endCredit();
+            if (keys.rights().isSubjectToPause()) {
+              ClientOrders.checkWrite(keys);
+            }
             keys.limit().check(used, keys.rights().adds());
             keys.memory().takeAnswer(answer);
             return answer;

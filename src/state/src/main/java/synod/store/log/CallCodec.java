@@ -122,7 +122,7 @@ final class CallCodec {
             CommandLimits.read(from::readVarint)));
   }
 
-  private static ReplicaId replica(ByteReader from) {
+  static ReplicaId replica(ByteReader from) {
     long replica = from.readVarint();
     if (replica < 1 || replica > Integer.MAX_VALUE) {
       throw new MalformedException("an announcement of replica " + replica);

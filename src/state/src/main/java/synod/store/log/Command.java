@@ -166,6 +166,25 @@ public sealed interface Command {
   record ChangeSetting(Bytes name, Bytes value) implements Command {}
 
   /**
+   * An order for the clients of all replicas, since {@link Level#CLIENT_ORDERS}. Answer: {@link
+   * AnswerCodec#DONE}.
+   */
+  sealed interface OfClients extends Command {
+    /**
+     * Begins or prolongs a pause.
+     *
+     * @param isEnforced whether the log refuses writes. Otherwise only the replicas hold them
+     */
+    record Pause(long ms, boolean isOfWrites, boolean isEnforced) implements OfClients {}
+
+    /** Ends the pause. */
+    record Unpause() implements OfClients {}
+
+    /** A {@code CLIENT KILL} that this replica has run. */
+    record Kill(ReplicaId replica, List<Bytes> request) implements OfClients {}
+  }
+
+  /**
    * What a replica can hold, in bytes.
    *
    * @param maxMemory the memory that the state may take

@@ -21,7 +21,7 @@ import synod.store.log.Command.SessionRequest;
  *                      SessionRequestCodec}, 10 call, 11 transaction,
  *                      12 change of a user, 13 announcement, 20 subscribers: {@link CallCodec},
  *                      21 caches: {@link CacheCodec}, 22 pops: {@link TakeCodec},
- *                      23 setting: its name and its value
+ *                      23 setting: its name and its value, 24 clients: {@link ClientsCodec}
  *   id                 see {@link CommandId#encode}
  *   fields             see the class of the code
  * </pre>
@@ -38,6 +38,7 @@ public final class CommandCodec {
   private static final int CACHES = 21;
   private static final int POPS = 22;
   private static final int SETTING = 23;
+  private static final int CLIENTS = 24;
 
   private CommandCodec() {}
 
@@ -107,6 +108,8 @@ public final class CommandCodec {
       return POPS;
     } else if (command instanceof Command.ChangeSetting) {
       return SETTING;
+    } else if (command instanceof Command.OfClients) {
+      return CLIENTS;
     }
     return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
   }
@@ -132,6 +135,8 @@ public final class CommandCodec {
       TakeCodec.encode(ofPops, to);
     } else if (command instanceof Command.ChangeSetting setting) {
       to.bytes(setting.name()).bytes(setting.value());
+    } else if (command instanceof Command.OfClients ofClients) {
+      ClientsCodec.encode(ofClients, to);
     }
   }
 
@@ -149,6 +154,7 @@ public final class CommandCodec {
       case CACHES -> CacheCodec.decode(from);
       case POPS -> TakeCodec.decode(from);
       case SETTING -> new Command.ChangeSetting(from.readBytes(), from.readBytes());
+      case CLIENTS -> ClientsCodec.decode(from);
       case ANNOUNCE -> CallCodec.announce(from);
       default -> throw new MalformedException("unknown command code " + code);
     };

@@ -51,6 +51,15 @@ final class CommandText {
       text.append("setting");
       argument(shortened(setting.name()));
       argument(shortened(setting.value()));
+    } else if (command instanceof Command.OfClients.Pause pause) {
+      text.append("client pause ")
+          .append(pause.ms())
+          .append(pause.isOfWrites() ? " write" : " all");
+      text.append(pause.isEnforced() ? "" : " announced");
+    } else if (command instanceof Command.OfClients.Unpause) {
+      text.append("client unpause");
+    } else if (command instanceof Command.OfClients.Kill kill) {
+      arguments(kill.request());
     } else if (command instanceof SessionRequest request) {
       add(request);
     } else if (command instanceof Command.Announce announce) {

@@ -57,7 +57,7 @@ class CommandCodecTest {
       kinds.add(reader.readByte());
     }
 
-    assertEquals(List.of(10, 9, 11, 12, 20, 21, 22, 23, 13), kinds);
+    assertEquals(List.of(10, 9, 11, 12, 20, 21, 22, 23, 24, 13), kinds);
   }
 
   @Test

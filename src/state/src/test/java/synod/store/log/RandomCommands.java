@@ -16,7 +16,7 @@ import synod.store.log.Command.SessionRequest;
 /** Random commands of every class. */
 final class RandomCommands {
   /** The number of classes of commands. */
-  static final int CLASSES = 10;
+  static final int CLASSES = 11;
 
   private final Random random;
 
@@ -82,6 +82,14 @@ final class RandomCommands {
       case 6 -> ofCaches();
       case 7 -> ofPops();
       case 8 -> new Command.ChangeSetting(bytes(9), bytes(9));
+      case 9 ->
+          switch (random.nextInt(3)) {
+            case 0 ->
+                new Command.OfClients.Pause(
+                    number() >>> 1, random.nextBoolean(), random.nextBoolean());
+            case 1 -> new Command.OfClients.Unpause();
+            default -> new Command.OfClients.Kill(new ReplicaId(1), List.of(bytes(9), bytes(9)));
+          };
       default ->
           new Command.Announce(
               new ReplicaId(1 + random.nextInt(9)),

@@ -1,0 +1,205 @@
+package synod.server.general;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Level;
+import synod.server.SimulatedFixture;
+import synod.server.TestClient;
+import synod.store.keys.ClientOrders;
+import synod.tools.sim.net.Line;
+import synod.tools.sim.script.Knob;
+import synod.tools.sim.script.WorldSettings;
+
+/** {@code CLIENT PAUSE} and {@code CLIENT KILL} reach the clients of all replicas. */
+final class ClientOrdersTest extends SimulatedFixture {
+  @Override
+  public WorldSettings worldSettings() {
+    return threeReplicas().with(Knob.RETAIN, 3);
+  }
+
+  private TestClient at(int replica) {
+    return connect(machine(replica), Line.FAST);
+  }
+
+  @Test
+  void aPauseHoldsTheWritesOfAllReplicasUntilAnyOfThemEndsIt() {
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 600000 WRITE"));
+    TestClient writer = at(2).call("SET", "k", "v");
+    pass(60_000);
+
+    assertFalse(writer.hasReply());
+    assertEquals("nil", at(3).ask("GET k"));
+    assertEquals("+OK", at(3).ask("CLIENT UNPAUSE"));
+    assertEquals("+OK", writer.reply());
+  }
+
+  @Test
+  void theWritesInFlightEndWithoutAnErrorBeforeThePauseIsAnswered() {
+    TestClient writer = connect(machine(3), new Line(1 << 10, 1 << 10, 20_000, 0));
+    writer.readInBackground();
+    writer.send("INCR n\r\n".repeat(5_000));
+    pass(100);
+
+    assertEquals("+OK", at(2).ask("CLIENT PAUSE 5000 WRITE"));
+    String frozen = ask("GET", "n");
+    pass(4_000);
+
+    assertEquals(frozen, ask("GET", "n"));
+    assertTrue(Long.parseLong(frozen) < 5_000, frozen);
+    for (int n = 1; n <= 5_000; n++) {
+      assertEquals(":" + n, writer.reply());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET k v",
+        "EVAL redis.pcall('set','k','v') 0",
+        "SYNOD LOCK k ann PX 60000",
+        "LMOVE list k LEFT LEFT"
+      })
+  void aReplicaThatWasCutOffGetsNoWriteIntoThePause(String write) {
+    ask("RPUSH", "list", "a");
+    TestClient writer = at(3);
+    writer.ask("PING");
+    world.network().isolate(machine(3).self());
+    writer.call(write.split(" ", -1));
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 600000 WRITE"));
+
+    world.network().heal();
+
+    assertTrue(writer.reply().startsWith("-TRYAGAIN"));
+    assertEquals(":0", ask("EXISTS", "k"));
+  }
+
+  @Test
+  void aPauseOutlastsARestartAndEndsAcrossAFailover() {
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 20000 ALL"));
+    machine(3).kill("killed");
+    machine(3).start();
+    pass(2_000);
+    TestClient writer = at(3).call("SET", "k", "v");
+    machine(1).kill("killed");
+
+    pass(17_000);
+    assertFalse(writer.hasReply());
+    pass(5_000);
+    assertTrue(writer.hasReply());
+    assertEquals("+OK", writer.reply());
+  }
+
+  @Test
+  void aPauseDoesNotHoldAReplicaWithoutAQuorumForGood() {
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 2000 ALL"));
+    world.network().isolate(machine(3).self());
+    pass(20_000);
+
+    assertEquals("+PONG", at(3).ask("PING"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"WRITE", "ALL"})
+  void anOwnerKeepsItsLockDuringAPause(String mode) {
+    TestClient owner = at(3);
+    String token = owner.ask("SYNOD LOCK lock ann PX 2000");
+    at(1).ask("CLIENT PAUSE 600000 " + mode);
+
+    for (int second = 0; second < 5; second++) {
+      pass(1_000);
+      assertEquals(token, owner.ask("SYNOD RENEW lock ann PX 2000"));
+    }
+  }
+
+  @Test
+  void blockedWorkersWaitThroughAPause() {
+    ask("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    TestClient consumer =
+        waiting("XREADGROUP", "GROUP", "g", "c", "BLOCK", "0", "STREAMS", "s", ">");
+    TestClient dead = waiting("BRPOP", "jobs", "0");
+    TestClient worker = waiting("BRPOP", "jobs", "0");
+    dead.die(2_000);
+    ask("LPUSH", "jobs", "job");
+    at(1).ask("CLIENT PAUSE 10000 WRITE");
+    long commands = loggedCommands();
+
+    pass(9_000);
+
+    assertFalse(worker.hasReply() || consumer.hasReply());
+    assertTrue(loggedCommands() - commands < 10, "no attempt is repeated");
+    assertEquals("[jobs, job]", worker.reply());
+  }
+
+  @Test
+  void duringAnUpgradeOrdersHoldOnlyAtTheirReplica() {
+    startAtLevel(Level.CLIENT_ORDERS - 1);
+    TestClient other = at(3);
+    assertEquals("+OK", ask("CLIENT", "PAUSE", "5000", "WRITE"));
+    assertEquals(":0", ask("CLIENT", "KILL", "NAME", "none"));
+    TestClient writer = connect().call("SET", "k", "v");
+
+    assertEquals(0, loggedCommands());
+    assertEquals("+OK", other.ask("SET k v"));
+    assertFalse(writer.hasReply());
+    assertEquals("+OK", writer.reply());
+  }
+
+  // ---------------------------------------------------------------- CLIENT KILL
+
+  private TestClient annAt(int replica) {
+    at(1).ask("ACL SETUSER ann on nopass +@all ~*");
+    TestClient ann = at(replica);
+    assertEquals("+OK", ann.ask("AUTH ann any"));
+    ann.ask("CLIENT SETNAME shop");
+    return ann;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"USER ann", "NAME shop", "NOT-USER default", "TYPE normal USER ann"})
+  void aKillClosesTheConnectionsOfAProgramAtAllReplicas(String filters) {
+    TestClient caller = annAt(1);
+    TestClient ann = annAt(3);
+    TestClient other = at(3);
+
+    caller.ask("CLIENT KILL " + filters);
+
+    assertFalse(ann.holdsASocket());
+    assertEquals("+PONG", caller.ask("PING"));
+    assertEquals("+PONG", other.ask("PING"));
+    TestClient again = annAt(3);
+    caller.ask("CLIENT KILL NAME none");
+    assertEquals("+PONG", again.ask("PING"));
+  }
+
+  @Test
+  void aKillWithoutSuchAFilterConcernsOneReplica() {
+    TestClient ann = annAt(3);
+
+    at(1).ask("CLIENT KILL TYPE normal");
+
+    assertEquals("+PONG", ann.ask("PING"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, ClientOrders.KEPT_KILLS})
+  void aReplicaThatCatchesUpFromASnapshotObeysTheKills(int laterKills) {
+    TestClient ann = annAt(3);
+    TestClient operator = at(1);
+    world.network().isolate(machine(3).self());
+    operator.send("CLIENT KILL USER ann\r\n" + "CLIENT KILL NAME none\r\n".repeat(laterKills));
+    TestClient writer = at(1);
+    while (machine(1).disk().truncated() <= machine(3).state().applied()) {
+      writer.ask("INCR k");
+    }
+    assertTrue(ann.holdsASocket());
+
+    world.network().heal();
+
+    await("the connection is closed", () -> !ann.holdsASocket());
+  }
+}

@@ -1,0 +1,120 @@
+package synod.store.keys;
+
+import java.util.Optional;
+import java.util.function.Function;
+import synod.base.Bytes;
+import synod.commands.CommandError;
+import synod.commands.usage.Category;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
+import synod.store.log.ClientsCodec;
+import synod.store.log.Command.OfClients;
+import synod.store.tables.LoggedTable;
+import synod.store.tables.Table;
+
+/**
+ * What {@code CLIENT PAUSE} and {@code CLIENT KILL} have ordered for the clients of all replicas.
+ * It is kept among the settings, so a replica that restarts or loads a snapshot misses nothing.
+ *
+ * <p>The replicas hold their clients during a pause. A replica may learn of it late, so the log
+ * refuses the writes that reach it nevertheless.
+ */
+public final class ClientOrders {
+  /** The state keeps this many of the last kills. */
+  public static final int KEPT_KILLS = 64;
+
+  private static final Bytes PAUSE = Bytes.utf8("client-pause");
+  private static final Bytes KILLS = Bytes.utf8("client-kills");
+
+  private final Function<Bytes, Optional<Bytes>> settings;
+
+  /**
+   * A pause.
+   *
+   * @param until by the time of the log
+   */
+  public record Pause(long until, boolean isOfWrites, boolean isEnforced) {
+    private static final int BYTES = Long.BYTES + 2;
+
+    private Bytes encode() {
+      ByteWriter to = new ByteWriter(BYTES).putLong(until);
+      return to.putByte(isOfWrites ? 1 : 0).putByte(isEnforced ? 1 : 0).done();
+    }
+
+    private static Pause decode(Bytes record) {
+      ByteReader from = ByteReader.of(record);
+      return new Pause(from.readLong(), from.readByte() != 0, from.readByte() != 0);
+    }
+
+    /** As in Redis, a later pause neither shortens nor loosens an earlier one. */
+    private Pause and(Pause other) {
+      return new Pause(
+          Math.max(until, other.until),
+          isOfWrites && other.isOfWrites,
+          isEnforced || other.isEnforced);
+    }
+  }
+
+  /** {@code settings} finds the value of a setting in a state. */
+  public ClientOrders(Function<Bytes, Optional<Bytes>> settings) {
+    this.settings = settings;
+  }
+
+  /** The pause that lasts at this time of the log. */
+  public Optional<Pause> pauseAt(long time) {
+    return settings.apply(PAUSE).map(Pause::decode).filter(pause -> time < pause.until());
+  }
+
+  /** The number of the last kill. The first one is 1. */
+  public long kills() {
+    return settings.apply(KILLS).map(count -> ByteReader.of(count).readLong()).orElse(0L);
+  }
+
+  /** One of the last {@link #KEPT_KILLS} kills. */
+  public OfClients.Kill kill(long number) {
+    Bytes record = settings.apply(nameOfKill(number)).orElseThrow();
+    return (OfClients.Kill) ClientsCodec.decode(ByteReader.of(record));
+  }
+
+  private static Bytes nameOfKill(long number) {
+    return Bytes.utf8("client-kill:" + number % KEPT_KILLS);
+  }
+
+  // ---------------------------------------------------------------- in a slot
+
+  static void apply(OfClients command, Keyspace keys) {
+    LoggedTable table = keys.settings();
+    ClientOrders before = new ClientOrders(table::get);
+    if (command instanceof OfClients.Pause asked) {
+      Pause pause = new Pause(keys.now() + asked.ms(), asked.isOfWrites(), asked.isEnforced());
+      table.put(PAUSE, before.pauseAt(keys.now()).map(pause::and).orElse(pause).encode());
+    } else if (command instanceof OfClients.Kill) {
+      long number = before.kills() + 1;
+      table.put(KILLS, new ByteWriter(Long.BYTES).putLong(number).done());
+      table.put(nameOfKill(number), ClientsCodec.encode(command));
+    } else if (table.get(PAUSE).isPresent()) {
+      table.delete(PAUSE);
+    }
+    keys.events().userChanged();
+  }
+
+  /** {@code WATCH} and {@code SCRIPT} pass through the log, but change no data. */
+  static boolean isPaused(Usage write) {
+    return !write.has(Trait.PASSES_PAUSE)
+        && !write.isIn(Category.TRANSACTION)
+        && !write.name().startsWith("script ");
+  }
+
+  /** Refuses the write of a client during a pause. It charges no work, as at earlier levels. */
+  static void checkWrite(Keyspace keys) {
+    if (keys.tables().size(Table.SETTINGS) > 0
+        && new ClientOrders(name -> keys.tables().get(Table.SETTINGS, name))
+            .pauseAt(keys.now())
+            .filter(Pause::isEnforced)
+            .isPresent()) {
+      throw new CommandError("TRYAGAIN CLIENT PAUSE has begun, so this write has changed nothing");
+    }
+  }
+}

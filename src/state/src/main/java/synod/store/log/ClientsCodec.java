@@ -1,0 +1,55 @@
+package synod.store.log;
+
+import synod.base.Bytes;
+import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteSink;
+import synod.store.encoding.ByteWriter;
+import synod.store.encoding.MalformedException;
+import synod.store.log.Command.OfClients;
+
+/**
+ * The fields of the commands for the clients of all replicas.
+ *
+ * <pre>
+ *   1 pause     ms (varint); 1 if it is only of writes, else 0; 1 if it is enforced, else 0
+ *   2 unpause
+ *   3 kill      the replica (varint); the number of words (varint), and each with its length
+ * </pre>
+ */
+public final class ClientsCodec {
+  private static final int PAUSE = 1;
+  private static final int UNPAUSE = 2;
+  private static final int KILL = 3;
+
+  private ClientsCodec() {}
+
+  public static Bytes encode(OfClients command) {
+    ByteWriter to = new ByteWriter(CommandCodec.size(command));
+    encode(command, to);
+    return to.done();
+  }
+
+  static void encode(OfClients command, ByteSink to) {
+    if (command instanceof OfClients.Pause pause) {
+      to.putByte(PAUSE).varint(pause.ms());
+      to.putByte(pause.isOfWrites() ? 1 : 0).putByte(pause.isEnforced() ? 1 : 0);
+    } else if (command instanceof OfClients.Kill kill) {
+      to.putByte(KILL).varint(kill.replica().number()).varint(kill.request().size());
+      kill.request().forEach(to::bytes);
+    } else {
+      to.putByte(UNPAUSE);
+    }
+  }
+
+  public static OfClients decode(ByteReader from) {
+    int code = from.readByte();
+    return switch (code) {
+      case PAUSE ->
+          new OfClients.Pause(from.readVarint(), from.readByte() != 0, from.readByte() != 0);
+      case UNPAUSE -> new OfClients.Unpause();
+      case KILL ->
+          new OfClients.Kill(CallCodec.replica(from), from.readList(1, ByteReader::readBytes));
+      default -> throw new MalformedException("unknown command for clients " + code);
+    };
+  }
+}
