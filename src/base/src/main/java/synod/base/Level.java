@@ -224,6 +224,9 @@ public final class Level {
   /** {@code CLIENT PAUSE} and {@code CLIENT KILL} reach all replicas through the log. */
   public static final int CLIENT_ORDERS = 14;
 
+  /** Versions count the commands, and scripts get those that a double would round as strings. */
+  public static final int COUNTED_VERSIONS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

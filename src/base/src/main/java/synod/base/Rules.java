@@ -310,4 +310,9 @@ public record Rules(int level, Prices prices) {
   public boolean shieldsLocksFromWallClocks() {
     return level >= Level.LOCKS_IN_DOWNTIME;
   }
+
+  /** Versions follow from a counter in the state, and not from the number of the slot. */
+  public boolean countsVersions() {
+    return level >= Level.COUNTED_VERSIONS;
+  }
 }

@@ -35,8 +35,9 @@ public final class HeldLock implements AutoCloseable {
   }
 
   /**
-   * The fencing token. It is greater than the tokens of all earlier owners, also after a restore
-   * from a backup.
+   * The fencing token. It is greater than the tokens of all earlier owners. A restore from a backup
+   * continues above the lost tokens if its clock is right, and if it can see how far an import or
+   * {@code SYNOD FENCE} has raised them. Otherwise the operator must name the highest token.
    */
   public long token() {
     wasUsed = true;

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
@@ -39,6 +40,7 @@ public final class WrittenHistory {
   private final Map<Long, StateSummary> states = new TreeMap<>();
   private final Map<Long, Path> logs = new TreeMap<>();
   private Instant now;
+  private int level = Level.NEWEST;
   private long number;
   private boolean knowsTimeOfDay = true;
   private long checksumError;
@@ -79,6 +81,12 @@ public final class WrittenHistory {
     return Optional.ofNullable(states.get(slot)).orElseThrow();
   }
 
+  /** The next slots have this level, unless the state has a higher one. */
+  public WrittenHistory atLevel(int other) {
+    level = other;
+    return this;
+  }
+
   /** The next slots have no time of day, as while the clocks disagree. */
   public void loseTimeOfDay() {
     knowsTimeOfDay = false;
@@ -101,7 +109,7 @@ public final class WrittenHistory {
     }
     now = now.plusSeconds(1);
     long ms = now.toEpochMilli();
-    Batch batch = new Batch(ms, knowsTimeOfDay ? ms : 0, Bytes.of(payload.toByteArray()));
+    Batch batch = new Batch(level, ms, knowsTimeOfDay ? ms : 0, Bytes.of(payload.toByteArray()));
     StateSummary before = machine.summary();
     long slot = before.applied() + 1;
     machine.apply(slot, batch);

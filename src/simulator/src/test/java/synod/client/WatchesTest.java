@@ -50,7 +50,7 @@ final class WatchesTest extends ClientFixture {
   @Test
   void goesOnAtTheNewestVersionIfItsOwnIsTooOld() {
     Watch watch = watchAfterAGap();
-    long newest = store().tokenBound();
+    long newest = store().tokenBound() + 1;
     local.resetConnections();
     pass(200);
 
@@ -123,7 +123,7 @@ final class WatchesTest extends ClientFixture {
     write("del", "k");
     pass(200);
 
-    assertEquals(List.of("lost " + next, "gone " + (next + 1)), events);
+    assertEquals(List.of("lost " + next, "gone " + next), events);
   }
 
   // ---------------------------------------------------------------- the beginning

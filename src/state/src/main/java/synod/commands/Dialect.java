@@ -51,6 +51,11 @@ public class Dialect {
     return database.maxKeyBytes();
   }
 
+  /** The reply to a {@code SYNOD} command, as a script gets it. */
+  public Reply withExactVersions(Reply reply) {
+    return Versions.exact(reply);
+  }
+
   /** The reply within a slot. */
   public Reply.Failure reply(Refusal refusal) {
     return new Reply.Failure(refusal.sentence(), Optional.of(refusal));

@@ -27,6 +27,7 @@ import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
 import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents;
+import synod.store.events.SlotsOfVersions;
 import synod.store.held.StoredPops;
 import synod.store.keys.CallTrace;
 import synod.store.keys.Query;
@@ -48,7 +49,7 @@ import synod.store.tables.SpaceDirectory;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.VersionOffset;
+import synod.store.tables.VersionCounter;
 
 /**
  * The replicated state machine. One thread at a time may call {@link #apply} and {@link #install}.
@@ -67,6 +68,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   private final StateSummary.History history;
   private final ScanCursors cursors = new ScanCursors();
   private final ChangeHistory changes;
+  private final SlotsOfVersions slotsOfVersions = new SlotsOfVersions();
   private final TableReader reads = new TableReader(this, cursors, state -> 0);
   private final Hooks hooks = new Hooks();
   private final LogApplier applier;
@@ -85,7 +87,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     this.epoch = StoredEpoch.read(storage.tables());
     this.applier = new LogApplier(storage, hooks, reads);
     this.history = new StateSummary.History(summary);
-    this.changes = new ChangeHistory(VersionOffset.bound(storage.tables()));
+    this.changes = new ChangeHistory(nextVersion());
   }
 
   /** Provides the initial state and keeps snapshots. */
@@ -205,12 +207,17 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     return done.results();
   }
 
+  private long nextVersion() {
+    return VersionCounter.highest(storage.tables()) + 1;
+  }
+
   ReadView readView() {
     return applier.readView();
   }
 
   private void tellFollowers(SlotEvents events) {
-    changes.add(events.changes(), VersionOffset.bound(storage.tables()));
+    changes.add(events.changes(), nextVersion());
+    slotsOfVersions.add(applied(), events.changes());
     hooks.applied(events);
   }
 
@@ -322,7 +329,8 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     summary = StateSummary.read(storage.tables());
     epoch = StoredEpoch.read(storage.tables());
     history.add(summary);
-    changes.restart(VersionOffset.bound(storage.tables()));
+    changes.restart(nextVersion());
+    slotsOfVersions.clear();
   }
 
   /** Whether the state has checksums over sessions that the next {@link Level} counts anew. */
@@ -359,6 +367,11 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   public void handOverWith(UnaryOperator<CommandResult> other) {
     UnaryOperator<CommandResult> before = hooks.handOver;
     hooks.handOver = result -> other.apply(before.apply(result));
+  }
+
+  @Override
+  public OptionalLong slotOf(long version) {
+    return slotsOfVersions.slotOf(version);
   }
 
   /** The last changes of keys. */

@@ -11,6 +11,7 @@ import synod.store.sessions.SessionRecount;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionCounter;
 import synod.store.tables.VersionOffset;
 
 /** Checks and changes a stored state to which no log is being applied. */
@@ -23,17 +24,34 @@ public final class StateRepair {
    * again those of the configuration.
    */
   public static StateSummary startEpoch(RestoreOffset epoch, Tables state) {
-    forgetVersionOffset(epoch.lastSkippedSlot(), state);
+    skipVersions(epoch, state);
     return skipTo(epoch.lastSkippedSlot(), epoch.lastSkippedSession(), state);
   }
 
-  private static void forgetVersionOffset(long lastSkippedSlot, Tables state) {
+  private static void skipVersions(RestoreOffset epoch, Tables state) {
     StateSummary before = StateSummary.read(state);
-    long used = VersionOffset.addTo(before.applied(), state);
-    Invariant.check(lastSkippedSlot >= used, "a restore goes back to slot %s", lastSkippedSlot);
+    VersionCounter counter = before.versions();
+    if (counter.isCounting()) {
+      counter = counter.raisedAbove(counter.boundAt(epoch), epoch.timeOfDay());
+    } else {
+      long slot = epoch.lastSkippedSlot();
+      long used = VersionOffset.addTo(before.applied(), state);
+      Invariant.check(slot >= used, "a restore goes back to slot %s", slot);
+    }
     long sessions = before.sessions() + VersionOffset.forget(state);
+    store(before.withCounts(before.keys(), before.digest(), sessions), counter, state);
+  }
+
+  /** Sets the {@linkplain VersionCounter#lead lead} of a state that counts its versions. */
+  public static StateSummary setLead(long lead, Tables state) {
+    StateSummary before = StateSummary.read(state);
+    store(before, new VersionCounter(before.versions().next(), lead), state);
+    return StateSummary.read(state);
+  }
+
+  private static void store(StateSummary summary, VersionCounter counter, Tables state) {
     Changes changes = new Changes();
-    before.withCounts(before.keys(), before.digest(), sessions).stage(changes);
+    summary.with(summary.lastTime(), counter).stage(changes);
     state.commit(changes);
   }
 

@@ -2,6 +2,7 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -95,6 +96,9 @@ public interface StoreReader {
 
   /** No version or fencing token so far is greater, and no later one is lower. */
   long tokenBound();
+
+  /** The slot that has given a key this version; empty if that is too long ago. */
+  OptionalLong slotOf(long version);
 
   /** The registration of each replica that has reported subscribers. */
   SortedMap<ReplicaId, Long> registrations();

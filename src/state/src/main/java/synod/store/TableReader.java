@@ -2,6 +2,7 @@ package synod.store;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -36,7 +37,7 @@ import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.TooLongForLock;
-import synod.store.tables.VersionOffset;
+import synod.store.tables.VersionCounter;
 
 /** Reads the tables of a state machine between two of its commits. Safe for any thread. */
 final class TableReader implements StoreReader {
@@ -259,8 +260,13 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public OptionalLong slotOf(long version) {
+    return machine.slotOf(version);
+  }
+
+  @Override
   public long tokenBound() {
-    return machine.tables().readAtomically(VersionOffset::bound);
+    return machine.tables().readAtomically(VersionCounter::highest);
   }
 
   @Override

@@ -48,8 +48,8 @@ class CommandEffectsTest {
         "set k v ifeq ab        | - > none        | - > 7        | OK > v          | OK > v",
         "set k v ifne ab        | OK > v          | OK > v       | - > ab          | - > ab 100",
         "getset k v             | - > v           | 7 > v        | ab > v          | ab > v",
-        "synod cas k 0 v px 50  | 3145728 > v 50  | [1 7] > 7    | [1 ab] > ab     | [1 ab] > ab 100",
-        "synod cas k 1048576 v keepttl | [0 -] > none | 3145728 > v | 3145728 > v  | 3145728 > v 100",
+        "synod cas k 0 v px 50  | next > v 50  | [1 7] > 7    | [1 ab] > ab     | [1 ab] > ab 100",
+        "synod cas k 1 v keepttl | [0 -] > none | next > v | next > v  | next > v 100",
         "synod cas k 9 v        | [0 -] > none    | [1 7] > 7    | [1 ab] > ab     | [1 ab] > ab 100",
         "pexpire k 70           | 0 > none        | 1 > 7 70     | 1 > ab 70       | 1 > ab 70",
         "pexpire k 0            | 0 > none        | 1 > none     | 1 > none        | 1 > none",
@@ -76,7 +76,6 @@ class CommandEffectsTest {
     rows.forEach((begin, expected) -> assertEquals(expected, effect(begin.get(), command)));
   }
 
-  /** Fills slots 1 and 2, so the command under test is always in slot 3. */
   private static StateMachineFixture fed(Command first) {
     StateMachineFixture feed = new StateMachineFixture();
     feed.apply(first);
@@ -99,7 +98,10 @@ class CommandEffectsTest {
   private static String effect(StateMachineFixture feed, Command command) {
     Batch batch = feed.batch(command);
     Answer answer = feed.apply(batch).get(0);
-    String after = shown(answer) + " > " + feed.describe("k");
+    boolean isNewVersion =
+        ((Command.Call) command).arguments().get(1).utf8().equals("cas")
+            && shown(answer).equals("" + feed.machine().tokenBound());
+    String after = (isNewVersion ? "next" : shown(answer)) + " > " + feed.describe("k");
     StateSummary summary = feed.machine().summary();
     assertEquals(feed.machine().audit().counted(), summary);
 
@@ -108,13 +110,11 @@ class CommandEffectsTest {
     return after;
   }
 
-  /** Versions are shown as their slots. */
   private static String shown(Answer answer) {
     if (answer instanceof Answer.Refused refused) {
       return refused.reason().contains("integer") ? "NO NUMBER" : "TOO LONG";
     }
-    String text = StateMachineFixture.shown(((Answer.Replied) answer).reply());
-    return text.replace("[1048576 ", "[1 ");
+    return StateMachineFixture.shown(((Answer.Replied) answer).reply());
   }
 
   @ParameterizedTest

@@ -38,7 +38,7 @@ class KvStateMachineSeedsTest {
               .batch(commands.stream().map(KvStateMachineSeedsTest::sent).toArray(Command[]::new));
       long slot = feed.machine().applied() + 1;
 
-      List<Answer> expected = model.apply(slot, batch.time(), commands);
+      List<Answer> expected = model.apply(batch.time(), commands);
 
       assertEquals(expected, feed.apply(batch), "seed " + seed + " slot " + slot + " " + commands);
       assertEquals(expected, feed.apply(batch), "again");

@@ -25,13 +25,16 @@ final class ReferenceModel {
   private record Value(String text, long end, long version) {}
 
   /** Applies a slot and returns the answer to each command. Only its time of day can fall. */
-  List<Answer> apply(long slot, long time, List<List<String>> commands) {
+  List<Answer> apply(long time, List<List<String>> commands) {
     now = Math.max(now, time);
     today = time;
     List<Answer> answers = new ArrayList<>();
+    if (keys.values().removeIf(value -> value.end() < now)) {
+      version++;
+    }
     for (int i = 0; i < commands.size(); i++) {
       keys.values().removeIf(value -> value.end() < now);
-      version = slot * 1048576 + i;
+      version++;
       answers.add(apply(commands.get(i)));
     }
     keys.values().removeIf(value -> value.end() < now);

@@ -21,6 +21,7 @@ final class ManualTest extends StoreFixture {
   void theExamplesPrintWhatThePageShows(String page) throws IOException {
     List<String> written = new ArrayList<>();
     List<String> printed = new ArrayList<>();
+    ok("SYNOD FENCE 1000000"); // so that tokens differ from all other numbers
     boolean inExample = false;
     for (String line : Files.readAllLines(Path.of("docs", page))) {
       if (line.startsWith("```")) {

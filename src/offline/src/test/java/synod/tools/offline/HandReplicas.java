@@ -139,6 +139,13 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
     }
   }
 
+  /** Applies a request in the cluster that serves. Returns its highest version afterwards. */
+  public long apply(String request) throws IOException {
+    Cluster cluster = serving().orElseThrow();
+    replicate(cluster, cluster.backups().slot(request));
+    return running.get(voters(cluster).get(0)).machine().tokenBound();
+  }
+
   /** Ends the replicas whose next sync fails. */
   private void endMoved() {
     for (int id : List.copyOf(running.keySet())) {

@@ -37,7 +37,8 @@ public final class OperatorDirectory implements AutoCloseable {
 
   public static final BooleanSupplier NEVER = () -> false;
 
-  private static final Pattern CLUSTER_ID = Pattern.compile("(?:cluster-id|the id) ([0-9a-f]{16})");
+  private static final Pattern CLUSTER_ID =
+      Pattern.compile("(?:cluster-id|the id) ([0-9a-f]{16,})");
 
   private final Path root;
   private final HandReplicas replicas;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Arguments;
@@ -43,7 +44,7 @@ import synod.store.log.SessionId;
  * <pre>
  *   SYNOD EXPLAIN SLOT n      see {@link ExplainFields}
  *   SYNOD EXPLAIN LEADER      see there
- *   SYNOD EXPLAIN KEY key     version (0: the key does not exist), slot and place in the slot, left
+ *   SYNOD EXPLAIN KEY key     version (0: the key does not exist), slot (if recent), left
  *                             (remaining ms, -1: does not expire), and the last command in the log
  *                             that names the key: named.slot named.time named.command. If it is a
  *                             lock that a client of this replica took: holder.client (its id,
@@ -58,7 +59,6 @@ import synod.store.log.SessionId;
 public final class ExplainCommands {
   private static final int DEFAULT_ENTRIES = 200;
   private static final int MAX_ENTRIES = 1000;
-  private static final int PLACE_BITS = 20;
 
   /** The number of slots that EXPLAIN KEY searches. */
   private static final int MAX_SEARCHED = 16_384;
@@ -120,8 +120,10 @@ public final class ExplainCommands {
 
   private void explainKey(Call call, DatabaseKey key, Outcome read) {
     long version = data.state().versions(key.database(), List.of(key.name())).get(0);
-    long newest = version > 0 ? version >> PLACE_BITS : replica.status().applied();
+    OptionalLong slot = data.state().slotOf(version);
+    long newest = slot.orElseGet(() -> replica.status().applied());
     Map<String, String> fields = ofKey(key, version, Confirmation.timeOf(read));
+    slot.ifPresent(known -> fields.put("slot", Long.toString(known)));
     call.answerAsync(
         () -> {
           addLastCommand(key, newest, fields);
@@ -143,8 +145,6 @@ public final class ExplainCommands {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("version", Long.toString(version));
     if (version > 0) {
-      fields.put("slot", Long.toString(version >> PLACE_BITS));
-      fields.put("place", Long.toString(version & ((1L << PLACE_BITS) - 1)));
       fields.put("left", remaining(key, time));
       locks.find(key).ifPresent(holder -> addHolder(holder, fields));
     }

@@ -26,7 +26,6 @@ import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.events.SlotEvents.Notification;
 import synod.store.events.SlotEvents.Publication;
-import synod.store.tables.StoredValue;
 
 /**
  * Passes messages and changes of keys to the subscribers at this replica. They come from the slots
@@ -270,9 +269,8 @@ public final class PubSub implements StoreEvents.Listener {
         concerned.addAll(clients);
       }
     }
-    // The expiries of a slot have the version just before its first command.
-    long slot = StoredValue.slotOf(ofSlot.get(ofSlot.size() - 1).version() + 1);
-    concerned.forEach(client -> client.slotEnded(StoredValue.versionBefore(slot + 1)));
+    long next = ofSlot.get(ofSlot.size() - 1).version() + 1;
+    concerned.forEach(client -> client.slotEnded(next));
   }
 
   /**

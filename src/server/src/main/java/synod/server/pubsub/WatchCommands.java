@@ -6,6 +6,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Reply;
+import synod.commands.Versions;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.Trait;
@@ -102,7 +103,7 @@ public final class WatchCommands {
     if (end != first && !hasStart) {
       throw CommandError.of(WATCH_USAGE);
     }
-    return new Watch.Options(hasStart ? call.integer(first + 1) : next, hasMarks);
+    return new Watch.Options(hasStart ? Versions.parse(call.argument(first + 1)) : next, hasMarks);
   }
 
   /** Answers the version from which the client would have to watch in order to miss nothing. */

@@ -28,6 +28,7 @@ import synod.store.SnapshotWriter;
 import synod.store.encoding.MalformedException;
 import synod.store.tables.Records;
 import synod.store.tables.StateSummary;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.system.PrivateFiles;
 
@@ -141,6 +142,34 @@ public record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
     }
     requireComplete(reader.isComplete());
     return new SnapshotFile(path, reader.name(), isCompressed);
+  }
+
+  /**
+   * Reads the records of a backup that tell its highest version. From {@link
+   * synod.base.Level#COUNTED_VERSIONS} on, the beginning of the file is enough.
+   *
+   * @throws MalformedException if the file is no backup, or damaged
+   */
+  public static Tables versionsOfBackup(Path path) {
+    Tables found = new Tables();
+    SnapshotReader reader =
+        SnapshotReader.to(
+            records -> {
+              if (records.table() == Table.STATE || records.table() == Table.VERSION_OFFSET) {
+                found.put(records);
+              }
+            });
+    try (SnapshotInput in = new SnapshotInput(path)) {
+      for (Optional<Bytes> piece = in.next(); piece.isPresent(); piece = in.next()) {
+        reader.accept(piece.get());
+        if (StateSummary.read(found).versions().isCounting()) {
+          break;
+        }
+      }
+    } catch (IOException e) {
+      throw DurableFiles.failure("read", path, e);
+    }
+    return found;
   }
 
   /**

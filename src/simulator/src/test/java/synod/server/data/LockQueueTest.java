@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
-import synod.store.tables.StoredValue;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
 
@@ -47,7 +47,7 @@ final class LockQueueTest extends SimulatedFixture {
     String token = change.get(2);
     assertEquals(List.of("set", "k", token, "bob"), change);
     assertEquals(slot + 1, machine(3).state().summary().applied());
-    assertEquals(slot + 1, StoredValue.slotOf(Long.parseLong(token)));
+    assertEquals(OptionalLong.of(slot + 1), machine.state().reader().slotOf(Long.parseLong(token)));
     assertEquals(":" + token, ask("SYNOD", "RENEW", "k", "bob", "PX", "60000"));
   }
 

@@ -1,12 +1,11 @@
 package synod.commands.legacy;
 
-import synod.commands.Dialect;
 import synod.commands.Expiry;
 import synod.commands.Refusal;
 import synod.commands.Reply;
 
 /** An expiry has no time of day, and a refusal is stored as its sentence. */
-class DialectOfLevel8 extends Dialect {
+class DialectOfLevel8 extends DialectOfLevel13 {
   @Override
   protected Expiry expiry(long at, long timeOfDay) {
     return Expiry.inLog(at);

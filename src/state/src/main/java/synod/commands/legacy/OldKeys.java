@@ -12,12 +12,19 @@ import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.Topic;
 import synod.commands.types.KeyCommands;
+import synod.commands.types.PutCommands;
 import synod.commands.usage.RedisCommand;
 
 /** The commands on keys of any type, and those without a key. */
 final class OldKeys {
   static final List<Difference> ALL =
       List.of(
+          below(Level.COUNTED_VERSIONS, "synod cas")
+              .runs(
+                  (arguments, database) ->
+                      PutCommands.setIfVersion(arguments.integer(3), arguments, database)),
+          below(Level.COUNTED_VERSIONS, "synod fence")
+              .checks((arguments, database) -> arguments.integer(2)),
           below(Level.DRAFTS, "object encoding").wraps(OldKeys::encodingOfCopy),
           below(Level.DATABASES, "select").runs(OldKeys::select),
           below(Level.SUBSCRIBERS, "publish").runs(OldKeys::publish),

@@ -63,7 +63,12 @@ public class ScriptCalls {
       CalledCommands.Call call = new CalledCommands.Call(selected, arguments.all());
       database.scripts().called().add(ofStore.orElse(name), call, hasFailed);
     }
-    return hasFailed && ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
+    if (hasFailed) {
+      return ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
+    }
+    return ofStore.orElse(name).startsWith("synod ")
+        ? database.dialect().withExactVersions(reply)
+        : reply;
   }
 
   protected final Reply callStore(Arguments arguments) {

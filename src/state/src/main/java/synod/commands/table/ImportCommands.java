@@ -16,6 +16,7 @@ import synod.commands.Database;
 import synod.commands.Imports;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.Versions;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.NamedDatabases;
@@ -215,7 +216,7 @@ public final class ImportCommands {
   }
 
   private static Reply fence(Arguments arguments, Database database) {
-    long token = arguments.integer(2);
+    long token = Versions.parse(arguments.get(2));
     if (token < 0 || token > GREATEST_FENCE) {
       throw CommandError.of("the token must be from 0 to " + GREATEST_FENCE);
     }

@@ -18,6 +18,7 @@ import synod.commands.Database;
 import synod.commands.Decimal;
 import synod.commands.Lifetime;
 import synod.commands.Reply;
+import synod.commands.Versions;
 import synod.commands.usage.Category;
 import synod.commands.usage.KeyAccess;
 import synod.commands.usage.Keys;
@@ -192,7 +193,16 @@ public final class PutCommands {
   // ---------------------------------------------------------------- versions
 
   private static Reply setIfUnchanged(Arguments arguments, Database database) {
-    long expected = arguments.integer(3);
+    long expected = Versions.parse(arguments.get(3));
+    Reply reply = setIfVersion(expected, arguments, database);
+    if (reply instanceof Reply.Array) {
+      Versions.requireUnrounded(expected, database.key(arguments.get(2)).version());
+    }
+    return reply;
+  }
+
+  /** {@code SYNOD CAS} for the version that its request names. */
+  public static Reply setIfVersion(long expected, Arguments arguments, Database database) {
     if (expected < 0) {
       throw CommandError.of("a version is never negative");
     }

@@ -85,6 +85,10 @@ public final class EventCollector {
         orphaned);
   }
 
+  boolean hasChanges() {
+    return !changes.isEmpty();
+  }
+
   /** Turns on keyspace notifications for this slot. They are off by default. */
   public void collectNotifications() {
     notifications.collect();

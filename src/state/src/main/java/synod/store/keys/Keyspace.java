@@ -69,6 +69,9 @@ public final class Keyspace extends CommandContext {
    */
   private long takenBySlot;
 
+  /** Null in a read. */
+  private @Nullable SlotVersions versions;
+
   private long random;
   private long work;
 
@@ -96,6 +99,7 @@ public final class Keyspace extends CommandContext {
         before,
         Rules.of(before.levelWith(batch)),
         CommandClock.forSlot(before, batch));
+    this.versions = SlotVersions.after(before, this, batch.timeOfDay());
   }
 
   private Keyspace(
@@ -264,9 +268,13 @@ public final class Keyspace extends CommandContext {
     return side.imports();
   }
 
+  SlotVersions versions() {
+    return Objects.requireNonNull(versions);
+  }
+
   @Override
   public void raiseVersionsAbove(long token) {
-    side.versionOffset().raise(before.applied() + 1, token);
+    versions().raiseAbove(token);
   }
 
   @Override

@@ -9,7 +9,7 @@ import synod.commands.Reply;
 import synod.commands.usage.Usage;
 import synod.store.tables.ReadNeedsSlot;
 import synod.store.tables.StoredValue;
-import synod.store.tables.VersionOffset;
+import synod.store.tables.VersionCounter;
 
 /**
  * The read of {@code SYNOD ENTRIES}: a version, then the key, version and value of each string with
@@ -54,7 +54,7 @@ public record PrefixEntries(Bytes prefix, Usage shownBy) implements Query {
   private Reply read(StagedSpace space, Keyspace keys) {
     MemoryLimit memory = MemoryLimit.ofReply(keys);
     List<Reply> items = new ArrayList<>();
-    items.add(new Reply.Int(VersionOffset.bound(keys.tables())));
+    items.add(new Reply.Int(VersionCounter.highest(keys.tables()) + 1));
     space
         .order()
         .scan(

@@ -21,7 +21,6 @@ import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.VersionOffset;
 
 /**
  * What one slot does to the keys, in this order: it {@linkplain #removeExpired removes expired
@@ -32,8 +31,9 @@ import synod.store.tables.VersionOffset;
  */
 public final class StagedSlot {
   /**
-   * A slot has a limited number of versions. Once it has used this many, evictions share the
-   * version of a command, and other background work waits for a later slot.
+   * The logs of old levels have a limited number of versions in a slot. Once a slot has used this
+   * many, evictions share the version of a command, and other background work waits for a later
+   * slot.
    */
   private static final int MAX_OWN_VERSIONS = 1 << (StoredValue.POSITION_BITS - 2);
 
@@ -41,10 +41,10 @@ public final class StagedSlot {
   private final Batch batch;
   private final ExpiryIndex expiry;
   private final Keyspace keys;
+  private final SlotVersions versions;
   private final SlotCleanup cleanup;
   private final boolean hasDeferredLocks;
   private @Nullable LockHandOver locks;
-  private int commands;
   private boolean isDeferred;
 
   /**
@@ -57,6 +57,7 @@ public final class StagedSlot {
     this.batch = batch;
     this.expiry = helpers.expiry();
     this.keys = new Keyspace(tables, helpers, before, batch);
+    this.versions = keys.versions();
     this.cleanup = new SlotCleanup(keys, expiry, this::locks);
     this.hasDeferredLocks = DeferredLocks.existIn(tables);
   }
@@ -79,7 +80,7 @@ public final class StagedSlot {
    */
   public void removeExpired(int commandsInSlot) {
     long garbage = keys.tables().size(Table.GARBAGE);
-    long version = StoredValue.versionBefore(slotOfVersions());
+    long version = versions.ofCleanup();
     if (expiry.mayHaveExpired(keys.now())) {
       cleanup.removeExpired(version, commandsInSlot);
     }
@@ -98,13 +99,14 @@ public final class StagedSlot {
     if (cached != null) {
       cached.evictAsNeeded(used - keys.limit().used(), true);
     }
+    versions.endCleanup();
     cleanup.beginCommands();
   }
 
   /** Runs after the slot's commands, so that the {@link SlotCleanup} keeps pace with them. */
   public void cleanUpForWrites() {
-    if (cleanup.isBehindWrites() && commands < MAX_OWN_VERSIONS) {
-      cleanup.keepPace(StoredValue.version(slotOfVersions(), commands++));
+    if (cleanup.isBehindWrites() && versions.taken() < MAX_OWN_VERSIONS) {
+      cleanup.keepPace(versions.take());
       endCommand();
       evictAsNeeded();
       handOverLocks();
@@ -127,12 +129,12 @@ public final class StagedSlot {
 
   /** The changes so far have lower versions, and those of all later commands have no lower one. */
   public long versionOfNextCommand() {
-    return StoredValue.version(slotOfVersions(), commands);
+    return versions.next();
   }
 
   /** Applies the next command of the gateway with this session. Returns the encoded answer. */
   public Bytes apply(long session, Command command) {
-    keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+    keys.useVersion(versions.take());
     Bytes answer = answer(session, command);
     endCommand();
     return answer;
@@ -146,8 +148,8 @@ public final class StagedSlot {
    * @param isSuperseded tells whether the replica of a session has begun a later session
    */
   public void endOrphans(LongPredicate isSuperseded) {
-    if (keys.tables().size(Table.HELD) > 0 && commands < MAX_OWN_VERSIONS) {
-      keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+    if (keys.tables().size(Table.HELD) > 0 && versions.taken() < MAX_OWN_VERSIONS) {
+      keys.useVersion(versions.take());
       try {
         new Takes(keys).endHolders(isSuperseded);
       } catch (LimitExceeded noIdForAList) {
@@ -160,12 +162,13 @@ public final class StagedSlot {
 
   /** Gives the locks that have ended since the last call to their next owners. */
   public void handOverLocks() {
-    if (!(keys.side().hasLockWaiters() || hasDeferredLocks) || commands >= MAX_OWN_VERSIONS) {
+    if (!(keys.side().hasLockWaiters() || hasDeferredLocks)
+        || versions.taken() >= MAX_OWN_VERSIONS) {
       return;
     }
     Optional<LockHandOver.Due> due = locks().next();
     if (due.isPresent()) {
-      keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+      keys.useVersion(versions.take());
       locks().giveFrom(due.get());
       endCommand();
       evictAsNeeded();
@@ -177,10 +180,6 @@ public final class StagedSlot {
       locks = new LockHandOver(keys);
     }
     return locks;
-  }
-
-  private long slotOfVersions() {
-    return VersionOffset.addTo(before.applied() + 1, keys.tables());
   }
 
   private void endCommand() {
@@ -208,12 +207,12 @@ public final class StagedSlot {
     if (cached == null) {
       return;
     }
-    boolean hasOwnVersion = commands < MAX_OWN_VERSIONS;
+    boolean hasOwnVersion = versions.taken() < MAX_OWN_VERSIONS;
     if (hasOwnVersion) {
-      keys.useVersion(StoredValue.version(slotOfVersions(), commands));
+      keys.useVersion(versions.next());
     }
     if (cached.evictAsNeeded(deletedGarbage, false) && hasOwnVersion) {
-      commands++;
+      versions.take();
     }
   }
 
@@ -244,7 +243,7 @@ public final class StagedSlot {
     } catch (LimitExceeded limit) {
       keys.accounting().refused(limit.refusal());
       isDeferred =
-          (limit.isOfSlot() && commands > 1 && keys.rules().defersForMemory())
+          (limit.isOfSlot() && versions.taken() > 1 && keys.rules().defersForMemory())
               || shrinkCachesFor(limit.refusal().code());
       return AnswerCodec.refused(keys.dialect().reply(limit.refusal()));
     }
@@ -307,7 +306,7 @@ public final class StagedSlot {
    */
   Bytes runAlone(Command command) {
     removeExpired(1);
-    keys.useVersion(StoredValue.version(slotOfVersions(), commands++));
+    keys.useVersion(versions.take());
     return Calls.apply(0, command, keys);
   }
 
@@ -333,7 +332,9 @@ public final class StagedSlot {
     CachedKeys cached = keys.cached();
     sessions += cached == null ? 0 : cached.caches().write();
     StateSummary after =
-        before.next(batch, keys.databases().keys(), digest, sessions).withLastTime(keys.lastTime());
+        before
+            .next(batch, keys.databases().keys(), digest, sessions)
+            .with(keys.lastTime(), versions.counter());
     after.stage(changes);
     return after;
   }

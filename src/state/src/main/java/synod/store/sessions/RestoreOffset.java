@@ -13,8 +13,9 @@ import java.util.Optional;
  *
  * <pre>
  *   a slot      43 bits  2^40, and 16 for each ms since 2026 began, up to September 2040
- *   a version   63 bits  a slot, and 20 bits for the position of the command in it
  *   a session   40 bits  an eighth of the slot
+ *   a version   53 bits  2,000 for each ms: see {@code VersionCounter}
+ *               63 bits  at old levels: a slot, and 20 bits for the position of the command
  * </pre>
  *
  * <p>Versions 0.1.0 and 0.2.0 counted 4 slots and half a session a ms, and added 2^34 slots and
@@ -59,6 +60,11 @@ public record RestoreOffset(long ms) {
 
   private static boolean isValid(long ms) {
     return ms >= 0 && ms <= LAST_MS;
+  }
+
+  /** In ms since 1970. */
+  public long timeOfDay() {
+    return START_OF_2026 + ms;
   }
 
   public long lastSkippedSlot() {

@@ -24,6 +24,7 @@ import synod.store.encoding.MalformedException;
  * @param sessions a hash over the records of all sessions, scripts and users
  * @param level the highest {@link Level} of a batch so far
  * @param lastTime what {@code TIME} has answered; only since {@link Level#ARGUMENTS}
+ * @param versions only since {@link Level#COUNTED_VERSIONS}
  */
 public record StateSummary(
     long applied,
@@ -33,11 +34,15 @@ public record StateSummary(
     LogTime logTime,
     long sessions,
     int level,
-    LastTime lastTime) {
+    LastTime lastTime,
+    VersionCounter versions) {
   public static final StateSummary EMPTY = new StateSummary(0, 0, 0, 0, 0, 0, 0, Level.FIRST);
 
   public static final Bytes KEY = Bytes.utf8("summary");
-  private static final int FORMAT = 6;
+  private static final int FORMAT = 7;
+
+  /** Without the counter of versions. */
+  private static final int FORMAT_WITH_KEEPER = 6;
 
   /** Without the keeper of the time, which only logs with runs have. */
   private static final int FORMAT_WITH_LAST_TIME = 5;
@@ -66,7 +71,8 @@ public record StateSummary(
         new LogTime(time, timeOfDay, Ballot.NONE),
         sessions,
         level,
-        LastTime.NONE);
+        LastTime.NONE,
+        VersionCounter.NONE);
   }
 
   /** See {@link LogTime#time}. */
@@ -86,7 +92,10 @@ public record StateSummary(
 
   /** One hash over the state and all slots so far. */
   public long checksum() {
-    return Hash64.mix(Hash64.mix(chain, keys), wholeDigest());
+    long sum = Hash64.mix(Hash64.mix(chain, keys), wholeDigest());
+    return versions.isCounting()
+        ? Hash64.mix(Hash64.mix(sum, versions.next()), versions.lead())
+        : sum;
   }
 
   /** The summary after the next slot, which contains this batch. */
@@ -108,13 +117,14 @@ public record StateSummary(
         timeWith(batch),
         newSessions,
         levelWith(batch),
-        lastTime);
+        lastTime,
+        versions);
   }
 
   /** The summary of the same keys at a later slot. */
   public StateSummary skipTo(long slot) {
     return new StateSummary(
-        slot, Hash64.mix(chain, slot), keys, digest, logTime, sessions, level, lastTime);
+        slot, Hash64.mix(chain, slot), keys, digest, logTime, sessions, level, lastTime, versions);
   }
 
   /** The rules of the level that this state has reached. */
@@ -134,14 +144,11 @@ public record StateSummary(
 
   public StateSummary withCounts(long newKeys, long newDigest, long newSessions) {
     return new StateSummary(
-        applied, chain, newKeys, newDigest, logTime, newSessions, level, lastTime);
+        applied, chain, newKeys, newDigest, logTime, newSessions, level, lastTime, versions);
   }
 
-  /** The same with another {@link #lastTime}. */
-  public StateSummary withLastTime(LastTime last) {
-    return last.micros() == lastTime.micros() && last.at() == lastTime.at()
-        ? this
-        : new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
+  public StateSummary with(LastTime last, VersionCounter counter) {
+    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last, counter);
   }
 
   // ---------------------------------------------------------------- the record in the state
@@ -161,8 +168,11 @@ public record StateSummary(
     if (format >= FORMAT_WITH_LAST_TIME) {
       record.putLong(lastTime.micros()).putLong(lastTime.at());
     }
-    if (format >= FORMAT) {
+    if (format >= FORMAT_WITH_KEEPER) {
       record.putLong(logTime.keeper().round()).putInt(logTime.keeper().replica().number());
+    }
+    if (format >= FORMAT) {
+      record.putLong(versions.next()).putLong(versions.lead());
     }
     return record.done();
   }
@@ -172,8 +182,8 @@ public record StateSummary(
    * read it.
    */
   private int format() {
-    if (hasNewestFormat()) {
-      return FORMAT;
+    if (level >= Level.RUNS) {
+      return versions.isCounting() ? FORMAT : FORMAT_WITH_KEEPER;
     }
     if (level == Level.FIRST) {
       return FORMAT_WITHOUT_LEVEL;
@@ -181,9 +191,9 @@ public record StateSummary(
     return lastTime.equals(LastTime.NONE) ? FORMAT_WITH_LEVEL : FORMAT_WITH_LAST_TIME;
   }
 
-  /** The records of all such summaries have the same length. */
-  boolean hasNewestFormat() {
-    return level >= Level.RUNS;
+  /** Whether the records of both summaries have the same length. */
+  boolean hasFormatOf(StateSummary other) {
+    return format() == other.format();
   }
 
   private static int size(int format) {
@@ -191,7 +201,8 @@ public record StateSummary(
       case FORMAT_WITHOUT_LEVEL -> 1 + 7 * Long.BYTES;
       case FORMAT_WITH_LEVEL -> 2 + 7 * Long.BYTES;
       case FORMAT_WITH_LAST_TIME -> 2 + 9 * Long.BYTES;
-      default -> 2 + 10 * Long.BYTES + Integer.BYTES;
+      case FORMAT_WITH_KEEPER -> 2 + 10 * Long.BYTES + Integer.BYTES;
+      default -> 2 + 12 * Long.BYTES + Integer.BYTES;
     };
   }
 
@@ -223,9 +234,14 @@ public record StateSummary(
         format >= FORMAT_WITH_LAST_TIME
             ? new LastTime(from.readLong(), from.readLong())
             : LastTime.NONE;
-    LogTime logTime = new LogTime(time, timeOfDay, format >= FORMAT ? keeper(from) : Ballot.NONE);
+    Ballot keeper = format >= FORMAT_WITH_KEEPER ? keeper(from) : Ballot.NONE;
+    LogTime logTime = new LogTime(time, timeOfDay, keeper);
+    VersionCounter versions =
+        format >= FORMAT
+            ? new VersionCounter(from.readLong(), from.readLong())
+            : VersionCounter.NONE;
     from.expectEnd();
-    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last);
+    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last, versions);
   }
 
   private static Ballot keeper(ByteReader from) {

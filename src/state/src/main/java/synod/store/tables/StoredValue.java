@@ -37,9 +37,9 @@ import synod.store.encoding.MalformedException;
  *     checksum  8 bytes   of these fields with their times
  * </pre>
  *
- * <p>A version is the slot of the change times 2^20, plus the position of the command in its slot.
- * The slot alone is not enough: a client that learned its version could overwrite a later change of
- * the same slot without having seen it. The slot includes the {@link VersionOffset}.
+ * <p>The version is that of the command, from the {@link VersionCounter}. The slot is not enough: a
+ * client that learned its version could overwrite a later change of the same slot without having
+ * seen it.
  *
  * <p>The fencing token is the version that wrote the string or the first of the elements. Later
  * changes of the expiry and of elements give the key a new version and keep the token.
@@ -164,12 +164,12 @@ public final class StoredValue {
     return new MalformedException("the record of a key is truncated at byte " + record.length);
   }
 
-  /** The version that a command writes. Positions begin at 0. */
+  /** A version of an old level, or the id of some elements. Positions begin at 0. */
   public static long version(long slot, int position) {
     return (slot << POSITION_BITS) + position;
   }
 
-  /** The slot in which a version was given. */
+  /** The slot in which an old level has given a version. */
   public static long slotOf(long version) {
     return version >> POSITION_BITS;
   }

@@ -417,7 +417,7 @@ public final class Tables {
 
   private void setSummary(StateSummary next) {
     edits++;
-    if (summary != null && summary.hasNewestFormat() && next.hasNewestFormat()) {
+    if (summary != null && summary.hasFormatOf(next)) {
       summary = next;
       isSummaryDirty = true;
     } else {

@@ -5,9 +5,12 @@ import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 
 /**
- * How many slots the versions of a store are ahead of its log. It is 0 unless the store continues
- * the versions and fencing tokens of another one. It falls only in a restore, which skips more
- * slots than that.
+ * Before {@code Level.COUNTED_VERSIONS}, a version is the slot of the change times 2^20, plus the
+ * position of the command in its slot.
+ *
+ * <p>The offset says how many slots the versions of such a store are ahead of its log. It is 0
+ * unless the store continues the versions and fencing tokens of another one. It falls only in a
+ * restore, which skips more slots than that.
  */
 public final class VersionOffset {
   private final Tables tables;
@@ -24,14 +27,6 @@ public final class VersionOffset {
       return slot;
     }
     return slot + ByteReader.longAt(state.get(Table.VERSION_OFFSET, Bytes.EMPTY).orElseThrow(), 0);
-  }
-
-  /**
-   * A version that is at least as high as all that a state has given, and at most as high as all
-   * later ones.
-   */
-  public static long bound(Tables state) {
-    return StoredValue.versionBefore(addTo(StateSummary.read(state).applied() + 1, state));
   }
 
   /** Deletes the offset, and returns the change of the digest. */

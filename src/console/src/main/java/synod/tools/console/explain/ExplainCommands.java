@@ -132,11 +132,9 @@ public final class ExplainCommands {
     if (exists) {
       lines.add("key " + RawText.display(key) + ", version " + answer.text("version"));
       lines.add(
-          String.format(
-              Locale.ROOT,
-              "  changed   last in slot %s, by its command number %d",
-              answer.text("slot"),
-              answer.number("place") + 1));
+          answer.has("slot")
+              ? "  changed   last in slot " + answer.text("slot")
+              : "  changed   before the slots that this replica remembers");
       lines.add("  expires   " + expiry(answer.number("left")));
     } else {
       lines.add("there is no key " + RawText.display(key));
@@ -148,14 +146,16 @@ public final class ExplainCommands {
       lines.add("  cache     " + cacheText(exists, answer));
     }
     String slot = answer.text("named.slot");
-    if (slot.isEmpty() || (exists && !slot.equals(answer.text("slot")))) {
+    if (slot.isEmpty() || (answer.has("slot") && !slot.equals(answer.text("slot")))) {
       lines.add(
           exists
               ? "  sent      the log no longer holds that slot"
               : "  unknown   no command in the log names it");
       return lines;
     }
-    if (!exists) {
+    if (exists && !answer.has("slot")) {
+      lines.add("  last      named in slot " + slot);
+    } else if (!exists) {
       String since = answer.has("cache.policy") ? "has expired or was evicted" : "has expired";
       lines.add(
           "  last      named in slot " + slot + ": that removed it, or it " + since + " since");

@@ -16,7 +16,6 @@ import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.keys.CallTrace;
 import synod.store.log.Command;
-import synod.store.tables.StoredValue;
 import synod.tools.offline.backups.Match.Effect;
 
 /**
@@ -97,12 +96,9 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
     return matches;
   }
 
-  /** The store has removed a key or a field: before all commands of its slot, or by an eviction. */
+  /** The store has removed a key. The change may still have the version of a command. */
   private static boolean isRemoval(KeyChange change) {
-    long next = StoredValue.slotOf(change.version()) + 1;
-    return change.version() == StoredValue.versionBefore(next)
-        || change.event().equals(KeyChange.EVICTED)
-        || change.event().equals(KeyChange.EXPIRED);
+    return change.event().equals(KeyChange.EVICTED) || change.event().equals(KeyChange.EXPIRED);
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import synod.base.Invariant;
 import synod.base.StoreException;
 import synod.base.UserText;
+import synod.commands.Versions;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
 import synod.storage.DirectoryContent;
@@ -30,6 +31,7 @@ import synod.store.tables.Hash64;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionCounter;
 import synod.store.tables.VersionOffset;
 
 /**
@@ -50,9 +52,20 @@ public final class BackupRestore {
   /** Two restores above one token have the same time. They differ by up to so many ms instead. */
   private static final int SPREAD_MS = 1 << 12;
 
+  /** For counted versions that nobody has seen: three days at the full pace. */
+  private static final long MARGIN = 1L << 39;
+
+  /** The same for versions that may follow from slots, as in {@link RestoreOffset#farAbove}. */
+  private static final long MARGIN_OF_SLOTS = 1L << 52;
+
   private final TrimmedBackup backup;
   private final Tables tables;
-  private final StateSummary state;
+
+  /** The counter as the backup has it. */
+  private final VersionCounter counter;
+
+  /** Only the lead changes: see {@link #useLead}. */
+  private StateSummary state;
 
   /** The slot of the backup, or a later one that stands for its session ids or versions. */
   private final long used;
@@ -66,14 +79,23 @@ public final class BackupRestore {
    * @param now this machine's clock, in ms since 1970
    * @param token the highest fencing token that the operator knows, from {@code --above}
    * @param slot the highest slot in other backups or logs, or 0
+   * @param versions of other backups and data directories
    */
-  public record Known(long now, OptionalLong token, long slot) {
+  public record Known(long now, OptionalLong token, long slot, Reached versions) {
+    public Known(long now, OptionalLong token, long slot) {
+      this(now, token, slot, Reached.NOTHING);
+    }
+
     public static Known fromClock(OptionalLong token) {
       return new Known(System.currentTimeMillis(), token, 0);
     }
 
     public Known withSlot(long reached) {
-      return new Known(now, token, Math.max(slot, reached));
+      return new Known(now, token, Math.max(slot, reached), versions);
+    }
+
+    public Known with(Reached more) {
+      return new Known(now, token, slot, versions.and(more));
     }
 
     /**
@@ -117,7 +139,9 @@ public final class BackupRestore {
     this.tables = backup.tables();
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
-    long ofVersions = VersionOffset.addTo(state.applied(), tables);
+    this.counter = state.versions();
+    long ofVersions =
+        counter.isCounting() ? state.applied() : VersionOffset.addTo(state.applied(), tables);
     this.used = Math.max(ofVersions, sessions * RestoreOffset.SLOTS_PER_SESSION);
   }
 
@@ -183,14 +207,64 @@ public final class BackupRestore {
   }
 
   /**
-   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits.
+   * A number for a cluster that is restored now: 40 bits of time, and 24 random bits. The state
+   * gets the {@linkplain #useLeadFor lead} that it needs with this number.
    *
    * @throws StoreException if the operator has named no token, and the clock is visibly wrong or
    *     behind the slots of an earlier store
    */
   public long newClusterId(Known known) {
     long ms = known.token().isPresent() ? byToken(known) : byClock(known);
-    return ms << RANDOM_BITS | new SecureRandom().nextInt(1 << RANDOM_BITS);
+    long clusterId = ms << RANDOM_BITS | new SecureRandom().nextInt(1 << RANDOM_BITS);
+    useLeadFor(known, clusterId);
+    return clusterId;
+  }
+
+  /** Gives the state the least lead with which this cluster exceeds all known versions. */
+  public void useLeadFor(Known known, long clusterId) {
+    if (counter.isCounting()) {
+      useLead(leadFor(known, offset(clusterId)));
+    }
+  }
+
+  private long leadFor(Known known, RestoreOffset offset) {
+    Reached all = known.versions().and(new Reached(counter.next() - 1, counter.lead()));
+    long clock = VersionCounter.ofClock(offset.timeOfDay());
+    long needed = all.lead() + clock;
+    if (all.version() > needed) {
+      needed = farAbove(all.version());
+    }
+    if (known.token().isPresent()) {
+      needed = Math.max(needed, farAbove(known.token().getAsLong()));
+    }
+    return needed <= counter.boundAt(offset) ? counter.lead() : needed - clock;
+  }
+
+  private static long farAbove(long version) {
+    return version + (version < Versions.FIRST_INEXACT ? MARGIN : MARGIN_OF_SLOTS);
+  }
+
+  /**
+   * Puts the versions of the new cluster so far ahead of the clock. All replicas need the same
+   * lead, so the {@linkplain #sign signed} number of the cluster depends on it.
+   */
+  public void useLead(long lead) {
+    if (counter.isCounting()) {
+      state = StateRepair.setLead(Math.max(lead, counter.lead()), tables);
+    }
+  }
+
+  /** The lead of the new cluster, if it is greater than that of the backup. */
+  public OptionalLong raisedLead() {
+    long lead = state.versions().lead();
+    return lead > counter.lead() ? OptionalLong.of(lead) : OptionalLong.empty();
+  }
+
+  /** All versions and fencing tokens of the cluster with this number are at least as high. */
+  public long firstVersion(long clusterId) {
+    return counter.isCounting()
+        ? state.versions().boundAt(offset(clusterId)) + 1
+        : StoredValue.versionBefore(nextSlot(clusterId));
   }
 
   /** A {@linkplain #newClusterId new number}, or the given one after {@link #requireAbove}. */
@@ -199,9 +273,18 @@ public final class BackupRestore {
     return given.orElseGet(() -> newClusterId(known));
   }
 
-  /** The clock still counts: the operator may not know the last token. */
+  /**
+   * The clock still counts: the operator may not know the last token. Counted versions exceed the
+   * token by their lead, so their slots and session ids need it only if the clock is of no use.
+   */
   private long byToken(Known known) {
-    long reached = reached(known);
+    long slot = reached(known);
+    Optional<RestoreOffset> now = clock(known).filter(offset -> offset.lastSkippedSlot() >= slot);
+    if (counter.isCounting() && now.isPresent() && known.now() >= state.timeOfDay()) {
+      return now.get().ms();
+    }
+    long reached =
+        counter.isCounting() ? Math.max(slot, skippedBefore(known.token().orElseThrow())) : slot;
     RestoreOffset above =
         RestoreOffset.farAbove(reached)
             .orElseThrow(() -> new StoreException("no fencing tokens follow slot " + reached));
@@ -229,8 +312,21 @@ public final class BackupRestore {
     return RestoreOffset.of(known.now() - RestoreOffset.START_OF_2026);
   }
 
+  /** The slot that the new cluster must pass. At old levels it also decides the versions. */
   private long reached(Known known) {
-    return Math.max(Math.max(used, known.slot()), StoredValue.slotOf(known.token().orElse(0)));
+    long slot = Math.max(used, known.slot());
+    long version = Math.max(known.token().orElse(0), known.versions().at(known.now()));
+    return counter.isCounting() ? slot : Math.max(slot, StoredValue.slotOf(version));
+  }
+
+  /** The last slot that a restore can have skipped if its store has then given this token. */
+  private static long skippedBefore(long token) {
+    return token >= Versions.FIRST_INEXACT
+        ? StoredValue.slotOf(token)
+        : RestoreOffset.of(token / VersionCounter.PER_MS)
+            .map(RestoreOffset::lastSkippedSlot)
+            .filter(slot -> RestoreOffset.farAbove(slot).isPresent())
+            .orElse(0L);
   }
 
   private StoreException needsToken(String problem, Known known) {
@@ -238,7 +334,9 @@ public final class BackupRestore {
         problem
             + ", so fencing tokens could fall. Set the clock, or add --above with the highest"
             + " token that any client has got. The data at hand reaches "
-            + StoredValue.versionBefore(reached(known) + 1)
+            + (counter.isCounting()
+                ? Math.max(counter.next() - 1, known.versions().version())
+                : StoredValue.versionBefore(reached(known) + 1))
             + " (docs/operate/backup.md#fencing-tokens)");
   }
 
@@ -260,6 +358,11 @@ public final class BackupRestore {
                   + " without the option",
               nextSlot(clusterId),
               reached(known)));
+    }
+    if (counter.isCounting() && leadFor(known, offset(clusterId)) > state.versions().lead()) {
+      throw new StoreException(
+          "this machine knows higher fencing tokens than the one that printed this --cluster-id:"
+              + " restore first on this machine, without the option");
     }
   }
 
@@ -292,7 +395,7 @@ public final class BackupRestore {
 
   /** The time of the restore that has made this number, or the later one of {@code --above}. */
   public static Instant madeAt(long clusterId) {
-    return Instant.ofEpochMilli(RestoreOffset.START_OF_2026 + offset(clusterId).ms());
+    return Instant.ofEpochMilli(offset(clusterId).timeOfDay());
   }
 
   /** The first slot of the cluster with this number. */

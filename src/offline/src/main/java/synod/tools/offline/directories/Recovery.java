@@ -144,6 +144,23 @@ public final class Recovery {
     }
   }
 
+  /**
+   * How far the versions have got in the directories of one history. Needs the memory of two
+   * states.
+   *
+   * @throws StoreException if they cannot be read
+   */
+  public static Reached reachedBy(List<Path> directories) {
+    Recovery recovery = new Recovery();
+    try (CloseStack closing = new CloseStack()) {
+      recovery.readAll(directories, closing);
+      if (recovery.lastSlot() > 0) {
+        recovery.applyRest();
+      }
+      return Reached.by(recovery.tables);
+    }
+  }
+
   /** 0 if no directory knows it. */
   private long clusterId() {
     return survivors.stream()

@@ -14,9 +14,11 @@ import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.offline.KnownBackups;
 import synod.tools.offline.SharedId;
 import synod.tools.offline.Surroundings;
+import synod.tools.offline.directories.BackupRestore.Known;
 import synod.tools.offline.directories.DirectorySwap;
 import synod.tools.offline.directories.RecoveredState;
 import synod.tools.offline.directories.Recovery;
+import synod.tools.offline.replay.ReachedVersions;
 
 /**
  * Runs {@code recover}: the configuration file, then the {@link RecoverOptions}.
@@ -112,8 +114,17 @@ public final class RecoverCommand {
   }
 
   private void read(Optional<Path> saveTo) {
-    var sources = new Recovery.Sources(plan.sources(), new BackupSlots(backups(), report));
-    report.findings(Recovery.run(sources, firstOwner(), saveTo, around.known(arguments.above())));
+    KnownBackups backups = backups();
+    var sources = new Recovery.Sources(plan.sources(), new BackupSlots(backups, report));
+    report.findings(Recovery.run(sources, firstOwner(), saveTo, known(backups)));
+  }
+
+  /** The backups may know higher tokens than the survivors, also behind a gap. */
+  private Known known(KnownBackups backups) {
+    ReachedVersions atHand = new ReachedVersions(around.errors()::println);
+    ReachedVersions.newestOf(backups.histories()).ifPresent(atHand::add);
+    atHand.addMovedAside(plan.sources(), settings.cluster());
+    return around.known(arguments.above()).with(atHand.except(0));
   }
 
   private KnownBackups backups() {

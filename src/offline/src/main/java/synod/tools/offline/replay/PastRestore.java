@@ -3,13 +3,11 @@ package synod.tools.offline.replay;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import synod.backup.BackupHistory;
-import synod.base.StoreException;
 import synod.tools.offline.directories.BackupRestore;
 
 /**
- * The restore of a past state, and the id of its new cluster. That cluster continues above every
- * slot and version in the backup directory, so it repeats no fencing token that was given out after
- * the restored slot.
+ * The restore of a past state. Its new cluster continues above every slot and version in the backup
+ * directory, so it repeats no fencing token that was given out after the restored slot.
  */
 public final class PastRestore {
   private final Catalog catalog;
@@ -48,14 +46,9 @@ public final class PastRestore {
     return restoration;
   }
 
-  /**
-   * Checks the id that the operator has given, or makes one.
-   *
-   * @throws StoreException if the cluster would not continue above the backups
-   */
-  public long clusterId(OptionalLong given, BackupRestore.Known known) {
+  /** Adds what the backups know, apart from those of the new cluster with a given id. */
+  public BackupRestore.Known addTo(BackupRestore.Known known, OptionalLong given) {
     long own = given.orElse(0);
-    long reached = Math.max(catalog.highestSlotExcept(own), versions.slotExcept(own));
-    return restoration.clusterId(given, known.withSlot(reached));
+    return known.withSlot(catalog.highestSlotExcept(own)).with(versions.except(own));
   }
 }

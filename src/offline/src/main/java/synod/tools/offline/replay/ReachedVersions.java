@@ -1,5 +1,7 @@
 package synod.tools.offline.replay;
 
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,18 +13,20 @@ import synod.backup.RestorePoint;
 import synod.backup.StoredSnapshot;
 import synod.base.StoreException;
 import synod.base.UserText;
-import synod.store.tables.VersionOffset;
+import synod.tools.offline.directories.MovedDirectories;
+import synod.tools.offline.directories.Reached;
+import synod.tools.offline.directories.Recovery;
 
 /**
- * How far the versions and fencing tokens of some histories have got, in slots. An import or a
- * {@code SYNOD FENCE} puts them ahead of the log. A script can do that too, so only a replay of the
- * end of a history shows it.
+ * How far the versions and fencing tokens have got in the backups and data directories at hand. An
+ * import or a {@code SYNOD FENCE} can put them ahead of the clock. A script can do that too, so
+ * only a replay of the end of a history shows it.
  *
  * <p>The replay needs the memory of a state, so it has to precede the loading of another one. A
  * failure is only a warning: the end of the history may be the reason for the restore.
  */
 public final class ReachedVersions {
-  private final Map<Long, Long> byClusterId = new TreeMap<>();
+  private final Map<Long, Reached> byClusterId = new TreeMap<>();
   private final Consumer<String> notes;
 
   /** {@code notes} gets progress and warnings. */
@@ -49,11 +53,11 @@ public final class ReachedVersions {
       } catch (StoreException damaged) {
         notes.accept("warning: " + damaged.getMessage());
       } catch (OutOfMemoryError full) {
-        warn(history, "its keys do not fit into the heap");
+        warn(history.path(), "its keys do not fit into the heap");
         return;
       }
     }
-    warn(history, "no snapshot can be read");
+    warn(history.path(), "no snapshot can be read");
   }
 
   private void replayFrom(StoredSnapshot snapshot, BackupHistory history) {
@@ -61,33 +65,46 @@ public final class ReachedVersions {
     Replay replay = new Replay(history, snapshot, notes);
     try (replay) {
       while (true) {
-        byClusterId.merge(
-            history.clusterId(), VersionOffset.addTo(end, replay.tables()), Math::max);
+        byClusterId.merge(history.clusterId(), Reached.by(replay.tables()), Reached::and);
         if (replay.point().slot() >= end) {
           return;
         }
         replay.apply(replay.read());
       }
     } catch (StoreException damaged) {
-      warn(history, String.valueOf(damaged.getMessage()));
+      warn(history.path(), String.valueOf(damaged.getMessage()));
     }
   }
 
-  private void warn(BackupHistory history, String why) {
+  /** Replays the data directories of this cluster that lie beside the given ones. */
+  public void addMovedAside(Collection<Path> data, String cluster) {
+    MovedDirectories.beside(data, cluster).forEach(this::addDirectories);
+  }
+
+  private void addDirectories(long clusterId, List<Path> directories) {
+    try {
+      byClusterId.merge(clusterId, Recovery.reachedBy(directories), Reached::and);
+    } catch (StoreException unreadable) {
+      warn(directories.get(0), String.valueOf(unreadable.getMessage()));
+    } catch (OutOfMemoryError full) {
+      warn(directories.get(0), "its keys do not fit into the heap");
+    }
+  }
+
+  private void warn(Path source, String why) {
     notes.accept(
         "warning: the last fencing tokens of "
-            + UserText.show(history.path().toString())
+            + UserText.show(source.toString())
             + " are unknown: "
             + why
             + ". If an import or SYNOD FENCE has raised them, restore with --above");
   }
 
-  /** The highest of all clusters but one, or 0. */
-  public long slotExcept(long clusterId) {
+  /** The highest of all clusters but one. */
+  public Reached except(long clusterId) {
     return byClusterId.entrySet().stream()
         .filter(each -> each.getKey() != clusterId)
-        .mapToLong(Map.Entry::getValue)
-        .max()
-        .orElse(0);
+        .map(Map.Entry::getValue)
+        .reduce(Reached.NOTHING, Reached::and);
   }
 }

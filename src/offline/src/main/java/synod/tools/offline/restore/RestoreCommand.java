@@ -42,14 +42,18 @@ import synod.tools.offline.replay.RestoreTarget;
  * an id or a directory that cannot be used. Nothing is restored after an error.
  */
 public final class RestoreCommand {
+  private static final String RAISED =
+      "The fencing tokens continue far above those of the backup. Make a new backup, so that a"
+          + " later restore knows them.";
+
   private final Times times = Times.ofMachine();
   private final Settings settings;
   private final RestoreOptions arguments;
   private final Surroundings around;
   private final Map<Path, Owner> owners = new LinkedHashMap<>();
 
-  /** The continuous backups may show tokens that are far above those of a backup file. */
-  private final ReachedVersions besideFile;
+  /** Continuous backups and old directories may show tokens far above those of the backup. */
+  private final ReachedVersions atHand;
 
   /** The state to restore. {@code past} is empty for a backup file. */
   private record Source(BackupRestore restoration, Optional<PastRestore> past) {}
@@ -59,7 +63,7 @@ public final class RestoreCommand {
     this.settings = settings;
     this.arguments = RestoreOptions.parse(arguments, settings, around);
     this.around = around;
-    this.besideFile = new ReachedVersions(around.errors()::println);
+    this.atHand = new ReachedVersions(around.errors()::println);
     for (ReplicaId id : this.arguments.replicas()) {
       owners.put(settings.dataOf(id), new Owner(settings.cluster(), id, settings.members()));
     }
@@ -77,7 +81,9 @@ public final class RestoreCommand {
     if (targets.stream().noneMatch(SwapCommand.RESTORE::hasCommitted)) {
       targets.forEach(BackupRestore::requireEmpty);
     }
+    atHand.addMovedAside(targets, settings.cluster());
     Source source = read();
+    source.restoration().useLead(arguments.lead());
     OptionalLong given = arguments.clusterId();
     given.ifPresent(id -> requireUnused(id, source));
     long fresh = clusterId(source);
@@ -107,7 +113,7 @@ public final class RestoreCommand {
     if (arguments.target() instanceof RestoreTarget.Newest && !BackupDirectory.isOne(backup)) {
       if (Files.isRegularFile(backup)) {
         KnownBackups configured = KnownBackups.of(settings, List.of(), unreadable -> {});
-        ReachedVersions.newestOf(configured.histories()).ifPresent(besideFile::add);
+        ReachedVersions.newestOf(configured.histories()).ifPresent(atHand::add);
       }
       return new Source(
           BackupRestore.read(backup, roomForKeys(), arguments.clusterId()), Optional.empty());
@@ -133,14 +139,19 @@ public final class RestoreCommand {
   }
 
   private long clusterId(Source source) {
-    Known known = around.known(arguments.above());
     BackupRestore restoration = source.restoration();
     OptionalLong given = arguments.clusterId();
-    long id =
-        source.past().isPresent()
-            ? source.past().get().clusterId(given, known)
-            : restoration.clusterId(given, known.withSlot(besideFile.slotExcept(given.orElse(0))));
+    long id = restoration.clusterId(given, known(source));
+    if (source.past().isEmpty()) {
+      NeighbouringBackups.requireBelow(arguments.backup(), restoration, id);
+    }
     return given.orElseGet(() -> restoration.sign(id, firstOwner()));
+  }
+
+  private Known known(Source source) {
+    OptionalLong given = arguments.clusterId();
+    Known known = around.known(arguments.above()).with(atHand.except(given.orElse(0)));
+    return source.past().map(past -> past.addTo(known, given)).orElse(known);
   }
 
   private void requireUnused(long id, Source source) {
@@ -177,6 +188,9 @@ public final class RestoreCommand {
 
   /** To finish another restore, and report this one, would hide which state the replicas have. */
   private long interruptedId(DirectorySwap swap, Source source) {
+    if (arguments.clusterId().isEmpty()) {
+      swap.clusterId().ifPresent(id -> source.restoration().useLeadFor(known(source), id));
+    }
     return swap.clusterId().stream()
         .filter(id -> source.restoration().signer(id, firstOwner()).isPresent())
         .filter(id -> arguments.clusterId().orElse(id) == id)
@@ -195,6 +209,8 @@ public final class RestoreCommand {
     around.known(arguments.above()).warningFor(clusterId).ifPresent(around.errors()::println);
     StateSummary state = source.restoration().state();
     Optional<PastState> past = source.past().map(PastRestore::state);
+    OptionalLong raisedLead = source.restoration().raisedLead();
+    String id = RestoreOptions.textOf(clusterId, raisedLead);
     boolean isFirstOfSeveral =
         owners.size() < settings.replicas().size() && arguments.clusterId().isEmpty();
     around
@@ -202,14 +218,17 @@ public final class RestoreCommand {
         .printf(
             Locale.ROOT,
             "restored slot %d, %d keys, digest %016x, for replica %s; the next slot is %d%n"
-                + "cluster-id %016x%s%n",
+                + "cluster-id %s%s%n",
             state.applied(),
             state.keys(),
             state.wholeDigest(),
             String.join(", ", arguments.replicas().stream().map(ReplicaId::toString).toList()),
             BackupRestore.nextSlot(clusterId),
-            clusterId,
-            isFirstOfSeveral ? forOthers(past, clusterId) : "");
+            id,
+            isFirstOfSeveral ? forOthers(past, id) : "");
+    if (raisedLead.isPresent()) {
+      around.out().println(RAISED);
+    }
     if (source.restoration().leftOut() > 0) {
       around.out().println(leftOut(source.restoration().leftOut()));
     }
@@ -227,12 +246,12 @@ public final class RestoreCommand {
             : "since a replica has only " + (roomForKeys() >> 20) + " MiB for keys here");
   }
 
-  private String forOthers(Optional<PastState> past, long clusterId) {
+  private String forOthers(Optional<PastState> past, String clusterId) {
     return past.isEmpty()
         ? ": restore the other replicas with " + RestoreOptions.CLUSTER_ID + " and this number"
         : String.format(
             Locale.ROOT,
-            ": restore each other replica N with%n  %s%s restore %s N %s %016x",
+            ": restore each other replica N with%n  %s%s restore %s N %s %s",
             settings
                 .store()
                 .own()

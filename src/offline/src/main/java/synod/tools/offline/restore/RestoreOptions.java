@@ -2,6 +2,7 @@ package synod.tools.offline.restore;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,14 +24,17 @@ import synod.tools.offline.replay.RestoreTarget;
  * @param replicas those whose directories are made here
  * @param above the highest fencing token that the operator knows
  * @param clusterId as the restore on the first machine has printed it
+ * @param lead the digits that follow the id if that restore has raised the tokens; otherwise 0
  */
 record RestoreOptions(
     Path backup,
     List<ReplicaId> replicas,
     RestoreTarget target,
     OptionalLong above,
-    OptionalLong clusterId) {
+    OptionalLong clusterId,
+    long lead) {
   static final String CLUSTER_ID = "--cluster-id";
+  private static final int ID_DIGITS = 16;
 
   static RestoreOptions parse(List<String> arguments, Settings settings, Surroundings around)
       throws WrongUse {
@@ -44,7 +48,7 @@ record RestoreOptions(
       throw new WrongUse(RestoreTarget.NEEDS_DIRECTORY);
     }
     List<ReplicaId> replicas = replicas(settings, values.stream().skip(1).findFirst());
-    return new RestoreOptions(backup, replicas, target, above, clusterId);
+    return new RestoreOptions(backup, replicas, target, above, clusterId, lead(options));
   }
 
   private static List<ReplicaId> replicas(Settings settings, Optional<String> one) throws WrongUse {
@@ -67,9 +71,24 @@ record RestoreOptions(
     if (id.isEmpty()) {
       return OptionalLong.empty();
     }
-    if (!id.get().matches("[0-9a-f]{16}") || id.get().equals("0".repeat(16))) {
-      throw new WrongUse(CLUSTER_ID + " takes the 16 digits that the first restore has printed");
+    if (!id.get().matches("[0-9a-f]{16}([0-7][0-9a-f]{15})?")
+        || id.get().startsWith("0".repeat(ID_DIGITS))) {
+      throw new WrongUse(CLUSTER_ID + " takes all digits that the first restore has printed");
     }
-    return OptionalLong.of(Long.parseUnsignedLong(id.get(), 16));
+    return OptionalLong.of(Long.parseUnsignedLong(id.get(), 0, ID_DIGITS, 16));
+  }
+
+  private static long lead(Options options) throws WrongUse {
+    return options
+        .text(CLUSTER_ID)
+        .filter(id -> id.length() > ID_DIGITS)
+        .map(id -> Long.parseLong(id.substring(ID_DIGITS), 16))
+        .orElse(0L);
+  }
+
+  /** The value of {@code --cluster-id} for the other machines. */
+  static String textOf(long clusterId, OptionalLong lead) {
+    HexFormat hex = HexFormat.of();
+    return hex.toHexDigits(clusterId) + (lead.isPresent() ? hex.toHexDigits(lead.getAsLong()) : "");
   }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.backup.WrittenHistory;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.base.StoreException;
 import synod.fixtures.QuickSyncs;
 import synod.memory.state.MemoryState;
@@ -38,7 +39,7 @@ import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
-import synod.store.tables.VersionOffset;
+import synod.store.tables.VersionCounter;
 import synod.tools.console.shell.Times;
 import synod.tools.offline.directories.BackupRestore.Known;
 import synod.tools.offline.replay.Catalog;
@@ -47,8 +48,9 @@ import synod.tools.offline.replay.RestoreTarget;
 
 /**
  * Random histories of backups, imports, restores and recoveries, with real files and a simulated
- * clock. Fencing tokens and session ids only rise. The operator follows the manual: {@code --above}
- * with a wrong clock or after an import from a store that is ahead, and at each later restore.
+ * clock. Fencing tokens and session ids only rise. The store is upgraded at a random moment. The
+ * operator follows the manual: {@code --above} with a wrong clock, while the slots are ahead of the
+ * clock, and for a backup from before a jump of the tokens.
  */
 @Tag("full")
 class RisingTokensTest {
@@ -64,6 +66,17 @@ class RisingTokensTest {
   private long now = RestoreOffset.START_OF_2026 + 300 * DAY;
   private boolean isAhead;
   private boolean mayImport;
+
+  /**
+   * A restore did not skip to the true time. A counted token does not tell where it has skipped.
+   */
+  private boolean hasLeftClock;
+
+  private int level = Level.COUNTED_VERSIONS - 1;
+
+  /** The backups up to this slot do not know the last jump of the tokens. */
+  private long jumpedAt;
+
   private long highestToken;
   private long highestSession;
   private long clusterId = 1;
@@ -81,8 +94,11 @@ class RisingTokensTest {
   @MethodSource("seeds")
   void tokensAndSessionIdsOnlyRise(long seed) throws Exception {
     random = new Random(seed * 0x9e3779b97f4a7c15L);
+    level = random.nextBoolean() ? level : Level.NEWEST;
     serve(4);
-    for (int old = random.nextInt(3) * random.nextInt(4); old > 0; old--) {
+    for (int old = level == Level.NEWEST ? 0 : random.nextInt(3) * random.nextInt(4);
+        old > 0;
+        old--) {
       restoreAsTheOldVersionsDid();
       serve(4);
     }
@@ -98,8 +114,14 @@ class RisingTokensTest {
       }
       store = stateOf(data);
       StateSummary begun = StateSummary.read(store);
-      assertTrue(StoredValue.version(begun.applied() + 1, 0) > highestToken, story::toString);
-      assertTrue(ExactlyOnce.load(store).lastSession() >= highestSession, story::toString);
+      assertTrue(VersionCounter.highest(store) >= highestToken, story::toString);
+      if (isAhead || (!begun.versions().isCounting() && level == Level.NEWEST)) {
+        jumpedAt = begun.applied();
+      }
+      level = random.nextInt(4) == 0 ? Level.NEWEST : level;
+      long session = ExactlyOnce.load(store).lastSession();
+      assertTrue(
+          session >= highestSession || (hasLeftClock && level == Level.NEWEST), story::toString);
       serve(RestoreOffset.SLOTS_PER_MS);
     }
   }
@@ -127,15 +149,24 @@ class RisingTokensTest {
     StateRepair.skipTo(StateSummary.read(store).applied() + slots, session, store);
     now += ms;
     story.add(slots + " slots in " + ms + " ms");
-    return new WrittenHistory(directory, clusterId, Instant.ofEpochMilli(now), store);
+    var history = new WrittenHistory(directory, clusterId, Instant.ofEpochMilli(now), store);
+    if (slots > 0 && StateSummary.read(store).versions().isCounting()) {
+      long counted = VersionCounter.highest(store) + ms * VersionCounter.PER_MS;
+      history.slotOf(Command.Call.of("synod", "fence", Long.toString(counted)));
+      now += 1_000;
+    }
+    return history.atLevel(level);
   }
 
   /** The other store was restored just now, or is ahead of the clock. */
   private void importFromAnotherStore(WrittenHistory history) throws IOException {
     long ahead = random.nextBoolean() ? -1 : random.nextLong(30 * DAY);
     long slot = new RestoreOffset(now + ahead - RestoreOffset.START_OF_2026).lastSkippedSlot();
-    history.slotOf(Command.Call.of("synod", "fence", Long.toString(StoredValue.version(slot, 0))));
-    isAhead |= ahead >= 0;
+    boolean isOld = level < Level.NEWEST || random.nextInt(4) == 0;
+    long token = isOld ? StoredValue.version(slot, 0) : VersionCounter.ofClock(now + ahead);
+    long fenced = history.slotOf(Command.Call.of("synod", "fence", Long.toString(token)));
+    jumpedAt = ahead >= 0 || (isOld && level == Level.NEWEST) ? fenced : jumpedAt;
+    isAhead |= ahead >= 0 && level < Level.NEWEST;
     story.add("import from a store that is " + ahead + " ms ahead");
   }
 
@@ -148,7 +179,7 @@ class RisingTokensTest {
     assertTrue(token > highestToken, story::toString);
     highestToken = token;
     highestSession = Math.max(highestSession, ExactlyOnce.load(store).lastSession());
-    assertEquals(VersionOffset.addTo(slot, store), StoredValue.slotOf(token));
+    assertTrue(token <= VersionCounter.highest(store));
     return slot;
   }
 
@@ -177,10 +208,11 @@ class RisingTokensTest {
     Saved saved = backups.get(random.nextInt(backups.size()));
     story.add("restore the file of slot " + saved.slot());
     BackupRestore first = BackupRestore.read(saved.file());
-    choose(first.state().applied(), first::newClusterId);
+    choose(first.state().applied(), saved, first::newClusterId);
     StateSummary begun = first.write(data, SELF, clusterId);
 
     BackupRestore second = BackupRestore.read(saved.file());
+    first.raisedLead().ifPresent(second::useLead);
     second.requireAbove(new Known(0, OptionalLong.empty(), 0), clusterId);
     assertEquals(begun, second.write(fresh("second"), SELF, clusterId));
   }
@@ -191,7 +223,10 @@ class RisingTokensTest {
     Catalog catalog = Catalog.of(saved.history(), new Times(ZoneOffset.UTC));
     PastRestore past = new PastRestore(catalog, new RestoreTarget.Slot(saved.slot()), story::add);
     long newest = backups.get(backups.size() - 1).slot();
-    choose(newest, known -> past.clusterId(OptionalLong.empty(), known));
+    choose(
+        newest,
+        saved,
+        known -> past.restoration().newClusterId(past.addTo(known, OptionalLong.empty())));
     past.restoration().write(data, SELF, clusterId);
   }
 
@@ -209,6 +244,7 @@ class RisingTokensTest {
     Path result = fresh("recovered");
     choose(
         StateSummary.read(state).applied(),
+        saved,
         known -> {
           Recovery.run(sources, SELF, Optional.of(result), known);
           return RecoveredState.readDraft(result).clusterId();
@@ -217,18 +253,19 @@ class RisingTokensTest {
   }
 
   /** Runs a tool that sees slots up to {@code seen}, and takes the id of its new cluster. */
-  private void choose(long seen, ToLongFunction<Known> tool) {
+  private void choose(long seen, Saved saved, ToLongFunction<Known> tool) {
     boolean isWrong = random.nextInt(10) == 0;
     long clock = isWrong ? now + random.nextLong(-30 * DAY, 30 * DAY) : now;
     Known plain = new Known(clock, OptionalLong.empty(), 0);
     if (seen > new RestoreOffset(clock - RestoreOffset.START_OF_2026).lastSkippedSlot()) {
       assertThrows(StoreException.class, () -> tool.applyAsLong(plain), story::toString);
     }
-    boolean needsToken = isWrong || isAhead;
+    boolean needsToken = isWrong || isAhead || saved.slot() <= jumpedAt;
     story.add("clock " + (clock - now) + " ms ahead" + (needsToken ? ", --above" : ""));
     clusterId =
         tool.applyAsLong(needsToken ? new Known(clock, OptionalLong.of(highestToken), 0) : plain);
     isAhead = needsToken;
+    hasLeftClock |= BackupRestore.madeAt(clusterId).toEpochMilli() != now;
   }
 
   private static Tables stateOf(Path data) throws Exception {

@@ -217,9 +217,28 @@ class RecoverTest {
   }
 
   @Test
-  void aClusterAheadOfTheClockIsRecoveredOnlyAboveAToken() throws Exception {
+  void aClusterWithALeadIsRecoveredAboveItsTokensWithoutAnOption() throws Exception {
     long token = 8_000_000_000_000_000_000L;
     voter(1, data -> applyAll(data, "a"));
+    recover("--above", "" + token);
+    long first = highestVersion(1);
+    assertTrue(first > token);
+
+    recover();
+    assertTrue(highestVersion(1) > first);
+  }
+
+  private long highestVersion(int id) {
+    try (DataDirectory data = open(id)) {
+      return data.machine().tokenBound();
+    }
+  }
+
+  @Test
+  void aClusterOfAnOldLevelAheadOfTheClockIsRecoveredOnlyAboveAToken() throws Exception {
+    long token = 8_000_000_000_000_000_000L;
+    Batch old = new Batch(Level.COUNTED_VERSIONS - 1, 0, 0, Transfers.put(1, "a").commands());
+    voter(1, data -> data.journal().accept(new Acceptance(1, ballot(1), old)));
     assertSays(recover("--above", "" + token), "ahead of the clock: until 20");
     long first = applied(1);
     assertTrue(first > token >> 20);

@@ -27,7 +27,6 @@ import synod.base.StoreException;
 import synod.store.StateRepair;
 import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StateSummary;
-import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;
 import synod.tools.console.shell.Times;
 import synod.tools.offline.directories.BackupRestore;
@@ -238,7 +237,7 @@ final class PastRestoreTest {
   /** Restores slot 5 at this time. The cluster writes a snapshot at once, and then two slots. */
   private WrittenHistory restoredAt(Instant at) throws IOException {
     PastRestore past = restore(directory, slot(5));
-    long id = past.clusterId(OptionalLong.empty(), LATER);
+    long id = clusterId(past, OptionalLong.empty(), LATER);
     WrittenHistory next = restoredFrom(past.state(), id, at);
     next.snapshotOf(past.state().point().time());
     next.slot();
@@ -283,12 +282,16 @@ final class PastRestoreTest {
 
   /** Restores, and lets the new store write a snapshot and a slot. Returns that slot. */
   private long restoreAndGoOn(RestoreTarget target, Instant at) throws IOException {
+    return restoreAndGoOn(target, at, "set lock taken");
+  }
+
+  private long restoreAndGoOn(RestoreTarget target, Instant at, String request) throws IOException {
     PastRestore past = restore(directory, target);
     WrittenHistory next =
-        restoredFrom(past.state(), past.clusterId(OptionalLong.empty(), at(at)), at);
+        restoredFrom(past.state(), clusterId(past, OptionalLong.empty(), at(at)), at);
     next.slot();
     next.snapshot();
-    return next.slot("set lock taken");
+    return next.slot(request);
   }
 
   @Test
@@ -299,18 +302,23 @@ final class PastRestoreTest {
 
     PastRestore again = restore(history.folder(), slot(4));
 
-    long id = again.clusterId(OptionalLong.empty(), LATER);
+    long id = clusterId(again, OptionalLong.empty(), LATER);
     assertTrue(BackupRestore.nextSlot(id) > third);
     var behind = at(START.plusSeconds(150));
-    assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.empty(), behind));
-    assertThrows(StoreException.class, () -> again.clusterId(OptionalLong.of(0xdeadbeefL), LATER));
+    assertThrows(StoreException.class, () -> clusterId(again, OptionalLong.empty(), behind));
+    assertThrows(StoreException.class, () -> clusterId(again, OptionalLong.of(0xdeadbeefL), LATER));
   }
 
   private static void assertStaysAboveFence(PastRestore past) {
-    assertThrows(StoreException.class, () -> past.clusterId(OptionalLong.empty(), LATER));
     var tooLow = new BackupRestore.Known(LATER.now(), OptionalLong.of(1), 0);
-    long next = BackupRestore.nextSlot(past.clusterId(OptionalLong.empty(), tooLow));
-    assertTrue(StoredValue.version(next, 0) > FENCE);
+    for (BackupRestore.Known known : List.of(LATER, tooLow)) {
+      long id = clusterId(past, OptionalLong.empty(), known);
+      assertTrue(past.restoration().firstVersion(id) > FENCE);
+    }
+  }
+
+  private static long clusterId(PastRestore past, OptionalLong given, BackupRestore.Known known) {
+    return past.restoration().clusterId(given, past.addTo(known, given));
   }
 
   @ParameterizedTest
@@ -330,7 +338,7 @@ final class PastRestoreTest {
 
   @Test
   void aFenceInALaterHistoryCountsToo() throws IOException {
-    restoredAt(START.plusSeconds(100)).slot("synod fence " + FENCE);
+    restoreAndGoOn(slot(5), START.plusSeconds(100), "synod fence " + FENCE);
 
     assertStaysAboveFence(restore(history.folder(), NEWEST));
   }

@@ -108,13 +108,15 @@ class RestoreTest extends OperatorFixture {
   }
 
   @Test
-  void aFileFromBeforeAFenceNeedsATokenIfTheContinuousBackupsShowTheFence() throws Exception {
+  void aFileFromBeforeAFenceContinuesAboveItIfTheContinuousBackupsShowIt() throws Exception {
     replicas.serving().orElseThrow().backups().slot("synod fence 5000000000000000000");
     site.lose(1, 2, 3);
     site.configure(HandReplicas.ALL, "backup.directory = backups");
 
-    site.type("restore " + nightly).is(3, "--above", "reaches 50000000000");
-    restore("--above 5000000000000000000").is(0);
+    site.type("restore " + nightly).is(0);
+
+    site.startAll();
+    assertTrue(replicas.apply("set k 1") > 5_000_000_000_000_000_000L);
   }
 
   /** A backup with a job, and 1 MB of cached keys. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Invariant;
+import synod.commands.Versions;
 import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -20,6 +21,7 @@ import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
 import synod.store.sessions.RestoreOffset;
+import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.State;
@@ -29,7 +31,7 @@ import synod.tools.sim.world.World;
  * Restores a backup from the middle of a run after the run, as if the store had been lost. Then it
  * restores a backup of the restored store twice, and then the first backup again. A restored store
  * must not give a version or a session id again that a lost store has given (I10): with it a client
- * could change a value that it has never seen.
+ * could change a value that it has never seen. So could a client that rounds a version.
  */
 public final class RestoreCheck {
   /** In ms since the beginning of 2026. */
@@ -80,6 +82,11 @@ public final class RestoreCheck {
     Tables restored = restored(saved, now);
     Given then = next(restored);
     Invariant.check(then.isAbove(lost), "I10: %s is given after a restore, %s before", then, lost);
+    Invariant.check(
+        then.version() < Versions.FIRST_INEXACT
+            || !StateSummary.read(saved).versions().isCounting(),
+        "I10: a double rounds the version %s after a restore",
+        then.version());
     return restored;
   }
 

@@ -2,6 +2,7 @@ package synod.tools.sim.clients;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.base.Bytes;
@@ -39,9 +40,6 @@ import synod.tools.sim.world.SimulatedReplica;
  * </ol>
  */
 public final class SlotOrderCheck implements Observer {
-  /** A version is a slot, and the place in it in so many bits. */
-  private static final int PLACE_BITS = 20;
-
   private static final Bytes GET = Bytes.utf8("get");
   private static final Answer GIVEN_UP = new SessionAnswer.Refusal(SessionAnswer.Reason.GIVEN_UP);
   private static final Answer NOT_SAVED =
@@ -198,7 +196,7 @@ public final class SlotOrderCheck implements Observer {
   /** If this slot wrote the value of the key, remembers the slot. */
   private void readBack(SimulatedReplica at, long slot, Bytes key) {
     StoreReader state = at.state().reader();
-    if (state.versions(List.of(key)).get(0) >> PLACE_BITS == slot
+    if (state.slotOf(state.versions(List.of(key)).get(0)).equals(OptionalLong.of(slot))
         && state.read(List.of(GET, key), CallLimits.NONE) instanceof Reply.Bulk bulk
         && bulk.bytes().utf8().contains(SimulatedClients.MARK)) {
       written(mark(bulk.bytes().utf8()), slot);

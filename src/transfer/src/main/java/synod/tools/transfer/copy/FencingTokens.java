@@ -1,8 +1,8 @@
 package synod.tools.transfer.copy;
 
 import java.util.OptionalLong;
-import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StoredValue;
+import synod.store.tables.VersionCounter;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.ErrorSentences;
 import synod.tools.console.remote.RespReply;
@@ -10,14 +10,13 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /**
- * Keeps the versions and fencing tokens of the store above those of a source that is a Synod too.
- * Tokens follow from slots, so a new cluster would begin with lower ones, which the resources would
- * refuse.
+ * Keeps the versions and fencing tokens of the store above those of a source that is a Synod too. A
+ * new cluster would begin with lower ones, which the resources would refuse.
  */
 final class FencingTokens {
   /**
-   * The tokens of 32,768 slots. The store stays so far ahead, because the source may give a lock
-   * between a look at its tokens and the copy of that key.
+   * The tokens of 32,768 slots at an old level. The store stays so far ahead, because the source
+   * may give a lock between a look at its tokens and the copy of that key.
    */
   private static final long LEAD = StoredValue.version(1 << 15, 0);
 
@@ -63,7 +62,8 @@ final class FencingTokens {
         screen.print(
             "warning: the fencing tokens of "
                 + source.name()
-                + " are ahead of the clock, so a restore of Synod needs --above (docs/operate/backup.md#fencing-tokens)");
+                + " are ahead of the clock: make a new backup after the import, since earlier"
+                + " ones do not know them (docs/operate/backup.md#fencing-tokens)");
       }
       hasRaised = true;
     }
@@ -75,9 +75,7 @@ final class FencingTokens {
   }
 
   private static boolean isAheadOfClock(long token) {
-    return RestoreOffset.of(System.currentTimeMillis() - RestoreOffset.START_OF_2026)
-        .filter(now -> now.lastSkippedSlot() < StoredValue.slotOf(token))
-        .isPresent();
+    return token > VersionCounter.ofClock(System.currentTimeMillis());
   }
 
   private void raise(long token) throws ConsoleCommand.Failed {

@@ -17,9 +17,10 @@ import synod.store.StateRepair;
 import synod.store.sessions.RestoreOffset;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
+import synod.store.tables.VersionCounter;
 
 /** {@code SYNOD FENCE}, by which a store continues the versions and tokens of another one. */
-class VersionOffsetTest {
+class FenceTest {
   private static final long HIGH = 1L << 60;
 
   private final StateMachineFixture state = new StateMachineFixture();
@@ -60,10 +61,21 @@ class VersionOffsetTest {
   }
 
   @Test
-  void storesNothingForATokenThatIsPassed() {
-    assertEquals("OK", call("synod fence " + lock("k")));
+  void holdsForTheRestOfItsScript() {
+    String script =
+        "redis.call('synod','fence',5000)return(redis.call('synod','lock','k','a','px',9))";
 
-    assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
+    assertEquals("5001", call("eval " + script + " 0"));
+    assertEquals(5002, lock("next"));
+  }
+
+  @Test
+  void storesNothingForATokenThatIsPassed() {
+    long token = lock("k");
+
+    assertEquals("OK", call("synod fence " + token));
+
+    assertEquals(new VersionCounter(token + 2, 0), state.machine().summary().versions());
   }
 
   @ParameterizedTest
@@ -71,7 +83,7 @@ class VersionOffsetTest {
   void refusesAnInvalidToken(String token) {
     assertTrue(call("synod fence " + token).startsWith("ERR"));
 
-    assertEquals(0, state.store.tables().size(Table.VERSION_OFFSET));
+    assertEquals(2, lock("k"));
   }
 
   @Test
@@ -115,13 +127,9 @@ class VersionOffsetTest {
     }
   }
 
-  /** Versions follow from the slots of the log again. */
   private void restore() {
-    long used = StoredValue.slotOf(state.machine().tokenBound());
-    RestoreOffset offset = RestoreOffset.farAbove(used).orElseThrow();
-    long slot = StateRepair.startEpoch(offset, state.store.tables()).applied();
+    RestoreOffset offset = RestoreOffset.farAbove(state.machine().applied()).orElseThrow();
+    StateRepair.startEpoch(offset, state.store.tables());
     state.reopen();
-
-    assertEquals(StoredValue.versionBefore(slot + 1), state.machine().tokenBound());
   }
 }

@@ -1,0 +1,154 @@
+package synod.store.keys;
+
+import synod.store.tables.StateSummary;
+import synod.store.tables.StoredValue;
+import synod.store.tables.VersionCounter;
+import synod.store.tables.VersionOffset;
+
+/** Gives out the versions of one slot, in rising order. */
+abstract sealed class SlotVersions {
+  final Keyspace keys;
+  private int taken;
+
+  private SlotVersions(Keyspace keys) {
+    this.keys = keys;
+  }
+
+  /** The versions of the slot that follows a state. */
+  static SlotVersions after(StateSummary before, Keyspace keys, long timeOfDay) {
+    return keys.rules().countsVersions()
+        ? new Counted(keys, before, timeOfDay)
+        : new OfSlotNumber(keys, before.applied() + 1);
+  }
+
+  /** The version of the changes before the slot's commands, such as expiries. */
+  abstract long ofCleanup();
+
+  /** The changes before the commands are complete. */
+  abstract void endCleanup();
+
+  /** The version that {@link #take} returns next. */
+  abstract long next();
+
+  long take() {
+    long version = next();
+    taken++;
+    return version;
+  }
+
+  /** How often {@link #take} was called. */
+  final int taken() {
+    return taken;
+  }
+
+  /** Makes later versions greater than a token, unless the running command is undone. */
+  abstract void raiseAbove(long token);
+
+  /** What the state keeps after the slot. */
+  abstract VersionCounter counter();
+
+  /** A slot that has no commands and changes nothing takes no version. */
+  private static final class Counted extends SlotVersions {
+    private final long timeOfDay;
+    private long next;
+    private long lead;
+
+    Counted(Keyspace keys, StateSummary before, long timeOfDay) {
+      super(keys);
+      this.timeOfDay = timeOfDay;
+      use(
+          before.versions().isCounting()
+              ? before.versions()
+              : VersionCounter.continuing(keys.tables(), timeOfDay));
+    }
+
+    private void use(VersionCounter counter) {
+      next = counter.next();
+      lead = counter.lead();
+    }
+
+    @Override
+    long ofCleanup() {
+      return next;
+    }
+
+    @Override
+    void endCleanup() {
+      if (keys.events().hasChanges()) {
+        next = VersionCounter.after(next);
+      }
+    }
+
+    @Override
+    long next() {
+      return next;
+    }
+
+    @Override
+    long take() {
+      long version = super.take();
+      next = VersionCounter.after(version);
+      return version;
+    }
+
+    /** The rest of a script or transaction gets a new version, since it may take a lock. */
+    @Override
+    void raiseAbove(long token) {
+      long running = keys.nextVersion();
+      if (token < running) {
+        return;
+      }
+      VersionCounter before = counter();
+      if (keys.undo().isActive()) {
+        keys.undo()
+            .add(
+                0,
+                () -> {
+                  use(before);
+                  keys.useVersion(running);
+                });
+      }
+      use(before.raisedAbove(token, timeOfDay));
+      keys.useVersion(next);
+      next = VersionCounter.after(next);
+    }
+
+    @Override
+    VersionCounter counter() {
+      return new VersionCounter(next, lead);
+    }
+  }
+
+  /** Before {@code Level.COUNTED_VERSIONS}: see {@link VersionOffset}. */
+  private static final class OfSlotNumber extends SlotVersions {
+    private final long slot;
+
+    OfSlotNumber(Keyspace keys, long slot) {
+      super(keys);
+      this.slot = slot;
+    }
+
+    @Override
+    long ofCleanup() {
+      return StoredValue.versionBefore(VersionOffset.addTo(slot, keys.tables()));
+    }
+
+    @Override
+    void endCleanup() {}
+
+    @Override
+    long next() {
+      return StoredValue.version(VersionOffset.addTo(slot, keys.tables()), taken());
+    }
+
+    @Override
+    void raiseAbove(long token) {
+      keys.side().versionOffset().raise(slot, token);
+    }
+
+    @Override
+    VersionCounter counter() {
+      return VersionCounter.NONE;
+    }
+  }
+}
