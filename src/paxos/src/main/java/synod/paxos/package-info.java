@@ -156,6 +156,19 @@
  *   <li>Rule 47. A leader that is clearly slower than another voter would be hands over. {@code
  *       status} names what limits the cluster. Tests: {@code SlowLeaderTest}, {@code GaugesTest},
  *       {@code SeedsTest}.
+ *   <li>Rule 48. A replica and the Java client use only threads that they own, and a replica's
+ *       files are private. Where the client cannot know whether a program has received a lock, the
+ *       program keeps it. Tests: {@code PrivateFilesTest}, {@code UncollectedLocksTest}.
+ *   <li>Rule 49. With default settings there is no wrong result, loss or leak that a cure could
+ *       prevent. A caveat in the manual states a law of distributed systems, or a contract of
+ *       Redis. Tests: {@code TokensAtHandTest}.
+ *   <li>Rule 50. A reply is sent only when the work that it causes is done or bounded, so no client
+ *       outruns the replica. Tests: {@code PublishersTest}.
+ *   <li>Rule 51. Whatever a user stores or is answered belongs to that user's rights, in sessions
+ *       too. A store with a password is closed to other local users. Tests: {@code
+ *       RevokedRightsTest}.
+ *   <li>Rule 52. Versions and tokens are exact in a double, so that Lua and JavaScript can compare
+ *       them. Tests: {@code CountedVersionsTest}.
  * </ul>
  *
  * <p><b>Bounded queues.</b>
