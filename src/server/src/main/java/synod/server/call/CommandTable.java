@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +22,9 @@ public final class CommandTable {
   private static final int MAX_ARGUMENT_BYTES = 128;
 
   public static final int MAX_ARGUMENTS = 32;
+
+  /** Commands of Redis with a password after their first argument, which some port lacks. */
+  private static final Set<String> WITH_SECRETS = Set.of("migrate", "acl", "config");
 
   private final TreeMap<String, CommandSpec> specs = new TreeMap<>();
 
@@ -82,12 +86,13 @@ public final class CommandTable {
     }
   }
 
-  /** The error of Redis for an unknown command. */
+  /** The error of Redis for an unknown command. Programs log it, so it repeats no password. */
   public static String unknown(List<Bytes> arguments) {
+    boolean hasSecrets = WITH_SECRETS.contains(Arguments.lowerCase(arguments.get(0)).utf8());
     String quoted =
         arguments.stream()
             .skip(1)
-            .limit(8)
+            .limit(hasSecrets ? 1 : 8)
             .map(argument -> "'" + Arguments.quoted(argument) + "' ")
             .collect(Collectors.joining());
     return "unknown command '"

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.CalledCommands;
 import synod.commands.Reply;
-import synod.commands.usage.Trait;
 import synod.config.LiveSettings;
 import synod.diagnostics.LatencySpikes;
 import synod.diagnostics.Subscription;
@@ -30,7 +29,6 @@ import synod.server.call.Connection;
 import synod.server.call.Feed;
 import synod.server.call.ServerStats;
 import synod.server.call.StoreEvents;
-import synod.server.data.DoCommand;
 import synod.store.log.SessionId;
 import synod.transport.Clock;
 
@@ -140,34 +138,13 @@ public final class CommandMonitor implements StoreEvents.Listener {
   /** The beginning of a command, without passwords. */
   private List<Bytes> shown(Call call) {
     List<Bytes> arguments = call.arguments();
-    int open = openArguments(call);
+    int open = Secrets.openArguments(arguments, commands);
     List<Bytes> shown =
         CommandTable.truncate(arguments.subList(0, Math.min(open, arguments.size())));
     if (open < arguments.size()) {
       shown.add(Bytes.utf8("(redacted)"));
     }
     return shown;
-  }
-
-  /**
-   * The number of leading arguments that hold no password. A client may wrap a login in {@code
-   * SYNOD DO} by mistake. The counts of a {@code SYNOD CALL} may be wrong, so there any word may
-   * begin a command.
-   */
-  private int openArguments(Call call) {
-    int first = DoCommand.nameOfCarried(call, commands).orElse(0);
-    int end = commandAt(call, first, Trait.CARRIES_COMMANDS).isPresent() ? call.size() : first + 1;
-    for (int at = first; at < Math.min(end, CommandTable.MAX_ARGUMENTS); at++) {
-      Optional<CommandSpec> secret = commandAt(call, at, Trait.HAS_SECRETS);
-      if (secret.isPresent()) {
-        return at + (secret.get().subcommands().isPresent() ? 2 : 1);
-      }
-    }
-    return call.size();
-  }
-
-  private Optional<CommandSpec> commandAt(Call call, int at, Trait trait) {
-    return commands.find(call.argument(at)).filter(spec -> spec.has(trait, call.from(at)));
   }
 
   private static String quoted(Bytes argument) {

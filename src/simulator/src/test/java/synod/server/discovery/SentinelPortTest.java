@@ -180,4 +180,12 @@ final class SentinelPortTest extends SimulatedFixture {
     assertEquals("-ERR This instance has cluster support disabled", askServer("CLUSTER INFO"));
     assertTrue(askServer("INFO cluster").contains("cluster_enabled:0"));
   }
+
+  @Test
+  void theErrorForAnotherCommandRepeatsNoPassword() {
+    for (String request : List.of("CONFIG SET requirepass hunter2", "ACL SETUSER u >hunter2")) {
+      String error = connectToSentinel().ask(request);
+      assertTrue(error.startsWith("-ERR ") && !error.contains("hunter2"), error);
+    }
+  }
 }
