@@ -38,7 +38,7 @@ package synod.base;
  *   <tr><td>13</td><td>The rules of version 0.7. The clean-up of a slot is proportional to the
  *       work of its writes. An approximate trim of a stream removes entries in runs.</td></tr>
  *   <tr><td>14</td><td>The rules of version 0.8. Replicas tell each other of their backlogs of
- *       messages. The report of a poll creates no consumer. A pause refuses the writes of clients.</td></tr>
+ *       messages. The report of a poll creates no consumer. A pause refuses the writes of clients. Sessions have owners.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -226,6 +226,9 @@ public final class Level {
 
   /** Versions count the commands, and scripts get those that a double would round as strings. */
   public static final int COUNTED_VERSIONS = 14;
+
+  /** Sessions and saved answers belong to a user, and a transaction is known by all its words. */
+  public static final int OWNED_SESSIONS = 14;
 
   /**
    * The highest level that this version knows. It stamps its batches with this one.

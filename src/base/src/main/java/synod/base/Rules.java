@@ -315,4 +315,9 @@ public record Rules(int level, Prices prices) {
   public boolean countsVersions() {
     return level >= Level.COUNTED_VERSIONS;
   }
+
+  /** The session of a gateway saves each answer with the user of its command. */
+  public boolean ownsAnswers() {
+    return level >= Level.OWNED_SESSIONS;
+  }
 }

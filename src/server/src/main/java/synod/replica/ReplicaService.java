@@ -52,6 +52,9 @@ import synod.store.Audit;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
 import synod.store.events.ChangeHistory;
+import synod.store.log.Answer;
+import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
@@ -183,12 +186,17 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   /**
    * Replaces the failure of a retried command by its original answer, if the local state has saved
-   * one.
+   * one. The log may fail to recognise a transaction whose hash included its limits.
    */
   private Outcome firstOutcome(Command command, Outcome outcome) {
-    return outcome instanceof Outcome.Done
+    return outcome instanceof Outcome.Done done && !isUnrecognised(done.answer())
         ? outcome
         : machine.firstAnswer(command).<Outcome>map(Outcome.Done::new).orElse(outcome);
+  }
+
+  private static boolean isUnrecognised(Answer answer) {
+    return answer instanceof SessionAnswer.Refusal refusal
+        && (refusal.reason() == Reason.OTHER_COMMAND || refusal.reason() == Reason.UNPROVEN);
   }
 
   @Override

@@ -308,7 +308,8 @@ final class ServerParts implements AutoCloseable {
     var numbered = new NumberedTransactions(replica, store, events, commands, audit);
     commands.addBelow(
         "synod",
-        new SessionCommands(replica, new DoCommand(replica, access, commands, audit, numbered))
+        new SessionCommands(
+                replica, access, new DoCommand(replica, access, commands, audit, numbered))
             .specs());
     commands.addBelow("synod", store.specsBelow("synod"));
     commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());

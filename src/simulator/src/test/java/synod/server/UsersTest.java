@@ -211,9 +211,9 @@ final class UsersTest extends SimulatedFixture {
     TestClient admin = connect();
     TestClient bob = connect();
     admin.ask("SET b secret");
-    admin.ask("SYNOD SESSION OPEN");
     admin.ask("ACL SETUSER bob on nopass ~a* +@all -@dangerous");
     assertEquals("+OK", bob.ask("AUTH bob b"));
+    bob.ask("SYNOD SESSION OPEN");
 
     String reply = bob.ask(request);
 

@@ -93,6 +93,13 @@ public record Rights(Selector main, List<Selector> others) {
     return in(database, command).anyMatch(Selector::allowsReadOfAll);
   }
 
+  /** Whether this command may show the values of all keys in all databases. */
+  public boolean allowReadOfAll(Usage command) {
+    return all()
+        .filter(selector -> selector.databases().allowsAll() && selector.commands().allow(command))
+        .anyMatch(Selector::allowsReadOfAll);
+  }
+
   private Stream<Selector> in(int database) {
     return all().filter(selector -> selector.databases().allows(database));
   }

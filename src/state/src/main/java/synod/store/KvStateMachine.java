@@ -504,7 +504,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
    */
   public Optional<Answer> firstAnswer(Command command) {
     return command instanceof SessionRequest.Execute execute
-        ? ClientSessions.firstAnswer(execute.numbered(), storage.tables())
+        ? ClientSessions.firstAnswer(execute, storage.tables())
         : Optional.empty();
   }
 

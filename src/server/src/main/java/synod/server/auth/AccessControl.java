@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import synod.acl.Denial;
 import synod.acl.User;
 import synod.acl.UserId;
@@ -12,12 +13,14 @@ import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Connection;
 import synod.server.call.Login;
+import synod.store.log.Caller;
 import synod.transport.Clock;
 
 /**
@@ -48,6 +51,14 @@ public final class AccessControl {
   /** The arguments that a health check may have at each place: see {@link #isReadinessQuestion}. */
   private static final List<List<String>> READINESS =
       List.of(List.of("synod"), List.of("ready"), List.of("voter", "why"));
+
+  /** A user that may run one of these has control of the cluster. */
+  private static final List<List<Bytes>> OF_OPERATORS =
+      Stream.of("synod crash learner", "acl setuser name")
+          .map(line -> Stream.of(line.split(" ")).map(Bytes::utf8).toList())
+          .toList();
+
+  private static final Bytes GET = Bytes.utf8("get");
 
   private final Users users;
   private final CommandTable commands;
@@ -169,6 +180,17 @@ public final class AccessControl {
     }
     boolean isChecked = users.areStored() && level >= Level.REVOKED_RIGHTS;
     return isChecked || !client.mayDoEverything() ? id : Bytes.EMPTY;
+  }
+
+  /** The client as the owner of sessions and saved answers. */
+  public Caller caller(Client client) {
+    long user = Caller.hash(userOfRead(client, Level.NEWEST));
+    if (client.mayDoEverything() || OF_OPERATORS.stream().anyMatch(act -> mayRun(client, act))) {
+      return new Caller(user, Caller.Scope.ALL);
+    }
+    Usage get = commands.find(GET).orElseThrow().usage();
+    boolean readsAll = client.has(rights -> rights.allowReadOfAll(get));
+    return new Caller(user, readsAll ? Caller.Scope.UNOWNED : Caller.Scope.OWN);
   }
 
   /** A queued command follows the {@code SELECT} before it. The store checks it once more. */

@@ -52,7 +52,7 @@ public final class Call {
   /** The call whose reply is written: this one, unless it is a part. */
   private final Call whole;
 
-  private Optional<CommandId> commandId = Optional.empty();
+  private Optional<Numbering> numbering = Optional.empty();
   private final long arrivedAt;
   private boolean rejected;
   private boolean isSilent;
@@ -128,11 +128,15 @@ public final class Call {
 
   /** The session and number that the client gave to this command, if any. */
   public Optional<CommandId> commandId() {
-    return commandId;
+    return numbering.map(Numbering::id);
   }
 
-  public void useCommandId(CommandId id) {
-    commandId = Optional.of(id);
+  public Optional<Numbering> numbering() {
+    return numbering;
+  }
+
+  public void use(Numbering ofCommand) {
+    numbering = Optional.of(ofCommand);
   }
 
   public Request request() {

@@ -16,6 +16,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
 import synod.heap.ClientMemory;
+import synod.store.log.Outcome;
 
 /** The state of a client's connection that commands read and set, such as its name and protocol. */
 public final class Client {
@@ -37,6 +38,11 @@ public final class Client {
   private int protocol = 2;
   private int database;
   private long session;
+
+  // See isSenderOf.
+  private long unownedSession;
+  private Outcome.@Nullable Unknown lastUnknown;
+
   private String lastCommand = "NULL";
   private boolean isToFollower;
   private boolean monitoring;
@@ -249,6 +255,23 @@ public final class Client {
     session = sessionId;
   }
 
+  /** The client has opened this session, and the log is too old to record its user. */
+  public void setUnownedSession(long sessionId) {
+    unownedSession = sessionId;
+  }
+
+  void setLastUnknown(Outcome.Unknown outcome) {
+    lastUnknown = outcome;
+  }
+
+  /** Whether this connection shows the command to be its user's, should the log know no owner. */
+  public boolean isSenderOf(long sessionId, long number) {
+    return sessionId == unownedSession
+        || (lastUnknown != null
+            && lastUnknown.session() == sessionId
+            && lastUnknown.number() == number);
+  }
+
   public String name() {
     return name;
   }
@@ -295,7 +318,12 @@ public final class Client {
   public void setUser(Optional<User> next) {
     user = next;
     shownUser = null;
-    userId = next.map(UserId::of).orElse(Bytes.EMPTY);
+    Bytes id = next.map(UserId::of).orElse(Bytes.EMPTY);
+    if (!id.equals(userId)) {
+      unownedSession = 0;
+      lastUnknown = null;
+    }
+    userId = id;
     isUnlimited = next.filter(one -> one.rights().areUnlimited()).isPresent();
   }
 

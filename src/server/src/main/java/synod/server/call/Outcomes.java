@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import synod.commands.Reply;
+import synod.commands.usage.Trait;
 import synod.gateway.ChangeOutcome;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
@@ -25,11 +26,12 @@ import synod.store.log.Outcome;
  * A session may refuse a command:
  *
  * <ul>
- *   <li>{@code -EXPIRED}: the session does not exist, or no longer. Nothing was done now; an
- *       earlier result is no longer known.
+ *   <li>{@code -EXPIRED}: the session does not exist, or no longer, or belongs to another user.
+ *       Nothing was done now; an earlier result is no longer known.
  *   <li>{@code -FORGOTTEN}: nothing was done now. The command was done before, or never will be.
  *   <li>{@code -NOTDONE}: the command was not done and never will be.
- *   <li>{@code -ANSWERLOST}: the command was done before. Its answer is too large to be kept.
+ *   <li>{@code -ANSWERLOST}: the command was done before. Its answer is too large to be kept, or
+ *       may belong to another user.
  *   <li>{@code -OTHERCOMMAND}: the number belongs to another command. Nothing was done now.
  *   <li>{@code -BUSY}: nothing was done; try again.
  * </ul>
@@ -54,6 +56,11 @@ public final class Outcomes {
         call.profile().hasRun(ended);
       } else {
         call.run(() -> call.noteOutage(outcome));
+      }
+      if (outcome instanceof Outcome.Unknown unknown
+          && call.commandId().isEmpty()
+          && !call.has(Trait.USES_SESSION)) {
+        call.client().setLastUnknown(unknown);
       }
       // The gateway calls back, and an exception there would end the process.
       call.run(() -> answer(call, outcome, ofOutcome(outcome, done)));
@@ -153,6 +160,10 @@ public final class Outcomes {
       case OTHER_COMMAND -> "OTHERCOMMAND the number was given to another command before";
       case TOO_MANY_SESSIONS ->
           "BUSY too many sessions are open: close some, or wait until they expire";
+      case OTHER_USER -> "EXPIRED the session belongs to another user; nothing was done now";
+      case WITHHELD -> "ANSWERLOST it was done before; this user may not read its answer";
+      case UNPROVEN ->
+          "FORGOTTEN the number was used, perhaps by another command; nothing was done now";
       case TOO_EARLY -> "BUSY the commands before this one have not arrived yet; try again";
     };
   }
@@ -165,7 +176,7 @@ public final class Outcomes {
     }
     return switch (((SessionAnswer.Refusal) outcome).reason()) {
       case SEALED -> Reply.texts(List.of("not-done"));
-      case ANSWER_NOT_SAVED -> Reply.texts(List.of("done"));
+      case ANSWER_NOT_SAVED, WITHHELD -> Reply.texts(List.of("done"));
       case EXPIRED, FORGOTTEN -> Reply.texts(List.of("expired"));
       default -> ofAnswer(outcome, reply -> reply);
     };

@@ -13,6 +13,7 @@ import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
+import synod.store.log.Fingerprint;
 
 /** The keys that a client watches, and the commands that it has queued since {@code MULTI}. */
 public final class Transaction {
@@ -51,6 +52,17 @@ public final class Transaction {
   private boolean lacksWatch;
 
   private int refusals;
+
+  /** The sum of {@link Fingerprint#ofQueued} over the commands up to the last refused one. */
+  private long hashOfStart;
+
+  // The numbers of the queued commands among them.
+  private int hashedCalls;
+  private int hashedOfServer;
+
+  /** A refused command was too large to be read. */
+  private boolean lacksWords;
+
   private boolean needsLog;
   private OptionalInt selected = OptionalInt.empty();
 
@@ -106,8 +118,31 @@ public final class Transaction {
   }
 
   /** A command was refused. If a transaction is open, it will be refused too. */
-  public void fail() {
-    refusals += isOpen() ? 1 : 0;
+  public void fail(Request refused) {
+    if (isOpen()) {
+      hashOfStart = hashOfQueued() + Fingerprint.ofQueued(size + refusals, refused.arguments());
+      hashedCalls = calls.size();
+      hashedOfServer = ofServer.size();
+      lacksWords |= refused.refusal().isPresent();
+      refusals++;
+    }
+  }
+
+  /** The hash of all commands since {@code MULTI}, the refused ones too; 0 if it is not known. */
+  public long fingerprint(int database) {
+    return isOpen() && !lacksWords ? Fingerprint.ofTransaction(database, hashOfQueued()) : 0;
+  }
+
+  private long hashOfQueued() {
+    long sum = hashOfStart;
+    int call = hashedCalls;
+    int local = hashedOfServer;
+    for (int place = call + local; place < size; place++) {
+      boolean isLocal = local < ofServer.size() && ofServer.get(local).place() == place;
+      List<Bytes> words = isLocal ? ofServer.get(local++).request().arguments() : calls.get(call++);
+      sum += Fingerprint.ofQueued(place + refusals, words);
+    }
+    return sum;
   }
 
   public int refusals() {
@@ -224,6 +259,10 @@ public final class Transaction {
     bytes = 0;
     arguments = 0;
     refusals = 0;
+    hashOfStart = 0;
+    hashedCalls = 0;
+    hashedOfServer = 0;
+    lacksWords = false;
     needsLog = false;
     selected = OptionalInt.empty();
     size = NOT_OPEN;

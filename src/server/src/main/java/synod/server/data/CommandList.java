@@ -19,6 +19,7 @@ import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
 import synod.server.call.Request;
 import synod.server.call.Transaction.OfServer;
+import synod.store.log.Fingerprint;
 
 /**
  * The commands of a numbered transaction. A retry may come on another connection, and to another
@@ -122,6 +123,15 @@ public final class CommandList {
   private static CommandError refusal(Call command, String reason) {
     String name = command.command().name();
     return CommandError.of("'" + name + "' is not allowed in SYNOD DO: " + reason);
+  }
+
+  /** Equal to that of the same commands after {@code MULTI}. */
+  long fingerprint(int database) {
+    long sum = 0;
+    for (int place = 0; place < all.size(); place++) {
+      sum += Fingerprint.ofQueued(place, all.get(place).arguments());
+    }
+    return Fingerprint.ofTransaction(database, sum);
   }
 
   public List<Call> all() {

@@ -2,8 +2,6 @@ package synod.server.data;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -16,6 +14,7 @@ import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.CommandTable;
+import synod.server.call.Numbering;
 import synod.server.call.Outcomes;
 import synod.server.call.Request;
 import synod.store.log.Command;
@@ -76,7 +75,7 @@ public final class DoCommand {
     if (!carried.kind().isWrite()) {
       throw CommandError.of("SYNOD DO is for commands that change the store");
     }
-    carried.useCommandId(id);
+    carried.use(new Numbering(id, access.caller(call.client()), replica.level(), 0));
     audit.watch(carried);
     Optional<Outcome.NotDone> unread = call.request().refusal();
     Optional<Reply> denial = access.refusal(call, spec, arguments);
@@ -151,13 +150,6 @@ public final class DoCommand {
     } catch (CommandError mistake) {
       return refusal;
     }
-  }
-
-  /** The position of the carried command's name, also if the numbers before it are wrong. */
-  public static OptionalInt nameOfCarried(Call call, CommandTable commands) {
-    return IntStream.range(FIRST_ARGUMENT, isNumbered(call) ? call.size() : 0)
-        .filter(at -> commands.find(call.argument(at)).isPresent())
-        .findFirst();
   }
 
   private static boolean isNumbered(Call call) {

@@ -9,10 +9,13 @@ import synod.commands.Reply;
 import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
+import synod.server.call.Numbering;
 import synod.server.call.Outcomes;
 import synod.server.scripts.ScriptWrites;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.Caller;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
@@ -22,32 +25,26 @@ import synod.store.log.Outcome;
  * A command that {@code SYNOD DO} carries, on its way to the log. A retry gets the saved answer of
  * the first attempt.
  *
- * <p>The id of a session protects nothing: ids are small numbers, and every user that may run
- * {@code SYNOD OUTCOME} can read all answers. A user that may not do so gets an answer only if it
- * may run the command now, and if the command is proven to be the one that was answered. Otherwise
- * it learns no more than that the number was done.
+ * <p>A request gets a saved answer only if its hash proves it to be the command that was answered.
+ * Its user must also be able to run that command now, or to read the answer with {@code SYNOD
+ * OUTCOME}. Otherwise it learns no more than that the number was done.
  *
- * <p>The log hashes a transaction with its limits and watched versions, which may differ between
- * attempts. It then refuses a retry with OTHERCOMMAND. In that case this class asks the log whether
- * the transaction was refused before, and if not, for the saved answer. Neither query changes
- * anything, because the number has its outcome already.
+ * <p>Unless the request {@linkplain Numbering#isChecked is checked}, the log hashes a transaction
+ * with its limits and watched versions. These may differ between attempts, so another hash does not
+ * prove another command.
  */
 final class NumberedCommand {
   private static final List<Bytes> QUESTION =
       Stream.of("synod", "outcome", "1", "1").map(Bytes::utf8).toList();
 
-  private static final Reply WITHHELD =
-      new Reply.Failure("ANSWERLOST it was done before; this user may not read its answer");
-
-  private static final Reply REFUSED_BEFORE =
-      new Reply.Failure("NOTDONE an earlier copy was refused; this user may not read the reason");
-
-  private static final Answer OTHER = new SessionAnswer.Refusal(SessionAnswer.Reason.OTHER_COMMAND);
-  private static final Answer SEALED = new SessionAnswer.Refusal(SessionAnswer.Reason.SEALED);
+  private static final Answer OTHER = new SessionAnswer.Refusal(Reason.OTHER_COMMAND);
+  private static final Answer UNPROVEN = new SessionAnswer.Refusal(Reason.UNPROVEN);
+  private static final Answer WITHHELD = new SessionAnswer.Refusal(Reason.WITHHELD);
 
   private final ReplicatedStore replica;
   private final AccessControl access;
   private final Call call;
+  private final Numbering numbering;
   private final UnaryOperator<Reply> reply;
 
   /**
@@ -58,6 +55,7 @@ final class NumberedCommand {
     this.replica = replica;
     this.access = access;
     this.call = call;
+    this.numbering = call.numbering().orElseThrow();
     this.reply = reply;
   }
 
@@ -71,17 +69,15 @@ final class NumberedCommand {
    * @param isPermitted whether the user may run the command
    */
   void refuse(Command command, String reason, boolean isPermitted) {
-    write(SessionRequest.Refuse.of(numbered(command), reason), thenOf(command, isPermitted));
+    SessionRequest.Execute refused = numbering.execute(command);
+    write(
+        SessionRequest.Refuse.of(isPermitted ? refused.trusted() : refused, reason),
+        thenOf(command, isPermitted));
   }
 
   /** Like {@link #refuse}, for a command that this replica has received only in part. */
   void refuseUnread(String reason) {
-    CommandId id = call.commandId().orElseThrow();
-    write(SessionRequest.Refuse.ofUnread(id, reason), thenAnswer(answer -> answer, false));
-  }
-
-  private Command.Numbered numbered(Command command) {
-    return new Command.Numbered(call.commandId().orElseThrow(), command);
+    write(numbering.refuseUnread(reason), thenAnswer(answer -> answer, false));
   }
 
   private void write(SessionRequest request, Consumer<Outcome> then) {
@@ -97,43 +93,15 @@ final class NumberedCommand {
   // ---------------------------------------------------------------- repeats of transactions
 
   private Consumer<Outcome> thenOf(Command command, boolean isPermitted) {
-    if (!(command instanceof Command.Transaction transaction)) {
-      return thenAnswer(answer -> answer, isPermitted);
+    boolean isTransaction = command instanceof Command.Transaction;
+    return thenAnswer(first -> isTransaction ? ofTransaction(first) : first, isPermitted);
+  }
+
+  private Answer ofTransaction(Answer first) {
+    if (first instanceof Answer.Replied replied && replied.reply().equals(Reply.NIL)) {
+      return DoCommand.carriesExec(call) ? first : OTHER; // only EXEC has watched keys
     }
-    Consumer<Outcome> end = thenAnswer(first -> ifItFits(first, transaction), isPermitted);
-    return ifOther(() -> askForRefusal(transaction, end), end);
-  }
-
-  private Consumer<Outcome> ifOther(Runnable question, Consumer<Outcome> otherwise) {
-    return outcome -> {
-      if (outcome instanceof Outcome.Done done && done.answer().equals(OTHER)) {
-        call.run(question);
-      } else {
-        otherwise.accept(outcome);
-      }
-    };
-  }
-
-  private void askForRefusal(Command.Transaction transaction, Consumer<Outcome> end) {
-    replica.write(
-        SessionRequest.Refuse.of(numbered(transaction), "ERR a repeat"),
-        ifOther(() -> askForAnswer(transaction), end));
-  }
-
-  /** Fetches the saved answer. A refusal at this point belongs to another command. */
-  private void askForAnswer(Command.Transaction transaction) {
-    CommandId id = call.commandId().orElseThrow();
-    replica.write(
-        new SessionRequest.GetOutcome(id.session(), id.number()),
-        thenAnswer(first -> first.equals(SEALED) ? OTHER : ifItFits(first, transaction), false));
-  }
-
-  private Answer ifItFits(Answer first, Command.Transaction transaction) {
-    boolean isOfOther =
-        first instanceof SessionAnswer.Applied was
-            && was.answer() instanceof Answer.Replied replied
-            && !fits(replied.reply(), transaction.calls().size(), call);
-    return isOfOther ? OTHER : first;
+    return first.equals(OTHER) && !numbering.isChecked() ? UNPROVEN : first;
   }
 
   /** Whether the reply can belong to a transaction of this length. Only EXEC can return nil. */
@@ -153,7 +121,7 @@ final class NumberedCommand {
     if (outcome instanceof Outcome.Done) {
       return outcome;
     }
-    CommandId id = call.commandId().orElseThrow();
+    CommandId id = numbering.id();
     String reason =
         outcome instanceof Outcome.Unknown unknown
             ? unknown.reason()
@@ -162,14 +130,20 @@ final class NumberedCommand {
   }
 
   private Reply ofFirstAnswer(Answer answer, boolean isPermitted) {
-    boolean isRefusal = answer instanceof Answer.Refused || answer instanceof SessionAnswer.Refusal;
-    boolean isProven = !(answer instanceof SessionAnswer.Applied);
-    if (!isRefusal && !(isProven && isPermitted) && !access.mayRun(call.client(), QUESTION)) {
-      return answer instanceof SessionAnswer.Applied was && was.answer() instanceof Answer.Refused
-          ? REFUSED_BEFORE
-          : WITHHELD;
+    if (answer instanceof SessionAnswer.Applied) {
+      return Outcomes.ofAnswer(UNPROVEN, reply);
     }
-    return Outcomes.ofAnswer(
-        answer instanceof SessionAnswer.Applied was ? was.answer() : answer, reply);
+    boolean isTold = isPermitted || answer instanceof SessionAnswer.Refusal || mayRead(answer);
+    return Outcomes.ofAnswer(isTold ? answer : WITHHELD, reply);
+  }
+
+  /** The log has withheld the answer of another user already, if it knows the caller. */
+  private boolean mayRead(Answer answer) {
+    CommandId id = numbering.id();
+    boolean isOwn =
+        numbering.isChecked()
+            || numbering.caller().scope() != Caller.Scope.OWN
+            || call.client().isSenderOf(id.session(), id.number());
+    return answer instanceof Answer.Refused || (isOwn && access.mayRun(call.client(), QUESTION));
   }
 }

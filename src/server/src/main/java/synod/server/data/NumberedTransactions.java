@@ -12,12 +12,14 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.audit.AuditLog;
 import synod.server.call.Call;
 import synod.server.call.CommandTable;
+import synod.server.call.Numbering;
 import synod.server.call.StoreEvents;
 import synod.server.call.Transaction;
 import synod.store.keys.Query;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Transaction.Watched;
+import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 
 /**
@@ -28,9 +30,7 @@ import synod.store.log.Outcome;
  * <p>Version 0.4.0 refuses both requests, but applies those that newer replicas put into the log.
  *
  * <p>A transaction that has run may be refused when it is retried, because limits, rights or free
- * memory have changed. The retry still gets the original answer if its user may call {@code SYNOD
- * OUTCOME}. Without that right, or if the retry exceeds the replica's size limits, it gets {@code
- * ANSWERLOST}.
+ * memory have changed. {@link NumberedCommand} says when the retry gets the original answer.
  */
 public final class NumberedTransactions {
   private static final Reply INCOMPLETE =
@@ -63,11 +63,12 @@ public final class NumberedTransactions {
     List<List<Bytes>> words = queued.all();
     int sent = words.size() + queued.refusals();
     List<Watched> watched = queued.watched();
+    long fingerprint = queued.fingerprint(call.database());
     if (isOpen) {
       call.afterAnswer(queued.takeMemory());
       queued.end();
     }
-    call.useCommandId(DoCommand.id(call));
+    number(call, DoCommand.id(call), fingerprint);
     CommandList commands = new CommandList(call, words, table);
     audit.watchTransaction(call, words);
     call.continueWith(reply -> call.answer(reply.equals(Reply.NIL) ? Reply.NO_ARRAY : reply));
@@ -82,15 +83,18 @@ public final class NumberedTransactions {
   }
 
   void call(Call call) {
-    call.useCommandId(DoCommand.id(call));
+    CommandId id = DoCommand.id(call);
     Optional<Outcome.NotDone> unread = call.request().refusal();
     if (unread.isPresent()) {
+      number(call, id, 0);
       refuseIncomplete(call, unread.get().error(), first -> false);
       return;
     }
     CommandList commands = CommandList.ofCall(call, table);
     call.carry(commands.all());
-    if (commands.onlyReads()) {
+    boolean onlyReads = commands.onlyReads();
+    number(call, id, onlyReads ? 0 : commands.fingerprint(call.database()));
+    if (onlyReads) {
       check(call, commands);
       CallLimits limits = store.databases().limitsOf(commands.ofStore(), store.limitsOfRead(call));
       store.read(call, Query.ofTransaction(commands.ofStore()), limits);
@@ -98,6 +102,10 @@ public final class NumberedTransactions {
       audit.watchTransaction(call, commands.all().stream().map(Call::arguments).toList());
       write(call, commands, List.of());
     }
+  }
+
+  private void number(Call call, CommandId id, long fingerprint) {
+    call.use(new Numbering(id, store.access().caller(call.client()), replica.level(), fingerprint));
   }
 
   private void write(Call call, CommandList commands, List<Watched> watched) {

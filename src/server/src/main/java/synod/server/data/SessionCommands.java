@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -12,11 +13,13 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.ReplicatedStore;
+import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
+import synod.store.log.Caller;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 
@@ -29,9 +32,11 @@ public final class SessionCommands {
   private static final int FIRST_ARGUMENT = 2;
 
   private final ReplicatedStore replica;
+  private final AccessControl access;
   private final DoCommand numbered;
 
-  public SessionCommands(ReplicatedStore replica, DoCommand numbered) {
+  public SessionCommands(ReplicatedStore replica, AccessControl access, DoCommand numbered) {
+    this.access = access;
     this.replica = replica;
     this.numbered = numbered;
   }
@@ -73,15 +78,24 @@ public final class SessionCommands {
 
   private void session(Call call) {
     String action = call.text(FIRST_ARGUMENT).toUpperCase(Locale.ROOT);
+    Caller caller = inLog(access.caller(call.client()));
     if (action.equals("OPEN") && call.size() == 3) {
-      send(call, new SessionRequest.Open(replica.sessionLimits()), enter(call, false));
+      send(
+          call,
+          new SessionRequest.Open(replica.sessionLimits(), caller),
+          enter(call, caller, false));
     } else if (action.equals("RESUME") && call.size() == 4) {
-      send(call, new SessionRequest.Resume(sessionAt(call, 3)), enter(call, true));
+      send(call, new SessionRequest.Resume(sessionAt(call, 3), caller), enter(call, caller, true));
     } else if (action.equals("CLOSE") && call.size() == 4) {
-      send(call, new SessionRequest.Close(sessionAt(call, 3)), closed -> Reply.OK);
+      send(call, new SessionRequest.Close(sessionAt(call, 3), caller), closed -> Reply.OK);
     } else {
       throw CommandError.of("SYNOD SESSION OPEN | RESUME id | CLOSE id");
     }
+  }
+
+  /** Older replicas cannot decode a request with a caller. */
+  private Caller inLog(Caller caller) {
+    return replica.level() >= Level.OWNED_SESSIONS ? caller : Caller.UNCHECKED;
   }
 
   private static long sessionAt(Call call, int index) {
@@ -100,18 +114,29 @@ public final class SessionCommands {
   }
 
   /** Puts the connection into the session. The next request starts after this one has ended. */
-  private static Function<Answer, Reply> enter(Call call, boolean resumed) {
+  private static Function<Answer, Reply> enter(Call call, Caller caller, boolean resumed) {
     return answer -> {
       SessionAnswer.Alive alive = (SessionAnswer.Alive) answer;
       call.client().setSession(alive.session());
+      if (!resumed && !caller.isKnown()) {
+        call.client().setUnownedSession(alive.session());
+      }
       return new Reply.Int(resumed ? alive.nextNumber() : alive.session());
     };
   }
 
   private void outcome(Call call) {
-    SessionRequest.GetOutcome question =
-        new SessionRequest.GetOutcome(sessionAt(call, 2), DoCommand.number(call.argument(3)));
-    Consumer<Outcome> answer = Outcomes.toAny(call, Outcomes::outcomeOfCommand);
+    long session = sessionAt(call, 2);
+    long number = DoCommand.number(call.argument(3));
+    Caller user = access.caller(call.client());
+    Caller caller = call.client().isSenderOf(session, number) ? user.trusted() : user;
+    var question = new SessionRequest.GetOutcome(session, number, inLog(caller));
+    Consumer<Outcome> answer =
+        Outcomes.toAny(
+            call,
+            told ->
+                Outcomes.outcomeOfCommand(
+                    question.caller().isKnown() ? told : caller.visiblePart(told)));
     replica.write(question, outcome -> answer.accept(withIdOf(question, outcome)));
   }
 

@@ -102,7 +102,7 @@ public final class TransactionCommands {
     Optional<RedisCommand> ofStore = RedisCommands.find(new Arguments(call.arguments()));
     Optional<Reply> refusal = refusal(call, ofStore, transaction);
     if (refusal.isPresent()) {
-      transaction.fail();
+      transaction.fail(call.request());
     } else if (ofStore.isPresent()) {
       transaction.queue(call);
       store.databases().selectedBy(call.arguments()).ifPresent(transaction::select);
@@ -117,7 +117,7 @@ public final class TransactionCommands {
     Transaction transaction = call.client().transaction();
     boolean isExec = call.has(Trait.RUNS_QUEUED) || DoCommand.carriesExec(call);
     if (!isExec || !transaction.isOpen()) {
-      transaction.fail();
+      transaction.fail(call.request());
       return refusal;
     }
     transaction.end();

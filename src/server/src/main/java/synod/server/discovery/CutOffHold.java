@@ -109,7 +109,7 @@ public final class CutOffHold implements Hold {
     call.connection().guarded(Guard.CUT_OFF);
     if (getsError(call)) {
       call.afterAnswer(() -> call.connection().endInput().run());
-      call.client().transaction().fail();
+      call.client().transaction().fail(call.request());
       refuse.accept(call, NOT_DONE);
     } else {
       call.connection().close();

@@ -10,7 +10,6 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.store.log.Command;
-import synod.store.log.Command.SessionRequest;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
 import synod.store.log.ScriptGrant;
@@ -64,10 +63,7 @@ public final class ScriptWrites {
   }
 
   void send(Call call, Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
-    Command sent =
-        call.commandId().isPresent()
-            ? new SessionRequest.Execute(new Command.Numbered(call.commandId().get(), command))
-            : command;
+    Command sent = call.numbering().isPresent() ? call.numbering().get().execute(command) : command;
     replica.write(sent, piggybacked, then);
   }
 

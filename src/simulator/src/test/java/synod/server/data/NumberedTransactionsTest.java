@@ -7,8 +7,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import synod.base.Bytes;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.store.log.Command;
+import synod.store.log.Command.CallLimits;
+import synod.store.log.Command.SessionRequest;
+import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.WorldSettings;
@@ -90,8 +98,8 @@ final class NumberedTransactionsTest extends SimulatedFixture {
     assertEquals("[:1, 1]", exec(here, 1, "INCR n", "GET n"));
     assertEquals("[:2, app]", call(here, 2, "INCR n", "ACL WHOAMI"));
     assertBegins("-ANSWERLOST ", exec(here, 2, "INCR n", "ACL WHOAMI"));
-    assertBegins("-ANSWERLOST ", here.ask("SYNOD DO 1 EXEC"));
-    assertBegins("-ANSWERLOST ", call(here, 2, "SET k " + "v".repeat(MIB + 1)));
+    assertBegins("-FORGOTTEN ", here.ask("SYNOD DO 1 EXEC"));
+    assertBegins("-FORGOTTEN ", call(here, 2, "SET k " + "v".repeat(MIB + 1)));
   }
 
   @Test
@@ -112,7 +120,7 @@ final class NumberedTransactionsTest extends SimulatedFixture {
     assertEquals("[secret]", call(there, 1, "GETDEL b"));
     limitHere("resetkeys ~a -synod|outcome");
 
-    assertBegins("-ANSWERLOST ", call(here, 1, "GETDEL a"));
+    assertBegins("-OTHERCOMMAND ", call(here, 1, "GETDEL a"));
     assertBegins("-ANSWERLOST ", call(here, 1, "GETDEL b"));
     assertBegins("-ANSWERLOST ", exec(here, 1, "GETDEL b"));
   }
@@ -124,6 +132,68 @@ final class NumberedTransactionsTest extends SimulatedFixture {
 
     assertBegins("-OTHERCOMMAND ", call(here, 1, "INCR n"));
     assertBegins("-OTHERCOMMAND ", exec(here, 2, "INCR n", "INCR n"));
+  }
+
+  private void startWithSession(int level) {
+    startAtLevel(level);
+    connectBoth();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"13, -FORGOTTEN", "14, -OTHERCOMMAND"})
+  void anotherTransactionOfTheSameLengthGetsAnError(int level, String error) {
+    startWithSession(level);
+    assertEquals("[+OK]", call(here, 1, "SET a 1"));
+
+    for (String other : List.of("SET b 2", "SET a 2", "SET a 1 NX")) {
+      assertBegins(error, call(there, 1, other));
+      assertBegins(error, exec(there, 1, other));
+    }
+    assertBegins(error, exec(there, 1, "NONSENSE"));
+    limitHere("-append");
+    assertBegins(error, call(here, 1, "APPEND a 1"));
+    assertBegins(error, exec(here, 1, "APPEND a 1"));
+    there.ask("SELECT 1");
+    assertBegins(error, call(there, 1, "SET a 1"));
+    assertEquals("[a]", here.ask("KEYS *"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {13, 14})
+  void aRequestThatIsTooLargeToReadGetsNoSavedAnswer(int level) {
+    startWithSession(level);
+    String large = "SET b " + "v".repeat(MIB + 1);
+    assertEquals("+OK", here.ask("SYNOD DO 1 SET a 1"));
+    assertEquals("[+OK]", call(here, 2, "SET a 1"));
+
+    assertBegins("-FORGOTTEN ", here.ask("SYNOD DO 1 " + large));
+    assertBegins("-FORGOTTEN ", call(here, 2, large));
+    assertBegins("-FORGOTTEN ", exec(here, 2, large));
+  }
+
+  @Test
+  void theCommandsOfTheServerCountToo() {
+    assertEquals("[:1, default]", call(here, 1, "INCR n", "ACL WHOAMI"));
+
+    assertEquals("[:1, default]", exec(there, 1, "incr n", "ACL WHOAMI"));
+    assertBegins("-OTHERCOMMAND ", call(here, 1, "INCR n"));
+    assertBegins("-OTHERCOMMAND ", call(here, 1, "ACL WHOAMI", "INCR n"));
+    assertBegins("-OTHERCOMMAND ", exec(here, 1, "INCR n", "ACL USERS"));
+  }
+
+  /** The first copy was hashed with the limits of a replica that was short of memory. */
+  @ParameterizedTest
+  @ValueSource(ints = {13, 14})
+  void aRepeatFindsTheAnswerThatAnOlderReplicaHasSaved(int level) {
+    startWithSession(level);
+    here.ask("SET n 1");
+    CallLimits full = new CallLimits(limits().maxKeyBytes(), limits().maxValueBytes(), false);
+    List<List<Bytes>> delete = List.of(List.of(Bytes.utf8("DEL"), Bytes.utf8("n")));
+    Command first = new Command.Transaction(List.of(), delete, full);
+    write(new SessionRequest.Execute(new Command.Numbered(new CommandId(1, 1, 0), first)));
+
+    assertEquals("[:1]", call(here, 1, "DEL n"));
+    assertBegins("-FORGOTTEN ", call(here, 1, "DEL m"));
   }
 
   @Test

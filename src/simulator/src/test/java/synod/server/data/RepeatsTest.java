@@ -88,17 +88,22 @@ final class RepeatsTest extends SimulatedFixture {
     assertTrue(told.startsWith(reply + " "), told);
   }
 
-  /** Another replica took the first copy, and takes longer keys and values. */
+  /**
+   * Another replica took the first copy, and takes longer keys and values. This one drops a long
+   * value unread, so it cannot tell the repeat from another command.
+   */
   @ParameterizedTest
-  @CsvSource({"65, 1", "1, 1048577"})
-  void aRepeatGetsTheFirstAnswerThoughThisReplicaTakesNoSuchCommand(int key, int value) {
+  @CsvSource({"65, 1, :1$", "1, 1048577, -FORGOTTEN .*"})
+  void aRepeatIsNotDeniedThoughThisReplicaTakesNoSuchCommand(int key, int value, String reply) {
     String arguments = "APPEND " + "k".repeat(key) + " " + "v".repeat(value);
     List<Bytes> append = Stream.of(arguments.split(" ")).map(Bytes::utf8).toList();
     Command.Numbered first =
         new Command.Numbered(new CommandId(1, 1, 0), new Command.Call(append, CallLimits.NONE));
     write(new SessionRequest.Execute(first));
 
-    assertEquals(":" + value, app.ask("SYNOD DO 1 " + arguments));
+    String told = app.ask("SYNOD DO 1 " + arguments);
+    assertTrue(told.matches(reply), told);
+    assertEquals("[done, :" + value + "]", app.ask("SYNOD OUTCOME 1 1"));
 
     String refusal = app.ask("SYNOD DO 2 " + arguments);
     assertTrue(refusal.startsWith("-ERR "), refusal);

@@ -42,6 +42,7 @@ final class SynodCallTest extends SimulatedFixture {
       """;
 
   private TestClient client;
+  private long session = 1;
   private int number;
 
   @BeforeEach
@@ -51,7 +52,12 @@ final class SynodCallTest extends SimulatedFixture {
   }
 
   static String request(int number, String... commands) {
-    StringBuilder line = new StringBuilder("SYNOD DO 1 " + number + " ACKED 0 SYNOD CALL");
+    return request(1, number, commands);
+  }
+
+  private static String request(long session, int number, String... commands) {
+    StringBuilder line =
+        new StringBuilder("SYNOD DO " + session + " " + number + " ACKED 0 SYNOD CALL");
     for (String command : commands) {
       line.append(' ').append(command.split(" ").length).append(' ').append(command);
     }
@@ -59,7 +65,7 @@ final class SynodCallTest extends SimulatedFixture {
   }
 
   private String call(String... commands) {
-    return client.ask(request(++number, commands));
+    return client.ask(request(session, ++number, commands));
   }
 
   private void send(String command) {
@@ -182,7 +188,9 @@ final class SynodCallTest extends SimulatedFixture {
   @Test
   void eachCommandNeedsItsRights() {
     client.ask("ACL SETUSER app on nopass ~a +synod|do +synod|call +get +set +eval +publish");
+    client.ask("ACL SETUSER app +synod|session");
     client.ask("AUTH app any");
+    session = Long.parseLong(client.ask("SYNOD SESSION OPEN").substring(1));
 
     assertEquals("[+OK, v]", call("SET a v", "GET a"));
     for (String command : List.of("GET b", "SET b v", "DEL a", "INFO", "PUBLISH c m")) {

@@ -249,11 +249,12 @@ public final class WaitingCommands {
   }
 
   private static Reply takeOrReport(Arguments arguments, Database database) {
+    Wait wait = waitOf(arguments, database.databases().selected());
+    // A script can send it too, and must learn nothing of a stream that it may not read.
     boolean isOfDeletedConsumer =
         arguments.integer(3) < 0
-            && waitOf(arguments, database.databases().selected())
-                    .idleMsOfConsumer(database, database.now())
-                == Long.MAX_VALUE;
+            && wait.keys().stream().allMatch(database::mayRead)
+            && wait.idleMsOfConsumer(database, database.now()) == Long.MAX_VALUE;
     return isOfDeletedConsumer ? Reply.NIL : takeInTime(arguments, database);
   }
 

@@ -36,7 +36,7 @@ public enum Trait {
   OF_CONNECTION,
   /** It changes nothing, although its kind is {@code EXCLUSIVE}. */
   ONLY_ASKS,
-  /** It opens, ends or asks a session. The log does not know its user. */
+  /** It opens, ends or asks a session. The log does not check the right to it. */
   USES_SESSION,
   /** It works without a user. */
   NEEDS_NO_LOGIN,

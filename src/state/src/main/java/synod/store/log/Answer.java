@@ -71,7 +71,13 @@ public sealed interface Answer {
       /** The largest permitted number of sessions is open. */
       TOO_MANY_SESSIONS,
       /** Earlier commands of this session have not arrived yet. Ask again later. */
-      TOO_EARLY
+      TOO_EARLY,
+      /** The session or the answer belongs to another user. */
+      OTHER_USER,
+      /** The command was applied, but nothing shows that its answer belongs to this user. */
+      WITHHELD,
+      /** The number has an outcome, but nothing shows that it is the outcome of this command. */
+      UNPROVEN
     }
   }
 }

@@ -295,24 +295,52 @@ public sealed interface Command {
      */
     long MAX_NUMBER = 1L << 53;
 
+    /** The session of another user refuses it: {@link SessionAnswer.Reason#OTHER_USER}. */
+    Caller caller();
+
     /** Opens a session under a new id. Answer: {@link SessionAnswer.Alive}. */
-    record Open(Limits limits) implements SessionRequest {}
+    record Open(Limits limits, Caller caller) implements SessionRequest {
+      public Open(Limits limits) {
+        this(limits, Caller.UNCHECKED);
+      }
+    }
 
     /** Restarts the timeout of a session. Answer: {@link SessionAnswer.Alive}. */
-    record Resume(long session) implements SessionRequest {}
+    record Resume(long session, Caller caller) implements SessionRequest {
+      public Resume(long session) {
+        this(session, Caller.UNCHECKED);
+      }
+    }
 
     /** Ends a session. Answer: {@link AnswerCodec#DONE}, even if the session does not exist. */
-    record Close(long session) implements SessionRequest {}
+    record Close(long session, Caller caller) implements SessionRequest {
+      public Close(long session) {
+        this(session, Caller.UNCHECKED);
+      }
+    }
 
     /**
      * Applies a command once. Answer: the answer to the command. A repeat gets the first answer.
+     *
+     * @param fingerprint of a transaction with a known caller: {@link Fingerprint#ofTransaction}.
+     *     With 0, the log hashes the command
      */
-    record Execute(Command.Numbered numbered) implements SessionRequest {
+    record Execute(Command.Numbered numbered, Caller caller, long fingerprint)
+        implements SessionRequest {
+      public Execute(Command.Numbered numbered) {
+        this(numbered, Caller.UNCHECKED, 0);
+      }
+
       public Execute {
         checkNumber(numbered.id().number());
         if (numbered.command() instanceof SessionRequest) {
           throw new IllegalArgumentException("a session request cannot contain another one");
         }
+      }
+
+      /** For the refusal of a command that its user may run: see {@link Caller#trusted}. */
+      public Execute trusted() {
+        return new Execute(numbered, caller.trusted(), fingerprint);
       }
     }
 
@@ -328,13 +356,25 @@ public sealed interface Command {
      *     replica could not read all of the command
      * @param reason begins with a code in capitals, like the errors of Redis
      */
-    record Refuse(CommandId id, long fingerprint, String reason) implements SessionRequest {
+    record Refuse(CommandId id, long fingerprint, String reason, Caller caller)
+        implements SessionRequest {
+      public Refuse(CommandId id, long fingerprint, String reason) {
+        this(id, fingerprint, reason, Caller.UNCHECKED);
+      }
+
       public Refuse {
         checkNumber(id.number());
       }
 
       public static Refuse of(Command.Numbered refused, String reason) {
-        return new Refuse(refused.id(), Fingerprint.ofRefused(refused.command()), reason);
+        return of(new Execute(refused), reason);
+      }
+
+      public static Refuse of(Execute refused, String reason) {
+        Command.Numbered numbered = refused.numbered();
+        long given = refused.fingerprint();
+        long fingerprint = given != 0 ? given : Fingerprint.ofRefused(numbered.command());
+        return new Refuse(numbered.id(), fingerprint, reason, refused.caller());
       }
 
       public static Refuse ofUnread(CommandId id, String reason) {
@@ -347,7 +387,7 @@ public sealed interface Command {
        */
       public static Optional<Command> inPlaceOf(Command refused, Outcome.NotDone refusal) {
         return refused instanceof Execute execute && !refusal.isTemporary()
-            ? Optional.of(of(execute.numbered(), refusal.error()))
+            ? Optional.of(of(execute.trusted(), refusal.error()))
             : Optional.empty();
       }
     }
@@ -357,7 +397,11 @@ public sealed interface Command {
      * has not been applied by now, it never will be. Answer: {@link SessionAnswer.Applied} or a
      * refusal.
      */
-    record GetOutcome(long session, long number) implements SessionRequest {
+    record GetOutcome(long session, long number, Caller caller) implements SessionRequest {
+      public GetOutcome(long session, long number) {
+        this(session, number, Caller.UNCHECKED);
+      }
+
       public GetOutcome {
         checkNumber(number);
       }
@@ -369,7 +413,12 @@ public sealed interface Command {
      * will be. The outcome is saved for {@link GetOutcome}. Answer: {@link
      * SessionAnswer.OutcomeSaved}.
      */
-    record GiveUp(Limits limits) implements SessionRequest {}
+    record GiveUp(Limits limits) implements SessionRequest {
+      @Override
+      public Caller caller() {
+        return Caller.UNCHECKED;
+      }
+    }
 
     /**
      * The limits of the sessions that clients open. The request carries them, because replicas may

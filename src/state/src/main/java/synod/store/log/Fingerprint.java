@@ -3,6 +3,9 @@ package synod.store.log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import synod.acl.User;
 import synod.base.Bytes;
 import synod.base.Rules;
 import synod.commands.Arguments;
@@ -38,8 +41,58 @@ public final class Fingerprint {
   }
 
   /**
-   * The hash that a replica sends with a refusal. The log hashes a transaction that it applies with
-   * its limits and watched versions. A refusal leaves them out, so every repeat can find it.
+   * The share of one command in {@link #ofTransaction}. The shares are added, so a connection need
+   * not keep the commands that it has refused to queue.
+   */
+  public static long ofQueued(int place, List<Bytes> words) {
+    long hash = Hash64.mix(Hash64.mix(place, words.size()), Arguments.lowerCase(words.get(0)));
+    for (Bytes word : words.subList(1, words.size())) {
+      hash = Hash64.mix(hash, word);
+    }
+    return hash;
+  }
+
+  /**
+   * The hash of a transaction as its client has sent it, with the commands that the server answers
+   * itself. It leaves out the watched keys, which do not survive a connection. It is never 0.
+   */
+  public static long ofTransaction(int database, long shares) {
+    return Hash64.mix(shares, database) | 1;
+  }
+
+  /**
+   * The hashes under which a log without {@link #ofTransaction} may have saved this transaction.
+   * They include the limits, of which the pressure and the id of the user default often differ
+   * between two attempts.
+   */
+  public static LongStream ofOlderCopies(Command.Transaction all) {
+    CallLimits limits = all.limits();
+    Bytes user = limits.user();
+    List<Bytes> users =
+        Caller.hash(user) == Caller.hash(Bytes.EMPTY)
+            ? List.of(Bytes.EMPTY, user.size() == 0 ? Bytes.utf8(User.DEFAULT) : user)
+            : List.of(user);
+    LongStream applied =
+        Stream.of(Command.SpacePressure.values())
+            .flatMap(
+                pressure ->
+                    users.stream()
+                        .map(
+                            id ->
+                                new CallLimits(
+                                    limits.maxKeyBytes(),
+                                    limits.maxValueBytes(),
+                                    pressure,
+                                    id,
+                                    limits.database(),
+                                    limits.databases())))
+            .mapToLong(other -> ofAll(new Command.Transaction(all.watched(), all.calls(), other)));
+    return LongStream.concat(LongStream.of(ofRefused(all)), applied);
+  }
+
+  /**
+   * The hash that a replica sends with a refusal, unless it has {@link #ofTransaction}. It leaves
+   * out the limits and watched versions of a transaction, so every repeat can find it.
    */
   static long ofRefused(Command command) {
     return command instanceof Command.Transaction all

@@ -1,5 +1,6 @@
 package synod.store.log;
 
+import java.util.List;
 import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteSink;
@@ -17,6 +18,8 @@ import synod.store.log.Command.SessionRequest;
  *   5 get outcome   session (8 bytes), number (varint)
  *   6 give up       limits
  *   7 refuse        id of the command, its fingerprint (8 bytes), reason
+ *   8 of a user     user (8 bytes), scope (1 byte), then one of the others
+ *   9 execute       fingerprint (8 bytes), then as 4
  *   limits          timeout in ms (varint), greatest number of sessions (varint)
  * </pre>
  */
@@ -28,10 +31,18 @@ final class SessionRequestCodec {
   private static final int GET_OUTCOME = 5;
   private static final int GIVE_UP = 6;
   private static final int REFUSE = 7;
+  private static final int OF_USER = 8;
+  private static final int EXECUTE_HASHED = 9;
+
+  private static final List<Caller.Scope> SCOPES = List.of(Caller.Scope.values());
 
   private SessionRequestCodec() {}
 
   static void encode(SessionRequest request, ByteSink to) {
+    Caller caller = request.caller();
+    if (caller.isKnown()) {
+      to.putByte(OF_USER).putLong(caller.user()).putByte(SCOPES.indexOf(caller.scope()));
+    }
     if (request instanceof SessionRequest.Open open) {
       encode(open.limits(), to.putByte(OPEN));
     } else if (request instanceof SessionRequest.Resume resume) {
@@ -39,7 +50,10 @@ final class SessionRequestCodec {
     } else if (request instanceof SessionRequest.Close close) {
       to.putByte(CLOSE).putLong(close.session());
     } else if (request instanceof SessionRequest.Execute execute) {
-      encode(execute.numbered(), to.putByte(EXECUTE));
+      long hash = execute.fingerprint();
+      encode(
+          execute.numbered(),
+          hash == 0 ? to.putByte(EXECUTE) : to.putByte(EXECUTE_HASHED).putLong(hash));
     } else if (request instanceof SessionRequest.GetOutcome question) {
       to.putByte(GET_OUTCOME).putLong(question.session()).varint(question.number());
     } else if (request instanceof SessionRequest.GiveUp giveUp) {
@@ -62,17 +76,27 @@ final class SessionRequestCodec {
 
   static SessionRequest decode(ByteReader from) {
     int kind = from.readByte();
+    Caller caller = Caller.UNCHECKED;
+    if (kind == OF_USER) {
+      caller = new Caller(from.readLong(), from.readOneOf(SCOPES));
+      kind = from.readByte();
+    }
     try {
       return switch (kind) {
-        case OPEN -> new SessionRequest.Open(decodeLimits(from));
-        case RESUME -> new SessionRequest.Resume(from.readLong());
-        case CLOSE -> new SessionRequest.Close(from.readLong());
-        case EXECUTE -> new SessionRequest.Execute(decodeNumbered(from));
-        case GET_OUTCOME -> new SessionRequest.GetOutcome(from.readLong(), from.readVarint());
+        case OPEN -> new SessionRequest.Open(decodeLimits(from), caller);
+        case RESUME -> new SessionRequest.Resume(from.readLong(), caller);
+        case CLOSE -> new SessionRequest.Close(from.readLong(), caller);
+        case EXECUTE -> new SessionRequest.Execute(decodeNumbered(from), caller, 0);
+        case EXECUTE_HASHED -> {
+          long fingerprint = from.readLong();
+          yield new SessionRequest.Execute(decodeNumbered(from), caller, fingerprint);
+        }
+        case GET_OUTCOME ->
+            new SessionRequest.GetOutcome(from.readLong(), from.readVarint(), caller);
         case GIVE_UP -> new SessionRequest.GiveUp(decodeLimits(from));
         case REFUSE ->
             new SessionRequest.Refuse(
-                CommandId.decode(from), from.readLong(), from.readBytes().utf8());
+                CommandId.decode(from), from.readLong(), from.readBytes().utf8(), caller);
         default -> throw new MalformedException("unknown kind of session request: " + kind);
       };
     } catch (IllegalArgumentException e) {

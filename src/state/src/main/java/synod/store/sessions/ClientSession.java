@@ -12,6 +12,7 @@ import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
+import synod.store.log.Caller;
 import synod.store.tables.Changes;
 import synod.store.tables.Footprint;
 import synod.store.tables.Table;
@@ -20,7 +21,8 @@ import synod.store.tables.Table;
  * The answers of one client's session, by the number of the command. Numbers arrive in any order.
  *
  * <p>The session has one record in {@link Table#CLIENTS}: its timeout, the time of its last command
- * and {@code forgottenBelow} (varints). {@link Table#ANSWERS} has one record for each number.
+ * and {@code forgottenBelow} (varints), then its owner (8 bytes) if it has one. {@link
+ * Table#ANSWERS} has one record for each number.
  *
  * <ol>
  *   <li>The first outcome of a number is final: applied, with its answer, or ruled out.
@@ -46,6 +48,7 @@ public final class ClientSession {
   /** The time in the log of the last command. */
   private long lastUsed;
 
+  private long owner = Caller.NOBODY;
   private long forgottenBelow;
   private long bytes;
 
@@ -85,6 +88,19 @@ public final class ClientSession {
   /** The time in the log at which the session ends if it gets no more commands. */
   public long deadline() {
     return lastUsed + timeoutMs;
+  }
+
+  /** See {@link Caller#user}. */
+  long owner() {
+    return owner;
+  }
+
+  /** The first owner stays. */
+  void adopt(long user) {
+    if (owner == Caller.NOBODY && user != Caller.NOBODY) {
+      owner = user;
+      changed = true;
+    }
   }
 
   long lastUsed() {
@@ -143,6 +159,9 @@ public final class ClientSession {
       return SavedAnswer.refusal(Reason.FORGOTTEN);
     }
     Bytes answer = effect.get();
+    if (copy.kind() == SavedAnswer.Kind.OWNED) {
+      adopt(copy.caller().user());
+    }
     if (!AnswerCodec.isPostponed(answer)) {
       save(number, SavedAnswer.of(copy, answer, maxAnswer));
     }
@@ -150,13 +169,13 @@ public final class ClientSession {
   }
 
   /** Returns the outcome of a number. A number without an outcome is ruled out. */
-  Bytes outcome(long number) {
+  Bytes outcome(long number, Caller caller) {
     if (!answers.containsKey(number) && number >= forgottenBelow) {
       save(number, SavedAnswer.sealed());
       return SavedAnswer.refusal(Reason.SEALED);
     }
     return answer(number)
-        .map(SavedAnswer::outcome)
+        .map(saved -> saved.outcomeFor(caller))
         .orElseGet(() -> SavedAnswer.refusal(Reason.FORGOTTEN));
   }
 
@@ -226,6 +245,7 @@ public final class ClientSession {
     ClientSession session = new ClientSession(id, from.readVarint());
     session.lastUsed = from.readVarint();
     session.forgottenBelow = from.readVarint();
+    session.owner = from.atEnd() ? Caller.NOBODY : from.readLong();
     session.changed = false;
     session.writtenDigest = Changes.digest(Table.CLIENTS, session.key(), record);
     return session;
@@ -241,8 +261,10 @@ public final class ClientSession {
         ByteWriter.varintSize(timeoutMs)
             + ByteWriter.varintSize(lastUsed)
             + ByteWriter.varintSize(forgottenBelow);
-    ByteWriter to = new ByteWriter(size).varint(timeoutMs);
-    return to.varint(lastUsed).varint(forgottenBelow).done();
+    boolean isOwned = owner != Caller.NOBODY;
+    ByteWriter to = new ByteWriter(size + (isOwned ? Long.BYTES : 0));
+    to.varint(timeoutMs).varint(lastUsed).varint(forgottenBelow);
+    return (isOwned ? to.putLong(owner) : to).done();
   }
 
   private Bytes key() {

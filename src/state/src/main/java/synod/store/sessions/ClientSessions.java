@@ -15,6 +15,7 @@ import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
+import synod.store.log.Caller;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
@@ -40,6 +41,9 @@ import synod.store.tables.Tables;
  *   <li>A request that exceeds the number of sessions or the {@link SessionQuota} evicts the least
  *       recently used other sessions. These end as if they had expired, so no later copy of their
  *       commands is applied.
+ *   <li>A session belongs to the {@link Caller} that has opened it. One that was opened without a
+ *       caller belongs to the first whose command it applies. A request of another user has no
+ *       effect, not even on the timeout.
  * </ol>
  */
 public final class ClientSessions {
@@ -133,26 +137,38 @@ public final class ClientSessions {
 
   /** Applies a request. {@code keys} applies a command to the keys and returns the answer. */
   Bytes apply(SessionRequest request, Function<Command, Bytes> keys) {
+    Caller caller = request.caller();
     if (request instanceof SessionRequest.Open open) {
-      return open(open.limits());
+      return open(open.limits(), caller);
     }
     if (request instanceof SessionRequest.Resume resume) {
-      return answerIn(resume.session(), session -> encode(session.alive()));
+      return answerIn(resume.session(), caller, session -> encode(session.alive()));
     }
     if (request instanceof SessionRequest.Execute execute) {
       Command.Numbered numbered = execute.numbered();
-      return answerIn(numbered.id().session(), session -> applyOnce(session, numbered, keys));
+      return answerIn(
+          numbered.id().session(), caller, session -> applyOnce(session, execute, keys));
     }
     if (request instanceof SessionRequest.Refuse refusal) {
-      return answerIn(refusal.id().session(), session -> refuse(session, refusal));
+      return answerIn(refusal.id().session(), caller, session -> refuse(session, refusal));
     }
-    if (request instanceof SessionRequest.Close close) {
-      find(close.session()).ifPresent(this::end);
+    return request instanceof SessionRequest.Close close ? close(close) : AnswerCodec.DONE;
+  }
+
+  /** The saved outcomes of a gateway belong to many users. */
+  private Bytes close(SessionRequest.Close request) {
+    Caller caller = request.caller();
+    Optional<ClientSession> found = find(request.session());
+    boolean isShared =
+        SessionId.isGateways(request.session()) && caller.scope() != Caller.Scope.ALL;
+    if (isShared || found.filter(session -> !caller.mayUse(session.owner())).isPresent()) {
+      return SavedAnswer.refusal(Reason.OTHER_USER);
     }
+    found.ifPresent(this::end);
     return AnswerCodec.DONE;
   }
 
-  private Bytes open(SessionRequest.Limits limits) {
+  private Bytes open(SessionRequest.Limits limits, Caller caller) {
     if (!rules.evictsSessions() && sessions.size() >= limits.maxSessions()) {
       return SavedAnswer.refusal(Reason.TOO_MANY_SESSIONS);
     }
@@ -161,17 +177,18 @@ public final class ClientSessions {
       end(sessions.leastRecentlyUsed());
     }
     ClientSession session = create(++lastId, limits);
+    session.adopt(caller.user());
     use(session);
     evictFor(session, before);
     return encode(session.alive());
   }
 
   private Bytes applyOnce(
-      ClientSession session, Command.Numbered numbered, Function<Command, Bytes> keys) {
-    Command command = numbered.command();
-    CommandId id = numbered.id();
+      ClientSession session, SessionRequest.Execute request, Function<Command, Bytes> keys) {
+    Command command = request.numbered().command();
+    CommandId id = request.numbered().id();
     session.acknowledge(id.answeredBelow());
-    SavedAnswer.Copy copy = SavedAnswer.Copy.of(command, rules);
+    SavedAnswer.Copy copy = SavedAnswer.Copy.of(request, session.owner(), rules);
     return session.applyOnce(id.number(), copy, () -> keys.apply(command));
   }
 
@@ -183,27 +200,31 @@ public final class ClientSessions {
   }
 
   /** Answers the repeat of a command from the tables. */
-  public static Optional<Answer> firstAnswer(Command.Numbered repeat, Tables tables) {
-    Bytes key = ClientSession.key(repeat.id().session(), repeat.id().number());
+  public static Optional<Answer> firstAnswer(SessionRequest.Execute repeat, Tables tables) {
+    CommandId id = repeat.numbered().id();
+    Optional<Bytes> saved = tables.get(Table.ANSWERS, ClientSession.key(id.session(), id.number()));
     return tables
-        .get(Table.ANSWERS, key)
-        .map(
-            record ->
-                SavedAnswer.decode(record)
-                    .answerTo(SavedAnswer.Copy.of(repeat.command(), Rules.NEWEST)))
+        .get(Table.CLIENTS, key(id.session()))
+        .filter(session -> id.session() > 0 && !SessionId.isGateways(id.session()))
+        .filter(
+            session -> repeat.caller().mayUse(ClientSession.load(id.session(), session).owner()))
+        .flatMap(session -> saved)
+        .map(record -> SavedAnswer.decode(record).answerTo(SavedAnswer.Copy.toFind(repeat)))
         .map(AnswerCodec::decode);
   }
 
   /** Answers a question about the outcome of a command in a client's session. */
   Bytes outcome(SessionRequest.GetOutcome question) {
-    return answerIn(question.session(), session -> session.outcome(question.number()));
+    Caller caller = question.caller();
+    return answerIn(
+        question.session(), caller, session -> session.outcome(question.number(), caller));
   }
 
   /** Returns the saved outcome of a command that a gateway gave up. */
   Optional<Bytes> savedOutcome(SessionRequest.GetOutcome question) {
     return find(question.session())
         .flatMap(session -> session.answer(question.number()))
-        .map(SavedAnswer::outcome);
+        .map(saved -> OwnedAnswer.decode(saved.answer()).outcomeFor(question.caller()));
   }
 
   /**
@@ -247,12 +268,15 @@ public final class ClientSessions {
   }
 
   /** Runs a request in a client's session, and restarts its timeout. */
-  private Bytes answerIn(long id, Function<ClientSession, Bytes> request) {
+  private Bytes answerIn(long id, Caller caller, Function<ClientSession, Bytes> request) {
     Optional<ClientSession> found = SessionId.isGateways(id) ? Optional.empty() : find(id);
     if (found.isEmpty()) {
       return expired();
     }
     ClientSession session = found.get();
+    if (!caller.mayUse(session.owner())) {
+      return SavedAnswer.refusal(Reason.OTHER_USER);
+    }
     long before = sessions.footprint();
     use(session);
     Bytes answer = sessions.apply(session, request);

@@ -9,6 +9,7 @@ import synod.paxos.CommandResult;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
+import synod.store.log.Caller;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
@@ -33,6 +34,7 @@ public final class ExactlyOnce {
   private final GatewaySessions gateways;
   private final ClientSessions clients;
   private Command.Capacity agreed = Command.Capacity.UNLIMITED;
+  private boolean ownsAnswers;
 
   private ExactlyOnce(GatewaySessions gateways, ClientSessions clients) {
     this.gateways = gateways;
@@ -45,6 +47,7 @@ public final class ExactlyOnce {
 
   /** Begins a slot with the given time in the log and the given rules. */
   public void beginSlot(long time, Rules rules) {
+    ownsAnswers = rules.ownsAnswers();
     clients.beginSlot(time, rules);
   }
 
@@ -109,15 +112,22 @@ public final class ExactlyOnce {
   private Bytes answer(
       GatewaySession session, Command.Numbered numbered, Function<Command, Bytes> keys) {
     long number = numbered.id().number();
-    Bytes first = session.answer(number).orElse(null);
+    Command command = numbered.command();
+    OwnedAnswer first = session.answer(number).orElse(null);
     if (first == null) {
-      first = session.remember(number, effect(numbered.command(), keys), agreed);
+      long user = ownsAnswers ? Caller.userOf(command) : Caller.NOBODY;
+      Bytes answer =
+          session.isRuledOut(number, command)
+              ? SavedAnswer.refusal(Reason.GIVEN_UP)
+              : effect(command, keys);
+      first = new OwnedAnswer(user, answer);
+      session.remember(number, first, agreed);
     }
-    if (numbered.command() instanceof SessionRequest.GiveUp giveUp) {
-      clients.saveOutcome(numbered.id(), first, giveUp.limits());
+    if (command instanceof SessionRequest.GiveUp giveUp) {
+      clients.saveOutcome(numbered.id(), first.encode(), giveUp.limits());
       return AnswerCodec.encode(new SessionAnswer.OutcomeSaved());
     }
-    return first;
+    return first.answer();
   }
 
   private Bytes effect(Command command, Function<Command, Bytes> keys) {
@@ -136,9 +146,7 @@ public final class ExactlyOnce {
     if (!SessionId.isGateways(question.session())) {
       return clients.outcome(question);
     }
-    return clients
-        .savedOutcome(question)
-        .orElseGet(() -> gateways.outcome(question.session(), question.number()));
+    return clients.savedOutcome(question).orElseGet(() -> gateways.outcome(question));
   }
 
   /** Adds the changed records of all sessions to the changes of the slot. */

@@ -1,13 +1,19 @@
 package synod.store.sessions;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.Caller;
 import synod.store.log.Command;
 import synod.store.log.SessionId;
 import synod.store.tables.Changes;
@@ -22,7 +28,8 @@ import synod.store.tables.Table;
  * <pre>
  *   key     session (8 bytes), slot (8 bytes)
  *   value   answeredBelow at that slot (varint), then for each command that the slot answered:
- *           number (varint), answer (varint length, bytes)
+ *           number (varint), {@link OwnedAnswer} (varint length, bytes);
+ *           then the same with an empty answer for each new seal
  * </pre>
  *
  * <ol>
@@ -30,6 +37,8 @@ import synod.store.tables.Table;
  *       falls.
  *   <li>Numbers are applied without a gap. {@code next} is the first one without an answer. Answers
  *       beyond it belong to numbers that were ruled out before they arrived.
+ *   <li>Nobody knows the user of a command that has not arrived. So the question of a user that is
+ *       no operator leaves a seal, which rules the number out only for a command of that user.
  *   <li>A record is deleted once all its answers are forgotten and all earlier records are deleted.
  *       The newest record always stays, because it contains {@code answeredBelow}.
  * </ol>
@@ -49,6 +58,11 @@ final class GatewaySession {
   /** Those of the answers that the present slot has added. */
   private final SequenceMap<Bytes> newAnswers = new SequenceMap<>();
 
+  private final NavigableSet<Seal> seals =
+      new TreeSet<>(Comparator.comparingLong(Seal::number).thenComparingLong(Seal::user));
+
+  private final List<Seal> newSeals = new ArrayList<>();
+
   private final Deque<Written> records = new ArrayDeque<>();
   private long bytes;
   private long answeredBelow;
@@ -61,6 +75,12 @@ final class GatewaySession {
 
   /** A record in the table, the highest number in it, and its digest. */
   private record Written(Bytes key, long highest, long digest) {}
+
+  private record Seal(long number, long user) {
+    Bytes encode() {
+      return new OwnedAnswer(user, Bytes.EMPTY).encode();
+    }
+  }
 
   GatewaySession(SessionId id) {
     this.id = id.value();
@@ -79,6 +99,9 @@ final class GatewaySession {
       }
       while (!newAnswers.isEmpty() && newAnswers.first() < number) {
         newAnswers.remove(newAnswers.first());
+      }
+      while (!seals.isEmpty() && seals.first().number() < number) {
+        seals.pollFirst();
       }
       findNext();
     }
@@ -105,27 +128,49 @@ final class GatewaySession {
     return number - next;
   }
 
-  Optional<Bytes> answer(long number) {
-    return answers.find(number);
+  Optional<OwnedAnswer> answer(long number) {
+    return answers.find(number).map(OwnedAnswer::decode);
   }
 
-  /** Remembers an answer, and returns it. A repeat may learn only that the command was done. */
-  Bytes remember(long number, Bytes answer) {
-    return remember(number, answer, Command.Capacity.UNLIMITED);
+  /**
+   * Keeps a command of the caller that has not arrived from taking effect. Returns the answer that
+   * the command will get.
+   */
+  Bytes ruleOut(long number, Caller caller) {
+    Bytes givenUp = SavedAnswer.refusal(Reason.GIVEN_UP);
+    Seal seal = new Seal(number, caller.user());
+    if (caller.scope() == Caller.Scope.ALL) {
+      remember(number, new OwnedAnswer(Caller.NOBODY, givenUp), Command.Capacity.UNLIMITED);
+    } else if (seals.add(seal)) {
+      newSeals.add(seal);
+      highestNew = Math.max(highestNew, number);
+      changed = true;
+    }
+    return givenUp;
   }
 
-  /** The answers of a session take at most a 64th of the smallest heap. */
-  Bytes remember(long number, Bytes answer, Command.Capacity agreed) {
+  /** Whether the user of this command has sealed its number. */
+  boolean isRuledOut(long number, Command command) {
+    return !seals.isEmpty() && seals.contains(new Seal(number, Caller.senderOf(command)));
+  }
+
+  /**
+   * Remembers an answer. The answers of a session take at most a 64th of the smallest heap, so a
+   * repeat may learn only that the command was done.
+   */
+  void remember(long number, OwnedAnswer owned, Command.Capacity agreed) {
+    int size = owned.answer().size();
     int always = agreed.heap() == Long.MAX_VALUE ? SavedAnswer.MAX_ANSWER_BYTES : SHORT_ANSWER;
-    boolean isTooMuch =
-        answer.size() > always && bytes + answer.size() > Math.min(MAX_BYTES, agreed.heap() / 64);
-    Bytes saved = isTooMuch ? SavedAnswer.refusal(Reason.ANSWER_NOT_SAVED) : answer;
+    boolean isTooMuch = size > always && bytes + size > Math.min(MAX_BYTES, agreed.heap() / 64);
+    Bytes saved =
+        isTooMuch
+            ? new OwnedAnswer(owned.owner(), SavedAnswer.refusal(Reason.ANSWER_NOT_SAVED)).encode()
+            : owned.encode();
     put(number, saved);
     newAnswers.put(number, saved);
     highestNew = Math.max(highestNew, number);
     changed = true;
     findNext();
-    return answer;
   }
 
   private void put(long number, Bytes answer) {
@@ -170,11 +215,16 @@ final class GatewaySession {
     for (long at = newAnswers.first(); at < newAnswers.end(); at = newAnswers.next(at + 1)) {
       size += ByteWriter.varintSize(at) + ByteWriter.bytesSize(newAnswers.get(at));
     }
+    for (Seal seal : newSeals) {
+      size += ByteWriter.varintSize(seal.number()) + ByteWriter.bytesSize(seal.encode());
+    }
     ByteWriter to = new ByteWriter(size).varint(answeredBelow);
     while (!newAnswers.isEmpty()) {
       long number = newAnswers.first();
       to.varint(number).bytes(newAnswers.remove(number));
     }
+    newSeals.forEach(seal -> to.varint(seal.number()).bytes(seal.encode()));
+    newSeals.clear();
     return to.done();
   }
 
@@ -187,7 +237,13 @@ final class GatewaySession {
       long number = record.readVarint();
       Bytes answer = record.readBytes();
       highest = Math.max(highest, number);
-      if (!hasForgotten(number)) {
+      if (hasForgotten(number)) {
+        continue;
+      }
+      OwnedAnswer owned = OwnedAnswer.decode(answer);
+      if (owned.owner() != Caller.NOBODY && owned.answer().size() == 0) {
+        seals.add(new Seal(number, owned.owner()));
+      } else {
         put(number, answer);
       }
     }

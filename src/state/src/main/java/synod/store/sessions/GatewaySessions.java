@@ -11,6 +11,7 @@ import synod.base.Bytes;
 import synod.store.encoding.ByteReader;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
+import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
 import synod.store.tables.Changes;
@@ -103,7 +104,9 @@ final class GatewaySessions {
    * ask for it. A command that has not arrived is ruled out. The question does not open a session:
    * its id may be invented, and would end the real one.
    */
-  Bytes outcome(long id, long number) {
+  Bytes outcome(SessionRequest.GetOutcome question) {
+    long id = question.session();
+    long number = question.number();
     GatewaySession session = ofSameReplica(id);
     if (session == null || session.id() < id) {
       return SavedAnswer.refusal(Reason.TOO_EARLY);
@@ -111,13 +114,13 @@ final class GatewaySessions {
     if (session.id() != id || session.hasForgotten(number)) {
       return SavedAnswer.refusal(Reason.EXPIRED);
     }
-    Optional<Bytes> answer = session.answer(number);
+    Optional<OwnedAnswer> answer = session.answer(number);
     if (answer.isPresent()) {
-      return SavedAnswer.outcome(answer.get());
+      return answer.get().outcomeFor(question.caller());
     }
     return session.distance(number) > MAX_AHEAD
         ? SavedAnswer.refusal(Reason.TOO_EARLY)
-        : SavedAnswer.outcome(session.remember(number, SavedAnswer.refusal(Reason.GIVEN_UP)));
+        : SavedAnswer.outcome(session.ruleOut(number, question.caller()));
   }
 
   /** Adds the changed records of all sessions to the changes of the slot. */

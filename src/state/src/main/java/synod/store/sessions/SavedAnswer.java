@@ -2,6 +2,7 @@ package synod.store.sessions;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.Rules;
@@ -16,6 +17,8 @@ import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
+import synod.store.log.Caller;
+import synod.store.log.Caller.Scope;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.log.Fingerprint;
@@ -45,10 +48,12 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
   enum Kind {
     /** At the first level of the log. The fingerprint includes the limits of the command. */
     OF_FIRST_LEVEL(0),
-    /** The command was applied. */
+    /** The command was applied. The answer may belong to any user. */
     APPLIED(200),
     /** A replica refused the command: {@link SessionRequest.Refuse}. */
-    REFUSED(201);
+    REFUSED(201),
+    /** The command was applied for the owner of the session. */
+    OWNED(202);
 
     /** The byte before the answer. No answer begins with 200 or more; 0 stands for no byte. */
     private final int code;
@@ -64,26 +69,46 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
    * that time, so a repeat may have others.
    *
    * @param fingerprint 0 if the replica that refused the command could not read it
-   * @param limited the command, if it has limits
+   * @param limited the command, if an earlier copy may have been hashed with its limits
    */
-  record Copy(Kind kind, long fingerprint, Optional<Command> limited) {
-    static Copy of(Command command, Rules rules) {
-      boolean isFirst = !rules.repeatsIgnoreLimits();
+  record Copy(Kind kind, long fingerprint, Optional<Command> limited, Caller caller) {
+    /** {@code owner}: of the session, which is nobody if this command may adopt it. */
+    static Copy of(SessionRequest.Execute request, long owner, Rules rules) {
+      Command command = request.numbered().command();
+      Caller caller = request.caller();
+      if (!rules.repeatsIgnoreLimits()) {
+        return new Copy(
+            Kind.OF_FIRST_LEVEL, Fingerprint.of(command, rules), Optional.empty(), caller);
+      }
+      boolean isOwned = caller.isKnown() && (owner == Caller.NOBODY || owner == caller.user());
+      boolean isHashed = request.fingerprint() != 0;
       return new Copy(
-          isFirst ? Kind.OF_FIRST_LEVEL : Kind.APPLIED,
-          Fingerprint.of(command, rules),
-          !isFirst && Fingerprint.hasLimits(command) ? Optional.of(command) : Optional.empty());
+          isOwned ? Kind.OWNED : Kind.APPLIED,
+          isHashed ? request.fingerprint() : Fingerprint.of(command, rules),
+          isHashed || Fingerprint.hasLimits(command) ? Optional.of(command) : Optional.empty(),
+          caller);
     }
 
     static Copy of(SessionRequest.Refuse refusal) {
-      return new Copy(Kind.REFUSED, refusal.fingerprint(), Optional.empty());
+      return new Copy(Kind.REFUSED, refusal.fingerprint(), Optional.empty(), refusal.caller());
+    }
+
+    /** For a search outside a slot, which may try the older forms of a transaction at any level. */
+    static Copy toFind(SessionRequest.Execute request) {
+      Copy copy = of(request, Caller.NOBODY, Rules.NEWEST);
+      return new Copy(
+          copy.kind, copy.fingerprint, Optional.of(request.numbered().command()), copy.caller);
     }
 
     private boolean repeats(SavedAnswer first) {
-      return first.fingerprint == fingerprint
-          || limited.stream()
-              .flatMap(command -> olderForms(command, first.kind))
-              .anyMatch(older -> Fingerprint.ofAll(older) == first.fingerprint);
+      if (first.fingerprint == fingerprint || first.kind == Kind.OWNED || limited.isEmpty()) {
+        return first.fingerprint == fingerprint;
+      }
+      LongStream older =
+          limited.get() instanceof Command.Transaction transaction
+              ? Fingerprint.ofOlderCopies(transaction)
+              : olderForms(limited.get(), first.kind).mapToLong(Fingerprint::ofAll);
+      return older.anyMatch(hash -> hash == first.fingerprint);
     }
 
     /** The command as it may have been hashed when the answer was saved. */
@@ -104,7 +129,12 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
     /** Whether this may be a repeat although the fingerprints differ. */
     private boolean mayRepeat(SavedAnswer first) {
       boolean mayHaveLimits = limited.filter(Copy::hadLimits).isPresent() || kind == Kind.REFUSED;
-      return fingerprint == ANY_COMMAND || (first.kind == Kind.OF_FIRST_LEVEL && mayHaveLimits);
+      boolean mayBeTransaction =
+          limited.filter(Command.Transaction.class::isInstance).isPresent()
+              || (kind == Kind.REFUSED && caller.isKnown());
+      return fingerprint == ANY_COMMAND
+          || (first.kind == Kind.OF_FIRST_LEVEL && mayHaveLimits)
+          || (first.kind == Kind.APPLIED && mayBeTransaction);
     }
 
     private static boolean hadLimits(Command command) {
@@ -154,7 +184,7 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
     ByteReader from = ByteReader.of(record);
     long fingerprint = from.readLong();
     Bytes rest = from.readRest();
-    for (Kind kind : List.of(Kind.APPLIED, Kind.REFUSED)) {
+    for (Kind kind : List.of(Kind.OWNED, Kind.APPLIED, Kind.REFUSED)) {
       if ((rest.array()[0] & 0xff) == kind.code) {
         ByteReader answer = ByteReader.of(rest);
         answer.readByte();
@@ -188,22 +218,34 @@ public record SavedAnswer(Kind kind, long fingerprint, Bytes answer) {
   // ---------------------------------------------------------------- answers
 
   /**
-   * The answer to a further copy. {@link SessionAnswer.Applied} means that nothing proves the copy
-   * to be a repeat: the replica that asks must not tell the answer to a user that may not see it.
+   * The answer to a further copy. If nothing proves it to be a repeat, a copy without a caller gets
+   * {@link SessionAnswer.Applied}, which the replica must not pass on to the client.
    */
   Bytes answerTo(Copy copy) {
     if (fingerprint == ANY_COMMAND || copy.repeats(this)) {
-      return copy.told(answer);
+      boolean mayLackRights = copy.kind() == Kind.REFUSED && copy.caller().scope() == Scope.OWN;
+      return mayLackRights && isUnowned() ? refusal(Reason.WITHHELD) : copy.told(answer);
     }
-    return copy.mayRepeat(this) ? outcome() : refusal(Reason.OTHER_COMMAND);
+    if (!copy.mayRepeat(this)) {
+      return refusal(Reason.OTHER_COMMAND);
+    }
+    return copy.caller().isKnown() && kind != Kind.REFUSED ? refusal(Reason.UNPROVEN) : outcome();
+  }
+
+  private boolean isUnowned() {
+    return fingerprint != ANY_COMMAND && (kind == Kind.APPLIED || kind == Kind.OF_FIRST_LEVEL);
   }
 
   static Bytes refusal(Reason reason) {
     return AnswerCodec.encode(new SessionAnswer.Refusal(reason));
   }
 
-  /** The answer to {@link SessionRequest.GetOutcome}. */
-  Bytes outcome() {
+  /** The answer to {@link SessionRequest.GetOutcome}, for a caller that may use the session. */
+  Bytes outcomeFor(Caller caller) {
+    return kind == Kind.OWNED ? outcome() : OwnedAnswer.visiblePart(outcome(), caller);
+  }
+
+  private Bytes outcome() {
     return kind == Kind.REFUSED ? refusal(Reason.SEALED) : outcome(answer);
   }
 

@@ -115,13 +115,15 @@ final class RandomCommands {
 
   private SessionRequest request() {
     CommandId id = new CommandId(number(), 5, random.nextInt(6));
+    Caller caller = one(Caller.UNCHECKED, new Caller(number() | 1, one(Caller.Scope.values())));
     return one(
-        new SessionRequest.Open(limits()),
-        new SessionRequest.Resume(number()),
-        new SessionRequest.Close(number()),
-        new SessionRequest.Execute(new Command.Numbered(id, any(random.nextInt(2)))),
-        new SessionRequest.Refuse(id, number(), one("OOM no room", "")),
-        new SessionRequest.GetOutcome(number(), SessionRequest.MAX_NUMBER),
+        new SessionRequest.Open(limits(), caller),
+        new SessionRequest.Resume(number(), caller),
+        new SessionRequest.Close(number(), caller),
+        new SessionRequest.Execute(
+            new Command.Numbered(id, any(random.nextInt(2))), caller, one(0L, number())),
+        new SessionRequest.Refuse(id, number(), one("OOM no room", ""), caller),
+        new SessionRequest.GetOutcome(number(), SessionRequest.MAX_NUMBER, caller),
         new SessionRequest.GiveUp(limits()));
   }
 
