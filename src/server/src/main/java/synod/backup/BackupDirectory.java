@@ -3,10 +3,15 @@ package synod.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import synod.base.StoreException;
@@ -70,6 +75,24 @@ public final class BackupDirectory {
     }
     found.removeIf(BackupHistory::isEmpty);
     return List.copyOf(found);
+  }
+
+  /**
+   * The histories that can be read. None if the directory is missing, or does not answer in time.
+   */
+  public static List<BackupHistory> readableWithin(Duration timeout, Path directory) {
+    FutureTask<List<BackupHistory>> listing = new FutureTask<>(() -> all(directory, leftOut -> {}));
+    Thread thread = new Thread(listing, "synod-backup-listing");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      return listing.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException unreadable) {
+      return List.of();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreException("interrupted while listing " + directory, e);
+    }
   }
 
   private static void fail(StoreException failure) {

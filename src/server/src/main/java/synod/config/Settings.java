@@ -311,9 +311,15 @@ public record Settings(
    * @param own the data directory of the replica in this process, if {@link #DATA} sets it
    * @param joins whether a new directory is of a replica that only learns until a cluster adds it
    * @param bootstraps whether a sole voter may begin a cluster on an empty directory
+   * @param run the run directory, if {@link #RUN} names it, as the launcher always does
    */
   public record Store(
-      boolean sync, Path data, Optional<Path> own, boolean joins, boolean bootstraps) {}
+      boolean sync,
+      Path data,
+      Optional<Path> own,
+      boolean joins,
+      boolean bootstraps,
+      Optional<Path> run) {}
 
   /**
    * The protection from strangers.

@@ -326,7 +326,13 @@ final class SettingsReader {
     Path data = keys.directory("store.data").map(this::relativeToFile).orElse(run.resolve("data"));
     keys.show(
         "store.data", own.map(path -> path + " (" + Settings.DATA + ")").orElse(data + "/ID"));
-    return new Store(sync, data, own, flag(Settings.JOIN, false), flag(Settings.BOOTSTRAP, true));
+    return new Store(
+        sync,
+        data,
+        own,
+        flag(Settings.JOIN, false),
+        flag(Settings.BOOTSTRAP, true),
+        directory(Settings.RUN));
   }
 
   private Settings.Backup backup() {

@@ -1,5 +1,6 @@
 package synod.storage;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,9 +12,13 @@ import synod.base.StoreException;
 import synod.paxos.DiskStatus;
 import synod.storage.files.DurableFiles;
 import synod.storage.log.LogBounds;
+import synod.system.PrivateFiles;
 
 /** What a data directory holds, as far as its small files tell. Takes no lock, and only reads. */
 public final class DirectoryContent {
+  /** An empty file: the operator wants a new cluster, whatever there was before. */
+  private static final String BOOTSTRAP = "bootstrap";
+
   /** The files of a replica, the identity first. */
   private static final List<String> FILES =
       List.of(
@@ -23,6 +28,8 @@ public final class DirectoryContent {
           "log",
           "snapshots",
           "incoming",
+          InitialAddresses.FILE,
+          BOOTSTRAP,
           DurableState.RECOUNT,
           DivergedDirectory.MARK,
           DivergedDirectory.ASKED);
@@ -34,7 +41,7 @@ public final class DirectoryContent {
   /** What else a replica or a tool leaves there. The first format has a journal and a state. */
   private static final Pattern FURTHER =
       Pattern.compile(
-          "lock|reserve|(identity|diverged)\\.new|restoring|recovering\\.(tmp|state)|journal|state");
+          "lock|reserve|(identity|diverged|addresses)\\.new|restoring|recovering\\.(tmp|state)|journal|state");
 
   private DirectoryContent() {}
 
@@ -80,6 +87,32 @@ public final class DirectoryContent {
     return DurableFiles.list(data).stream()
         .map(file -> String.valueOf(file.getFileName()))
         .anyMatch(name -> KEPT.matcher(name).matches() || (!isUnused && FILES.contains(name)));
+  }
+
+  /**
+   * Whether a replica would start there without a past: the directory is empty, or has only waited
+   * for a cluster so far. False after {@link #markBootstrap}, and for the work of another command.
+   */
+  public static boolean isNew(Path data) {
+    if (!hasData(data)) {
+      return Stream.of(SwapCommand.values()).noneMatch(swap -> swap.hasCommitted(data))
+          && !Files.exists(SwapCommand.RESTORE.draft(data))
+          && !Files.exists(DataDirectory.migrated(data.toAbsolutePath().normalize()));
+    }
+    return !Files.exists(data.resolve(BOOTSTRAP))
+        && identity(data).filter(own -> own.clusterId() == 0 && !own.owner().joins()).isPresent()
+        && LogBounds.read(data).newest().stream()
+            .allMatch(bounds -> bounds.status().is(DiskStatus.Kind.FRESH));
+  }
+
+  /** Records in a new directory that it begins a cluster on purpose. */
+  public static void markBootstrap(Path data) {
+    try {
+      PrivateFiles.write(data.resolve(BOOTSTRAP), "");
+    } catch (IOException e) {
+      throw DurableFiles.failure("write", data.resolve(BOOTSTRAP), e);
+    }
+    DurableFiles.syncNames(data);
   }
 
   /** Whether the directory is known to have been a voter of this cluster. */

@@ -7,6 +7,7 @@ import synod.base.StoreException;
 import synod.config.Settings;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
+import synod.storage.DirectoryContent;
 import synod.tools.offline.KnownBackups;
 import synod.tools.offline.Surroundings;
 
@@ -17,11 +18,11 @@ final class Bootstrap {
   /**
    * Makes the directory.
    *
-   * @throws StoreException if there is one, or if a cluster with this replica serves
+   * @throws StoreException if one is in use, or if a cluster with this replica serves
    */
   static void run(Settings settings, ReplicaId replica, Surroundings around) {
     Path data = settings.dataOf(replica);
-    if (DataDirectory.exists(data)) {
+    if (DataDirectory.exists(data) && !DirectoryContent.isNew(data)) {
       throw new StoreException(
           data + " is a data directory already: start the replica on it, or move it aside first");
     }
@@ -29,12 +30,13 @@ final class Bootstrap {
     DataDirectory.open(
             data, new DataDirectory.Owner(settings.cluster(), replica, settings.members()))
         .close();
+    DirectoryContent.markBootstrap(data);
     warnOfBackups(settings, around.errors());
     around.out().println("replica " + replica + " begins a new cluster in " + data + ": start it");
   }
 
   /** For a cluster that begins: its operator may expect the keys of an earlier one. */
-  static void warnOfBackups(Settings settings, PrintStream errors) {
+  private static void warnOfBackups(Settings settings, PrintStream errors) {
     if (!KnownBackups.of(settings, List.of(), unreadable -> {}).histories().isEmpty()) {
       errors.println(
           "warning: the new cluster is empty, and "

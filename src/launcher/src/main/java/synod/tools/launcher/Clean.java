@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import synod.replica.platform.EarlierCluster;
 import synod.storage.DirectoryContent;
 import synod.storage.files.DurableFiles;
 
@@ -76,7 +77,12 @@ record Clean(Path run) {
     for (Path data : directories) {
       left.addAll(delete(data, DirectoryContent::isOwn));
     }
-    delete(root, name -> false).stream()
+    for (Path note : named(run, EarlierCluster.NOTES)) {
+      if (EarlierCluster.isAbout(note, root)) {
+        Files.delete(note);
+      }
+    }
+    delete(root, name -> name.matches(EarlierCluster.NOTES)).stream()
         .filter(one -> !directories.contains(one))
         .forEach(left::add);
     left.addAll(delete(run.resolve("logs"), name -> name.matches(LOGS)));

@@ -10,7 +10,9 @@ import java.util.Locale;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.client.Endpoint;
+import synod.config.BadSettings;
 import synod.config.Settings;
+import synod.replica.platform.EarlierCluster;
 import synod.system.Signals;
 import synod.system.Terminal;
 import synod.tools.console.load.LoadCommand;
@@ -305,8 +307,22 @@ public final class Main {
     Replicas.stopAll(installation);
     DataInUse.refuseAny(installation.run());
     List<Path> left = clean.delete();
+    giveUpBackups();
     System.out.println("deleted data and logs in " + installation.run());
     left.forEach(file -> System.out.println("kept " + UserText.inLine(file.toString())));
+  }
+
+  /** The next start creates a cluster, although the backups of the deleted one stay. */
+  private void giveUpBackups() throws IOException {
+    try {
+      Settings settings =
+          Settings.loadForTool(installation.configuration(), installation.environment());
+      if (settings.store().own().orElse(settings.store().data()).startsWith(installation.run())) {
+        new EarlierCluster(settings).giveUpBackups();
+      }
+    } catch (BadSettings invalid) {
+      // Without a configuration no backup directory is known.
+    }
   }
 
   private void help(String command) {

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import synod.base.StoreException;
 import synod.config.Listen;
 import synod.config.Settings;
 import synod.config.Settings.Member;
-import synod.storage.DataDirectory;
+import synod.paxos.ReplicaId;
+import synod.replica.platform.EarlierCluster;
+import synod.storage.DirectoryContent;
 import synod.system.PortOwner;
 import synod.system.ProcessTable;
 import synod.system.Signals;
@@ -86,10 +89,8 @@ final class Replicas {
           fresh.add(id);
         }
       }
-      if (fresh.containsAll(ids())
-          && settings.replicas().stream()
-              .allMatch(one -> DataDirectory.isGone(settings.dataOf(one.id())))) {
-        Bootstrap.warnOfBackups(settings, System.err);
+      if (fresh.containsAll(ids())) {
+        requireNoEarlierCluster();
       }
       for (String id : fresh) {
         started.put(id, launch(id));
@@ -100,6 +101,19 @@ final class Replicas {
       await(started, began);
     } else if (!fresh.isEmpty()) {
       System.out.println("replica " + String.join(" ", fresh) + " starts");
+    }
+  }
+
+  /** Replicas that all lack their data would wait for each other. */
+  private void requireNoEarlierCluster() {
+    List<ReplicaId> all = settings.members().replicas();
+    if (all.stream().map(settings::dataOf).noneMatch(DirectoryContent::mayHaveWrites)) {
+      for (ReplicaId id : all) {
+        Optional<String> refusal = new EarlierCluster(settings).refusal(id);
+        if (refusal.isPresent()) {
+          throw new StoreException(refusal.get() + ". For a trial, 'clean' does that too");
+        }
+      }
     }
   }
 

@@ -32,10 +32,7 @@ public final class Ports implements RunningReplicas {
       asked.put(
           member.id(),
           CompletableFuture.supplyAsync(
-              () ->
-                  here.contains(member.id())
-                      ? askHere(member.listen())
-                      : ask(member.host(), member.clientPort()),
+              () -> here.contains(member.id()) ? askHere(member.listen()) : askElsewhere(member),
               task -> new Thread(task, "ask-replica-" + member.id()).start()));
     }
     Map<ReplicaId, Presence> found = new LinkedHashMap<>();
@@ -49,6 +46,33 @@ public final class Ports implements RunningReplicas {
     return presence == Presence.ABSENT && isTaken(at.host(), at.linkPort())
         ? Presence.RUNS
         : presence;
+  }
+
+  /** A replica may keep its client port from other machines, but not the port for its peers. */
+  private static Presence askElsewhere(Settings.Member member) {
+    Socket client;
+    try {
+      client = connect(member.host(), member.clientPort());
+    } catch (IOException closed) {
+      return staysOpen(member.host(), member.linkPort()) ? Presence.RUNS : Presence.ABSENT;
+    }
+    try (client) {
+      return readiness(client);
+    } catch (IOException e) {
+      return Presence.ABSENT;
+    }
+  }
+
+  private static boolean staysOpen(String host, int port) {
+    try (Socket socket = connect(host, port)) {
+      try {
+        return socket.getInputStream().read() >= 0;
+      } catch (SocketTimeoutException waitsForGreeting) {
+        return true;
+      }
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** The forwarded port of a stopped container takes a connection, and closes it. */

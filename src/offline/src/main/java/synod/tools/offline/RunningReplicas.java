@@ -1,10 +1,13 @@
 package synod.tools.offline;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.base.StoreException;
 import synod.config.Settings;
+import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 
 /** Tells which of the configured replicas run, however they were started. */
@@ -58,6 +61,41 @@ public interface RunningReplicas {
    */
   default void requireNoQuorum(Settings settings, List<ReplicaId> here) {
     refuse(ask(settings, here), here, here);
+  }
+
+  /**
+   * For a command that makes a cluster in the place of another one. A replica with a password or
+   * TLS does not tell whether it serves, so each answer counts. A member is asked at its configured
+   * address, and at the one in the epoch.
+   *
+   * @throws Found if a member serves, or if enough voters run to acknowledge a write
+   */
+  default void requireNoQuorumOf(Epoch epoch, Settings settings, List<ReplicaId> here) {
+    List<Epoch.Member> located =
+        epoch.members().stream().filter(one -> !one.address().host().isEmpty()).toList();
+    Settings recorded =
+        settings.withMembers(epoch.next(epoch.level(), located, epoch.quorums()), new ReplicaId(0));
+    Map<ReplicaId, String> running = new TreeMap<>();
+    boolean serves = false;
+    for (Settings file : new LinkedHashSet<>(List.of(recorded, settings))) {
+      Map<ReplicaId, Presence> found = ask(file, file.equals(settings) ? here : List.of());
+      for (Settings.Member one : file.replicas()) {
+        if (found.get(one.id()) != Presence.ABSENT && epoch.member(one.id()).isPresent()) {
+          running.put(one.id(), one.id() + " at " + one.host() + ":" + one.clientPort());
+          serves |= found.get(one.id()) == Presence.SERVES;
+        }
+      }
+    }
+    long voters = epoch.voters().replicas().stream().filter(running::containsKey).count();
+    if (serves || voters >= epoch.quorums().phase2()) {
+      throw new Found(
+          "members of the old cluster run: "
+              + String.join(", ", running.values())
+              + (serves ? ". The store serves" : ". They are a quorum, and may serve")
+              + ", so two clusters could grant the same lock. "
+              + FOR_ONE_DISK
+              + ". To go on with this command, stop them first");
+    }
   }
 
   /**

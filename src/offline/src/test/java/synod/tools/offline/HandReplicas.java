@@ -20,15 +20,18 @@ import synod.backup.BackupDirectory;
 import synod.backup.SlotReader;
 import synod.backup.WrittenHistory;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.base.StoreException;
 import synod.config.Settings;
 import synod.paxos.Acceptance;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.DiskStatus;
+import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
+import synod.storage.InitialAddresses;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.offline.directories.BackupReader;
@@ -43,7 +46,12 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
   private static final Members MEMBERS = Members.of(ALL.stream().map(ReplicaId::new).toList());
   private static final Ballot BALLOT = new Ballot(1, new ReplicaId(1));
 
+  private static final Epoch LOCATED =
+      Epoch.of(MEMBERS)
+          .next(Level.FIRST, ALL.stream().map(HandReplicas::member).toList(), MEMBERS.quorums());
+
   private final Path root;
+  private boolean hasPassword;
   private final Map<Integer, DataDirectory> running = new TreeMap<>();
   private final Map<Long, Cluster> clusters = new TreeMap<>();
   private final List<String> written = new ArrayList<>();
@@ -57,6 +65,16 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
 
   HandReplicas(Path root) {
     this.root = root;
+  }
+
+  private static Epoch.Member member(int id) {
+    var address = new Epoch.Address("127.0.0.1", 2550 + id, 2560 + id, 7000 + id);
+    return new Epoch.Member(new ReplicaId(id), address, 0, true, Optional.empty());
+  }
+
+  /** From now on, no replica tells a tool whether it serves. */
+  public void requirePassword() {
+    hasPassword = true;
   }
 
   public Path data(int id) {
@@ -78,7 +96,10 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
    */
   void start(int id, Instant now) throws IOException {
     var owner = new DataDirectory.Owner("synod", new ReplicaId(id), MEMBERS);
-    running.computeIfAbsent(id, absent -> DataDirectory.open(data(id), owner));
+    if (!runs(id)) {
+      running.put(id, DataDirectory.open(data(id), owner));
+      InitialAddresses.write(data(id), LOCATED);
+    }
     endMoved();
     List<DataDirectory> fresh = running.values().stream().filter(data -> !votes(data)).toList();
     if (fresh.size() == ALL.size()
@@ -194,7 +215,7 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
     Map<ReplicaId, Presence> found = new LinkedHashMap<>();
     for (ReplicaId id : settings.members().replicas()) {
       Presence presence = runs(id.number()) ? Presence.RUNS : Presence.ABSENT;
-      found.put(id, quorum.contains(id.number()) ? Presence.SERVES : presence);
+      found.put(id, quorum.contains(id.number()) && !hasPassword ? Presence.SERVES : presence);
     }
     return found;
   }

@@ -186,7 +186,8 @@ public final class OperatorDirectory implements AutoCloseable {
   /** The settings, with the data directories on this disk. */
   private Settings on(MortalDisk disk) {
     var store =
-        new Settings.Store(true, disk.path(root.resolve("data")), Optional.empty(), false, true);
+        new Settings.Store(
+            true, disk.path(root.resolve("data")), Optional.empty(), false, true, Optional.empty());
     List<Class<?>> types = new ArrayList<>();
     List<Object> values = new ArrayList<>();
     try {

@@ -68,6 +68,17 @@ final class PortsTest {
     }
   }
 
+  @Test
+  void aReplicaWhoseClientPortIsClosedToThisMachineRuns() throws Exception {
+    ServerSocket client = listen();
+    ServerSocket link = listen();
+    try (link) {
+      client.close();
+      assertEquals(Presence.RUNS, ask(link, client, List.of()));
+    }
+    assertEquals(Presence.ABSENT, ask(link, client, List.of()));
+  }
+
   /** The kernel takes the connection for it. */
   @Test
   void aPausedReplicaRuns() throws Exception {

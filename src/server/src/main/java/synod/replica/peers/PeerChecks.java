@@ -104,6 +104,9 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
    */
   public Optional<Envelope<?>> hear(Envelope<?> envelope, Network replies) {
     long now = clock.nowMs();
+    if (wouldReplaceEarlierCluster(envelope)) {
+      return Optional.empty();
+    }
     if (!cluster.hear(envelope, now)) {
       if (cluster.showsMistakenBootstrap(envelope)) {
         comparison.stop(new Divergence(1, List.of(envelope.from())));
@@ -118,6 +121,17 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
     }
     start.question(envelope).ifPresent(replies::send);
     return heard;
+  }
+
+  /**
+   * New disks create a cluster by trusting each other, which this one must neither give nor get.
+   */
+  private boolean wouldReplaceEarlierCluster(Envelope<?> envelope) {
+    return envelope.cluster() == 0
+        && cluster.number() == 0
+        && storage.disk().awaitsEarlierCluster()
+        && (envelope.message() instanceof Message.Hello
+            || envelope.message() instanceof Message.Met);
   }
 
   private void compareClocks(ReplicaId from, Message message) {
@@ -278,8 +292,8 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
         Locale.ROOT,
         "it has the data of the cluster %s, which has no leader, and this replica has none. If"
             + " disks were lost, that may be the last copy: start the other members, or see"
-            + " 'recover'. If that was a trial: stop replica %s, move its data directory aside, and"
-            + " start it again",
+            + " 'recover'. If that was a trial: stop replica %s, move its data directory aside, type"
+            + " 'synod bootstrap %2$s', and start it again",
         text(foreign.cluster()),
         foreign.replica());
   }

@@ -21,6 +21,11 @@ public interface Disk {
     return 0;
   }
 
+  /** Whether the storage is new although a cluster has existed: see {@link EarlierCluster}. */
+  default boolean awaitsEarlierCluster() {
+    return false;
+  }
+
   /** Makes the id durable, in the background. */
   default void storeClusterId(long id) {}
 

@@ -19,6 +19,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.Backups;
 import synod.storage.DataDirectory;
+import synod.storage.InitialAddresses;
 import synod.storage.OtherMembersException;
 import synod.storage.files.OtherFiles;
 import synod.storage.files.Syncs;
@@ -33,6 +34,8 @@ import synod.transport.Clock;
 public final class DiskThread implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
   private static final int RESERVE_MEBIBYTES = 16;
+  private static final String JOIN_INSTEAD =
+      ". If other members still have the data, start with " + Settings.JOIN + "=true";
 
   /** How long a replica waits for a data directory that was moved away. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -53,6 +56,10 @@ public final class DiskThread implements Disk {
   private long asked;
 
   private Optional<OtherMembersException> otherMembers = Optional.empty();
+  private boolean awaitsEarlierCluster;
+
+  /** Leaves a trace of the cluster outside the directory. */
+  private Runnable remember = () -> {};
 
   /**
    * This replica's own data directory if one is configured, or else the directory that holds the
@@ -112,6 +119,11 @@ public final class DiskThread implements Disk {
    * @param fatal is called with the reason when the disk fails
    */
   public static ReplicaStorage open(Settings settings, ReplicaId self, Consumer<String> fatal) {
+    EarlierCluster earlier = new EarlierCluster(settings);
+    Optional<String> refusal = earlier.refusal(self);
+    if (refusal.isPresent() && earlier.areOthersLost(self)) {
+      throw new StoreException(refusal.get() + JOIN_INSTEAD);
+    }
     requireBootstrap(settings, self);
     DataDirectory directory;
     Optional<OtherMembersException> otherMembers = Optional.empty();
@@ -134,6 +146,15 @@ public final class DiskThread implements Disk {
             Neighbours.of(settings, self),
             fatal);
     disk.otherMembers = otherMembers;
+    disk.awaitsEarlierCluster = refusal.isPresent();
+    disk.remember = () -> earlier.remember(self);
+    refusal.ifPresent(why -> LOG.warn("waits for a member that has the data. {}", why));
+    if (directory.clusterId().isPresent()) {
+      disk.remember.run();
+    }
+    if (otherMembers.isEmpty()) {
+      recordAddresses(settings, self);
+    }
     return new ReplicaStorage(
         directory.journal(),
         directory.machine(),
@@ -141,6 +162,20 @@ public final class DiskThread implements Disk {
         ReplicaStorage.logClock(Clock.MACHINE),
         disk,
         directory.joins() || otherMembers.isPresent());
+  }
+
+  /** A full disk must not keep the replica from starting. */
+  private static void recordAddresses(Settings settings, ReplicaId self) {
+    try {
+      InitialAddresses.write(settings.dataOf(self), settings.firstEpoch());
+    } catch (StoreException e) {
+      LOG.warn("{}", e.getMessage());
+    }
+  }
+
+  @Override
+  public boolean awaitsEarlierCluster() {
+    return awaitsEarlierCluster;
   }
 
   private static DataDirectory openDirectory(
@@ -188,7 +223,11 @@ public final class DiskThread implements Disk {
 
   @Override
   public void storeClusterId(long id) {
-    run(() -> directory.setClusterId(id));
+    run(
+        () -> {
+          directory.setClusterId(id);
+          remember.run();
+        });
   }
 
   @Override
@@ -196,6 +235,7 @@ public final class DiskThread implements Disk {
     run(
         () -> {
           directory.join(id);
+          remember.run();
           stored.run();
         });
   }

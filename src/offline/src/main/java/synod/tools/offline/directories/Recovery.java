@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
@@ -14,6 +16,7 @@ import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
 import synod.storage.DirectoryContent;
+import synod.storage.InitialAddresses;
 import synod.storage.files.DurableFiles.CloseStack;
 import synod.store.KvStateMachine;
 import synod.store.tables.StateSummary;
@@ -40,6 +43,7 @@ public final class Recovery {
   private final List<Path> unreadable = new ArrayList<>();
   private final List<Path> diverged = new ArrayList<>();
   private final List<ReplicaId> unheard = new ArrayList<>();
+  private final List<Epoch> epochs = new ArrayList<>();
   private Tables tables = new Tables();
   private long applied;
 
@@ -105,6 +109,8 @@ public final class Recovery {
    * @param applied the highest slot that was known to be chosen; the rest was only in the logs
    * @param unheard the voters that may have acknowledged writes which the state lacks; empty if it
    *     has all
+   * @param epochs those in which the old cluster may go on. A member has an empty host if no
+   *     directory has its address
    */
   public record Findings(
       List<Source> sources,
@@ -112,7 +118,8 @@ public final class Recovery {
       List<Path> diverged,
       long applied,
       StateSummary state,
-      List<ReplicaId> unheard) {}
+      List<ReplicaId> unheard,
+      List<Epoch> epochs) {}
 
   private Recovery() {}
 
@@ -301,6 +308,7 @@ public final class Recovery {
   }
 
   private void noteUnheard(Epoch epoch) {
+    epochs.add(epoch);
     List<ReplicaId> missing = new ArrayList<>(epoch.voters().replicas());
     survivors.stream()
         .filter(survivor -> survivor.votedIn(epoch) && flaw(survivor).isEmpty())
@@ -319,7 +327,22 @@ public final class Recovery {
         .max(
             Comparator.comparing((Survivor survivor) -> !survivor.identity().owner().joins())
                 .thenComparing(Survivor::lastSlot))
-        .map(survivor -> Epoch.of(survivor.identity().members()));
+        .map(survivor -> withAddresses(Epoch.of(survivor.identity().members())));
+  }
+
+  private Epoch withAddresses(Epoch first) {
+    Map<ReplicaId, Epoch.Address> known = new TreeMap<>();
+    survivors.stream()
+        .sorted(Comparator.comparingLong(Survivor::lastSlot))
+        .forEach(survivor -> known.putAll(InitialAddresses.read(survivor.path())));
+    List<Epoch.Member> members =
+        first.members().stream()
+            .map(
+                one ->
+                    new Epoch.Member(
+                        one.id(), known.getOrDefault(one.id(), one.address()), 0, true, one.disk()))
+            .toList();
+    return new Epoch(0, first.first(), first.level(), 0, members, first.quorums());
   }
 
   private Optional<Flaw> flaw(Survivor survivor) {
@@ -345,6 +368,7 @@ public final class Recovery {
         List.copyOf(diverged),
         applied,
         state,
-        unheard.stream().distinct().sorted().toList());
+        unheard.stream().distinct().sorted().toList(),
+        List.copyOf(epochs));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import synod.base.StoreException;
 import synod.config.Settings;
+import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory.Owner;
 import synod.storage.SwapCommand;
@@ -116,7 +117,14 @@ public final class RecoverCommand {
   private void read(Optional<Path> saveTo) {
     KnownBackups backups = backups();
     var sources = new Recovery.Sources(plan.sources(), new BackupSlots(backups, report));
-    report.findings(Recovery.run(sources, firstOwner(), saveTo, known(backups)));
+    Recovery.Findings findings = Recovery.run(sources, firstOwner(), saveTo, known(backups));
+    if (!arguments.isDryRun()) {
+      // The configuration lists the new cluster, which may have none of the old members that run.
+      for (Epoch epoch : findings.epochs()) {
+        around.running().requireNoQuorumOf(epoch, settings, plan.replicas());
+      }
+    }
+    report.findings(findings);
   }
 
   /** The backups may know higher tokens than the survivors, also behind a gap. */
