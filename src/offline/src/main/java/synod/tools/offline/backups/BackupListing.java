@@ -21,6 +21,7 @@ import synod.store.tables.StateSummary;
 import synod.tools.console.shell.Times;
 import synod.tools.offline.directories.BackupRestore;
 import synod.tools.offline.replay.Catalog;
+import synod.tools.offline.replay.NotRestorable.Offer;
 import synod.tools.offline.replay.Span;
 
 /** Verifies backups, and prints what can be restored. */
@@ -38,7 +39,7 @@ record BackupListing(Times times, PrintStream out) {
     }
   }
 
-  /** Returns whether no file is damaged, cut or missing. */
+  /** Returns whether no file is damaged, cut or missing, and the log has no gap. */
   boolean of(Catalog catalog) {
     Map<BackupHistory, Span> lastSpans = new LinkedHashMap<>();
     catalog.spans().forEach(span -> lastSpans.put(span.history(), span));
@@ -49,7 +50,7 @@ record BackupListing(Times times, PrintStream out) {
     }
     Finding worst = Collections.max(findings);
     out.println(worst.summary);
-    return worst != Finding.DAMAGE;
+    return worst == Finding.WHOLE;
   }
 
   /** A file that is damaged is an error, since nothing else could be restored. */
@@ -76,7 +77,7 @@ record BackupListing(Times times, PrintStream out) {
         snapshots == 1 ? "snapshot" : "snapshots",
         history.bytes() / (double) (1 << 20));
     Verification found = history.verify();
-    print(found.ranges());
+    print(history, found.ranges());
     Map<Path, Verification.Damage> damage = new TreeMap<>();
     history.lossesAfter(0).forEach(loss -> damage.put(loss.file(), loss));
     found.damage().forEach(one -> damage.put(one.file(), one));
@@ -90,13 +91,19 @@ record BackupListing(Times times, PrintStream out) {
     return Finding.DAMAGE;
   }
 
-  private void print(List<Range> ranges) {
+  private void print(BackupHistory history, List<Range> ranges) {
     if (ranges.isEmpty()) {
       out.println("  nothing can be restored");
     }
     for (int i = 0; i < ranges.size(); i++) {
       if (i > 0) {
-        out.println("  a gap");
+        RestorePoint before = ranges.get(i - 1).last();
+        out.printf(
+            Locale.ROOT,
+            "  a gap: the log lacks slots %d to %d. To restore up to it, ask for %s%n",
+            before.slot() + 1,
+            ranges.get(i).first().slot(),
+            new Offer(history.path(), before, history.cluster()).arguments());
       }
       RestorePoint last = ranges.get(i).last();
       out.println("  from " + show(ranges.get(i).first()));

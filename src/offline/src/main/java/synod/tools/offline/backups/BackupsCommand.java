@@ -14,8 +14,8 @@ import synod.tools.offline.replay.Catalog;
 /**
  * {@code backups DIR [OPTION...]}. Without options it lists and verifies; with them it searches.
  *
- * <p>Exit codes: 0; 1 if a file is damaged, cut or missing, or a search finds nothing; 2 for a
- * wrong command line; 3 if there are no backups, or the heap is too small.
+ * <p>Exit codes: 0; 1 if a file is damaged, cut or missing, the log has a gap, or a search finds
+ * nothing; 2 for a wrong command line; 3 if there are no backups, or the heap is too small.
  */
 public final class BackupsCommand {
   private static final int INCOMPLETE = 1;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.backup.BackupHistory;
 import synod.backup.ChosenSlot;
@@ -50,13 +51,25 @@ public record PastState(BackupHistory history, RestorePoint point, Tables tables
         target instanceof RestoreTarget.Newest
             ? new RestoreTarget.Slot(span.range().last().slot())
             : target;
-    PastState state = new Attempt(span, end, times).run(notes);
     if (target instanceof RestoreTarget.Newest) {
-      for (Verification.Damage loss : span.history().lossesAfter(state.point().slot())) {
-        notes.accept("warning: the cluster had later slots than this one. " + loss.describe());
-      }
+      requireNoLaterSlots(span, times);
     }
-    return state;
+    return new Attempt(span, end, times).run(notes);
+  }
+
+  /** The newest state that is left must not pass for the newest one that was saved. */
+  private static void requireNoLaterSlots(Span span, Times times) {
+    long last = span.range().last().slot();
+    List<Verification.Damage> losses = span.history().lossesAfter(last);
+    if (!losses.isEmpty()) {
+      throw new NotRestorable(
+          Reason.DAMAGED,
+          losses.stream()
+              .map(Verification.Damage::describe)
+              .collect(Collectors.joining("; ", "the backups lack slots after " + last + ": ", "")),
+          List.of(span.last()),
+          times);
+    }
   }
 
   /** Tells the operator which state this is. */

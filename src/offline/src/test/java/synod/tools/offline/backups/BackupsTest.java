@@ -130,8 +130,10 @@ final class BackupsTest {
     Files.delete(history.log(slot));
     Files.delete(new Receipt(history.log(slot), slot).path());
 
-    assertEquals(0, backups(), output);
-    assertPrinted("a gap");
+    assertEquals(1, backups(), output);
+    assertPrinted(
+        "a gap: the log lacks slots 2 to 2. To restore up to it, ask for HISTORY --until-slot 1\n");
+    assertFalse(output.contains("damaged:"), output);
     assertFalse(output.contains("verified"), output);
   }
 

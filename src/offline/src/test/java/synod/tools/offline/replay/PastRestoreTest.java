@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.backup.BackupDirectory;
 import synod.backup.BackupFiles;
+import synod.backup.Receipt;
 import synod.backup.WrittenHistory;
 import synod.base.StoreException;
 import synod.store.StateRepair;
@@ -153,11 +154,13 @@ final class PastRestoreTest {
   }
 
   @Test
-  void aHalfWrittenBlockAndSlotsThatComeMeanwhileAreLeftOut() throws IOException {
+  void aHalfWrittenBlockIsLeftOutOnlyIfItsWriterGoesOn() throws IOException {
+    Files.delete(new Receipt(history.log(9), 9).path());
     byte[] whole = Files.readAllBytes(history.log(9));
     Files.write(history.log(9), Arrays.copyOf(whole, whole.length - 1));
     Catalog listed = Catalog.of(directory, new Times(ZoneOffset.UTC));
-    assertEquals(history.stateAt(8), state(NEWEST));
+    assertNames(history.log(9), assertRefused(NEWEST, Reason.DAMAGED, 8L).getMessage());
+    assertEquals(history.stateAt(8), state(slot(8)));
 
     Files.write(history.log(9), whole);
 
@@ -273,11 +276,11 @@ final class PastRestoreTest {
   }
 
   @Test
-  void theNewestPointComesWithAWarningIfLaterSlotsAreLost() throws IOException {
+  void theNewestPointIsRefusedIfLaterSlotsAreLost() throws IOException {
     Files.delete(history.log(9));
 
-    assertEquals(history.stateAt(8), state(NEWEST));
-    assertNames(history.log(9), String.join("", notes));
+    assertNames(history.log(9), assertRefused(NEWEST, Reason.DAMAGED, 8L).getMessage());
+    assertEquals(history.stateAt(8), state(slot(8)));
   }
 
   /** Restores, and lets the new store write a snapshot and a slot. Returns that slot. */
