@@ -60,7 +60,7 @@ repeated {{backup.md#undo-a-mistake: FLUSHALL}}
 slot=$(grep -om1 -- '--until-slot [0-9]*' $said | cut -d' ' -f2)
 typed {{backup.md#continuous-backups}} {{backup.md#undo-a-mistake: --deleted}}
 says order:1
-with=SLOT=$slot typed {{backup.md#undo-a-mistake: export .. --pipe}}
+with=SLOT=$slot,N=1 typed {{backup.md#undo-a-mistake: export .. --pipe}}
 same order:1 "$(redis-cli -p 7001 keys '*')"
 rm -r $SYNOD_RUN/data.old
 typed {{backup.md#restore: `stop}} {{backup.md#restore: mv}}

@@ -4,6 +4,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import synod.base.DatabaseKey;
 import synod.base.StoreException;
 import synod.client.Endpoint;
 import synod.store.HeapTooSmall;
@@ -15,12 +19,14 @@ import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 import synod.tools.console.shell.Times;
+import synod.tools.offline.backups.DeletedKeys;
 import synod.tools.offline.replay.Catalog;
 import synod.tools.offline.replay.HeapAdvice;
 import synod.tools.offline.replay.PastState;
 import synod.tools.offline.replay.RestoreTarget;
 import synod.tools.transfer.copy.BackupKeys;
 import synod.tools.transfer.copy.ExportCommand;
+import synod.tools.transfer.copy.MissingOnly;
 
 /**
  * {@code export FILE BACKUP [OPTION...]} in a JVM of its own, which has the memory for all keys.
@@ -56,14 +62,31 @@ public final class BackupExport {
       throws WrongUse, ConsoleCommand.Failed {
     KeySelection keys = KeySelection.of(options);
     RestoreTarget target = RestoreTarget.of(options, Times.ofMachine());
+    boolean isMissing = options.flag("--missing");
+    OptionalLong write = options.number("--deleted-by", Integer.MAX_VALUE);
     List<String> rest = options.operands();
     if (rest.size() != 2) {
       throw new WrongUse("usage: " + USAGE);
     }
     String file = RawText.encode(rest.get(0));
     Path backup = RawText.absolutePath(RawText.encode(rest.get(1)));
+    if (write.isPresent() && !(target instanceof RestoreTarget.Slot && Files.isDirectory(backup))) {
+      throw new WrongUse("--deleted-by needs a backup directory and --until-slot");
+    }
     ExportCommand.requireNew(file);
-    ExportCommand.export(open(backup, target, errors), keys, file, screen);
+    Optional<MissingOnly> missing =
+        isMissing ? Optional.of(new MissingOnly(key -> true)) : Optional.empty();
+    if (write.isPresent()) {
+      // A replay of its own, so that only one state is in memory at a time.
+      Set<DatabaseKey> deleted =
+          DeletedKeys.after(
+              PastState.at(target, Catalog.of(backup, Times.ofMachine()), errors::println),
+              (int) write.getAsLong(),
+              keys);
+      missing = Optional.of(new MissingOnly(deleted::contains));
+    }
+    ExportCommand.export(
+        new ExportCommand.Wanted(open(backup, target, errors), keys, missing), file, screen);
   }
 
   private static BackupKeys open(Path backup, RestoreTarget target, PrintStream errors)

@@ -113,31 +113,31 @@ final class Findings {
         UserText.quoteForShell(history.path().toString())
             + " --until-slot "
             + (match.point().slot() - 1);
-    Optional<String> keys = keysToPutBack(match);
-    out.println(
-        keys.isEmpty()
-            ? "  to put keys back while the store serves, search with --key, --prefix or --database"
-            : "  to put the keys back while the store serves, load this file with 'redis-cli --pipe':");
-    if (keys.isPresent()) {
-      out.println("    " + program + " export lost.resp " + moment + keys.get());
+    String export = "    " + program + " export lost.resp " + moment + query.keys().arguments();
+    if (match.effect().deleted() > 0) {
       out.println(
-          "  warning: loading it undoes later writes to every exported key, deleted or not");
+          "  to put back the deleted keys that are still missing, load this file with 'redis-cli --pipe':");
+      out.println(export + " --deleted-by " + (match.writesBefore() + 1));
+    }
+    if (match.effect().changed() > 0) {
+      match
+          .effect()
+          .example()
+          .filter(key -> query.keys().isOneName() && match.effect().keys() == 1)
+          .ifPresentOrElse(
+              key -> {
+                out.println(
+                    "  to take this key back, and lose its later writes, load this file with 'redis-cli --pipe':");
+                out.println(
+                    export
+                        + (query.keys().database().isEmpty()
+                            ? " --database " + key.database()
+                            : ""));
+              },
+              () -> out.println("  to take a changed key back, search with --key and --database"));
     }
     out.println("  to take the whole store back, and lose all later writes:");
     out.println("    " + program + " restore " + moment);
-  }
-
-  /** The arguments that select them. An export overwrites each key, so it must not take more. */
-  private Optional<String> keysToPutBack(Match match) {
-    if (!query.keys().isAll()) {
-      return Optional.of(query.keys().arguments());
-    }
-    Cause cause = match.cause().orElseThrow();
-    return switch (cause.call().split(" ", 2)[0]) {
-      case "FLUSHALL" -> Optional.of("");
-      case "FLUSHDB" -> Optional.of(" --database " + cause.database());
-      default -> Optional.empty();
-    };
   }
 
   private static String describe(Cause cause) {

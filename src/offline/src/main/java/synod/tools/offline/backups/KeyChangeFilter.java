@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
@@ -21,6 +22,9 @@ import synod.tools.offline.backups.Match.Effect;
 final class KeyChangeFilter {
   private final KeySelection selection;
   private final Map<Integer, Set<Bytes>> names = new TreeMap<>();
+
+  /** Hears of the deleted keys during {@link #apply}. */
+  private Consumer<DatabaseKey> onDeletion = key -> {};
 
   KeyChangeFilter(KeySelection selection, StoreReader state) {
     this.selection = selection;
@@ -42,6 +46,12 @@ final class KeyChangeFilter {
 
   /** Takes all changes of one command, in order. Of several changes of a key, the last counts. */
   Effect apply(List<KeyChange> changes) {
+    return apply(changes, key -> {});
+  }
+
+  /** The same, and names each deleted key. */
+  Effect apply(List<KeyChange> changes, Consumer<DatabaseKey> deleted) {
+    onDeletion = deleted;
     Effect ofDatabases = Effect.NONE;
     Map<DatabaseKey, Boolean> isDeleted = new TreeMap<>();
     for (int i = 0; i < changes.size(); i++) {
@@ -62,8 +72,15 @@ final class KeyChangeFilter {
       }
     }
     return isDeleted.entrySet().stream()
-        .map(key -> Effect.of(key.getKey(), key.getValue()))
+        .map(key -> effect(key.getKey(), key.getValue()))
         .reduce(ofDatabases, Effect::plus);
+  }
+
+  private Effect effect(DatabaseKey key, boolean isDeleted) {
+    if (isDeleted) {
+      onDeletion.accept(key);
+    }
+    return Effect.of(key, isDeleted);
   }
 
   private void setExists(DatabaseKey key, boolean exists) {
@@ -96,7 +113,7 @@ final class KeyChangeFilter {
       return Effect.NONE;
     }
     return Stream.concat(before.stream().filter(name -> !next.contains(name)), next.stream())
-        .map(name -> Effect.of(new DatabaseKey(database, name), !next.contains(name)))
+        .map(name -> effect(new DatabaseKey(database, name), !next.contains(name)))
         .reduce(Effect.NONE, Effect::plus);
   }
 

@@ -1,6 +1,7 @@
 package synod.tools.offline.backups;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.backup.RestorePoint;
+import synod.base.DatabaseKey;
 import synod.commands.HashFields;
 import synod.store.KvStateMachine;
 import synod.store.events.SlotEvents;
@@ -28,6 +30,10 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
   private final KeyChangeFilter keys;
   private final List<RanCommand> commands = new ArrayList<>();
   private List<KeyChange> changes = List.of();
+  private final Set<DatabaseKey> deleted = new HashSet<>();
+
+  /** The write of a slot whose keys go into {@link #deleted}, from 1; 0 for none. */
+  private int wantedWrite;
 
   private SlotMatcher(SearchQuery query, KvStateMachine machine) {
     this.query = query;
@@ -39,6 +45,12 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
     machine.traceWith(matcher.trace);
     machine.follow(matcher);
     return matcher;
+  }
+
+  /** Returns a set to which {@link #after} adds the keys that this write of a slot deletes. */
+  Set<DatabaseKey> collectDeletions(int write) {
+    wantedWrite = write;
+    return deleted;
   }
 
   @Override
@@ -81,7 +93,10 @@ final class SlotMatcher implements KvStateMachine.ApplyListener {
     int before = 0;
     for (RanCommand command : commands) {
       matches.addAll(take(ofStore.headMap(command.version()), slot, before, writes.size()));
-      Effect effect = keys.apply(byVersion.getOrDefault(command.version(), List.of()));
+      Effect effect =
+          keys.apply(
+              byVersion.getOrDefault(command.version(), List.of()),
+              before + 1 == wantedWrite ? deleted::add : key -> {});
       int own = before < writes.size() && writes.get(before) == command.version() ? 1 : 0;
       Optional<Match.Cause> cause =
           counts(effect) || !query.needsChange() ? command.cause(query, effect) : Optional.empty();

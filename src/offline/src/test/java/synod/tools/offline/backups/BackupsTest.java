@@ -172,9 +172,8 @@ final class BackupsTest {
           FLUSHALL
           deleted 2 keys, such as job
           it shares the slot with 3 other writes (1 before it), which the slot before lacks too
-          to put the keys back while the store serves, load this file with 'redis-cli --pipe':
-            synod export lost.resp HISTORY --until-slot 1 --prefix job
-          warning: loading it undoes later writes to every exported key, deleted or not
+          to put back the deleted keys that are still missing, load this file with 'redis-cli --pipe':
+            synod export lost.resp HISTORY --until-slot 1 --prefix job --deleted-by 2
           to take the whole store back, and lose all later writes:
             synod restore HISTORY --until-slot 1
 
@@ -186,9 +185,10 @@ final class BackupsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "flushall, flushall, export lost.resp HISTORY --until-slot 1",
-    "flushdb async, flushdb, export lost.resp HISTORY --until-slot 1 --database 0",
-    "del job, del, --prefix or --database"
+    "flushall, flushall, export lost.resp HISTORY --until-slot 1 --deleted-by 1",
+    "flushdb async, flushdb, export lost.resp HISTORY --until-slot 1 --deleted-by 1",
+    "del job, del, export lost.resp HISTORY --until-slot 1 --deleted-by 1",
+    "set job new, set, search with --key and --database"
   })
   void aSearchForACommandExportsNoKeysThatItHasLeftAlone(String mistake, String name, String advice)
       throws IOException {
@@ -197,6 +197,17 @@ final class BackupsTest {
     assertEquals(0, backups("--command", name));
 
     assertTrue(output.contains(advice + "\n"), output);
+  }
+
+  @Test
+  void theAdviceOverwritesOnlyAKeyThatTheOperatorHasNamed() throws IOException {
+    history.slot("set job new");
+
+    assertEquals(0, backups("--prefix", "job"));
+    assertFalse(output.contains(" export "), output);
+
+    assertEquals(0, backups("--key", "job"));
+    assertPrinted("export lost.resp HISTORY --until-slot 1 --key job --database 0\n");
   }
 
   @ParameterizedTest
@@ -325,9 +336,9 @@ final class BackupsTest {
 
   @Test
   void showsAnAwkwardKeyAsTextAndQuotesItInTheCommand() throws IOException {
-    history.slot("set o'brien~\u001b[2J 1");
+    history.slot("set o'brien~\u001b[2J 1", "del o'brien~\u001b[2J");
 
-    assertEquals(List.of(2L), found("--prefix", "o'brien "));
+    assertEquals(List.of(2L), found("--prefix", "o'brien ", "--deleted"));
 
     assertFalse(output.contains("\u001b"), output);
     assertPrinted("--prefix 'o'\\''brien '");

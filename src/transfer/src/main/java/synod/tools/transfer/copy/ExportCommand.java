@@ -16,7 +16,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.dump.Dumped;
@@ -101,9 +103,18 @@ public final class ExportCommand {
   /** Writes some of them. Libraries of functions come only with all keys. */
   public static void export(CommandSender store, KeySelection selected, String name, Screen screen)
       throws ConsoleCommand.Failed {
+    export(new Wanted(store, selected, Optional.empty()), name, screen);
+  }
+
+  /** The keys of an export. With {@code missing}, loading them changes no key that exists. */
+  public record Wanted(CommandSender store, KeySelection selected, Optional<MissingOnly> missing) {}
+
+  /** The same for any choice of keys. */
+  public static void export(Wanted wanted, String name, Screen screen)
+      throws ConsoleCommand.Failed {
     if (name.equals(RawText.STANDARD_STREAM)) {
       try {
-        write(store, selected, System.out);
+        write(wanted, System.out);
       } catch (IOException e) {
         throw new ConsoleCommand.Failed("cannot write: " + e.getMessage());
       }
@@ -115,7 +126,7 @@ public final class ExportCommand {
     Path file = RawText.absolutePath(name);
     requireNew(name);
     try {
-      long keys = writeWhole(store, selected, file);
+      long keys = writeWhole(wanted, file);
       screen.print(
           "keys", keys, "ok: " + keys + (keys == 1 ? " key is in " : " keys are in ") + file);
     } catch (FileAlreadyExistsException e) {
@@ -145,20 +156,22 @@ public final class ExportCommand {
   }
 
   /** The file gets its name when it has all keys. */
-  private static long writeWhole(CommandSender store, KeySelection selected, Path file)
+  private static long writeWhole(Wanted wanted, Path file)
       throws ConsoleCommand.Failed, IOException {
     try (WholeFile whole = new WholeFile(file)) {
-      long keys = write(store, selected, whole.out());
+      long keys = write(wanted, whole.out());
       whole.complete();
       return keys;
     }
   }
 
-  private static long write(CommandSender store, KeySelection selected, OutputStream out)
+  private static long write(Wanted wanted, OutputStream out)
       throws ConsoleCommand.Failed, IOException {
+    CommandSender store = wanted.store();
+    KeySelection selected = wanted.selected();
     try {
-      Copy copy = new Copy(store, out);
-      if (selected.isAll()) {
+      Copy copy = new Copy(store, wanted.missing(), out);
+      if (selected.isAll() && wanted.missing().isEmpty()) {
         copy.addLibraries();
       }
       HeldElements held = HeldElements.read(store, selected);
@@ -168,7 +181,7 @@ public final class ExportCommand {
         }
       }
       copy.flush();
-      if (copy.expired > 0) {
+      if (copy.expired > 0 && wanted.missing().isEmpty()) {
         System.err.println(
             "warning: "
                 + KeyText.counted(copy.expired)
@@ -184,6 +197,7 @@ public final class ExportCommand {
   private static final class Copy {
     private final CommandSender store;
     private final KeyReader reader;
+    private final Optional<MissingOnly> missingOnly;
     private final OutputStream out;
     private final ExpiryTimes times = ExpiryTimes.ofStore();
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream();
@@ -192,10 +206,12 @@ public final class ExportCommand {
     /** Of the present database, until their key is written. */
     private Map<String, HeldElements.OfKey> held = Map.of();
 
+    private Predicate<String> isWanted = name -> true;
     private long keys;
     private long expired;
 
-    private Copy(CommandSender store, OutputStream out) {
+    private Copy(CommandSender store, Optional<MissingOnly> missingOnly, OutputStream out) {
+      this.missingOnly = missingOnly;
       this.store = store;
       this.reader = new KeyReader(store);
       this.out = out;
@@ -213,6 +229,8 @@ public final class ExportCommand {
         int database, KeySelection selected, Map<String, HeldElements.OfKey> ofDatabase)
         throws ConsoleCommand.Failed {
       held = ofDatabase;
+      isWanted = name -> missingOnly.isEmpty() || missingOnly.get().wants(database, name);
+      held.keySet().removeIf(isWanted.negate());
       store.select(database);
       if (database != 0) {
         write(List.of("SELECT", String.valueOf(database)));
@@ -235,7 +253,7 @@ public final class ExportCommand {
     private void add(List<String> names) throws ConsoleCommand.Failed {
       List<KeyReader.Entry> small = new ArrayList<>();
       long bytes = 0;
-      for (KeyReader.Entry key : reader.describe(names)) {
+      for (KeyReader.Entry key : reader.describe(names.stream().filter(isWanted).toList())) {
         held.computeIfPresent(key.name(), (name, some) -> some.fits(key.type()) ? some : null);
         if (key.isLarge() && !key.type().equals("list")) {
           addLarge(key);
@@ -313,6 +331,8 @@ public final class ExportCommand {
       if (expiry > 0) {
         write(List.of("PEXPIREAT", name, String.valueOf(expiry)));
       }
+      missingOnly.ifPresent(
+          only -> only.end(name, expiry > 0 && expiry < now).forEach(this::append));
       keys++;
       expired += expiry > 0 && expiry < now ? 1 : 0;
     }
@@ -331,6 +351,10 @@ public final class ExportCommand {
     }
 
     private void write(List<String> arguments) {
+      append(missingOnly.map(only -> only.redirect(arguments)).orElse(arguments));
+    }
+
+    private void append(List<String> arguments) {
       RespConnection.write(StreamWrites.withoutRelease(arguments), waiting);
       if (waiting.size() > KeyReader.LARGE) {
         flush();
