@@ -328,9 +328,9 @@ class ExtremeCommandsIT {
   @Test
   void aTransactionThatNoLinkCarriesIsRefused() throws IOException {
     List<List<String>> pipeline = new ArrayList<>();
-    for (int start = 0; start < 20_000; start += 5_000) {
+    for (int start = 0; start < 16_000; start += 4_000) {
       List<String> watch = new ArrayList<>(List.of("watch"));
-      IntStream.range(start, start + 5_000).forEach(i -> watch.add("k".repeat(495) + i));
+      IntStream.range(start, start + 4_000).forEach(i -> watch.add("k".repeat(620) + i));
       pipeline.add(watch);
     }
     pipeline.addAll(List.of(List.of("multi"), List.of("set", "a", "1"), List.of("exec")));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.base.Rules;
 import synod.commands.usage.Trait;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
@@ -25,10 +26,11 @@ public final class Transaction {
   /** The same for a watched key. */
   private static final int WATCH_OVERHEAD = 96;
 
-  /**
-   * Limits the watched missing keys, so that they do not evict each other from the state's table.
-   */
-  private static final int MAX_MISSING = 1024;
+  /** More missing keys would evict each other from the state's table, and no EXEC would succeed. */
+  public static final int MAX_MISSING = Rules.NEWEST.prices().quotas().missingKeys();
+
+  /** No key has this version, so {@code EXEC} aborts unless the log has given another one. */
+  public static final long UNKNOWN_VERSION = Long.MAX_VALUE;
 
   private final ClientMemory memory;
   private final Map<DatabaseKey, Long> watched = new LinkedHashMap<>();
@@ -150,7 +152,7 @@ public final class Transaction {
   }
 
   public boolean hasFailed() {
-    return refusals > 0 || lacksWatch;
+    return refusals > 0 || lacksWatch || !canWatchAllMissing();
   }
 
   /**
@@ -178,7 +180,14 @@ public final class Transaction {
    * @return whether the key is missing, and should get a version from the log
    */
   public boolean watch(DatabaseKey key, long version) {
-    return watched.putIfAbsent(key, version) == null && version == 0 && missing++ < MAX_MISSING;
+    boolean isMissing = watched.putIfAbsent(key, version) == null && version == 0;
+    missing += isMissing ? 1 : 0;
+    return isMissing;
+  }
+
+  /** Whether the state can tell a change of each missing key. If not, {@code EXEC} is refused. */
+  public boolean canWatchAllMissing() {
+    return missing <= MAX_MISSING;
   }
 
   public void replaceVersion(DatabaseKey key, long version) {

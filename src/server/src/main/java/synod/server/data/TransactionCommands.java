@@ -237,7 +237,13 @@ public final class TransactionCommands {
       }
     }
     int level = replica.level();
-    if (missing.isEmpty() || (level > 0 && level < Level.WATCHED_ABSENCE)) {
+    if (!call.client().transaction().canWatchAllMissing()) {
+      call.answer(
+          Reply.error(
+              "more than "
+                  + Transaction.MAX_MISSING
+                  + " watched keys are missing; EXEC is refused until UNWATCH"));
+    } else if (missing.isEmpty() || (level > 0 && level < Level.WATCHED_ABSENCE)) {
       call.answer(Reply.OK);
     } else {
       watchMissing(missing, call);
@@ -247,6 +253,11 @@ public final class TransactionCommands {
   private void watchMissing(List<Bytes> keys, Call call) {
     List<Bytes> arguments = new ArrayList<>(List.of(call.argument(0)));
     arguments.addAll(keys);
+    for (Bytes key : keys) {
+      call.client()
+          .transaction()
+          .replaceVersion(new DatabaseKey(call.database(), key), Transaction.UNKNOWN_VERSION);
+    }
     replica.write(
         new Command.Call(arguments, store.limits(call)),
         events.after(Outcomes.to(call, reply -> useVersions(reply, keys, call))));
