@@ -230,6 +230,9 @@ public final class Level {
   /** Sessions and saved answers belong to a user, and a transaction is known by all its words. */
   public static final int OWNED_SESSIONS = 14;
 
+  /** {@code XREAD} and {@code XREADGROUP} give all entries that were asked for, or an error. */
+  public static final int WHOLE_STREAM_READS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

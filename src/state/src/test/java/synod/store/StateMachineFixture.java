@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.table.RedisCommands;
@@ -33,6 +34,7 @@ public final class StateMachineFixture {
   private KvStateMachine machine = KvStateMachine.open(store);
   private long number;
   private long time = NOW;
+  private int ownLevel = Level.NEWEST;
 
   public KvStateMachine machine() {
     return machine;
@@ -44,16 +46,22 @@ public final class StateMachineFixture {
     return this;
   }
 
+  /** The next slots have this level, unless a call names another one. */
+  public void useLevel(int level) {
+    ownLevel = level;
+  }
+
   public void reopen() {
     machine = KvStateMachine.open(store);
   }
 
   /** Applies one slot with these commands and returns their answers. */
   public List<Answer> apply(Command... commands) {
-    List<Answer> answers = new ArrayList<>(apply(batch(commands)));
+    List<Answer> answers = new ArrayList<>(applyAt(ownLevel, commands));
     while (answers.size() < commands.length) { // as a gateway sends deferred ones again
       number -= commands.length - answers.size();
-      answers.addAll(apply(batch(Arrays.copyOfRange(commands, answers.size(), commands.length))));
+      answers.addAll(
+          applyAt(ownLevel, Arrays.copyOfRange(commands, answers.size(), commands.length)));
     }
     return answers;
   }

@@ -280,7 +280,7 @@ public final class ClusterCommands {
     if (slot < 0 || slot > LAST_SLOT || count < 0) {
       throw CommandError.of("Invalid slot or number of keys");
     }
-    answerFromKeys(call, slot, Math.min(count, MAX_KEYS));
+    answerFromKeys(call, slot, Math.min(count, MAX_KEYS + 1));
   }
 
   private void answerFromKeys(Call call, long slot, long wanted) {
@@ -308,6 +308,10 @@ public final class ClusterCommands {
         }
       }
     } while (!cursor.equals("0") && keys.size() != wanted);
+    if (keys.size() > MAX_KEYS) {
+      return Reply.error(
+          "the slot has more than " + MAX_KEYS + " keys: give a smaller count, or use SCAN");
+    }
     return wanted == ONLY_THEIR_NUMBER ? new Reply.Int(found) : new Reply.Array(keys);
   }
 }

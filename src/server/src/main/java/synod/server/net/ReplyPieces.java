@@ -28,7 +28,14 @@ final class ReplyPieces {
   }
 
   static boolean isLarge(Reply reply, long memory) {
-    return Reply.itemsOf(reply) instanceof Reply.LazyItems || memory > LARGE;
+    return memory > LARGE
+        || isLazy(reply)
+        || (reply instanceof Reply.ByKey streams
+            && streams.flat().stream().anyMatch(ReplyPieces::isLazy));
+  }
+
+  private static boolean isLazy(Reply reply) {
+    return Reply.itemsOf(reply) instanceof Reply.LazyItems;
   }
 
   /** Fills the buffer to about {@code bytes}. Returns whether the reply is complete. */

@@ -19,7 +19,6 @@ import synod.commands.stream.EntryId;
 import synod.commands.stream.GroupCommands;
 import synod.commands.stream.PendingEntryCommands;
 import synod.commands.stream.StreamEntry;
-import synod.commands.stream.StreamReadCommands;
 import synod.commands.table.WaitingCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.StreamRead;
@@ -29,6 +28,8 @@ final class OldStreams {
   static final List<Difference> ALL =
       List.of(
           below(Level.POLL_REPORTS, "synod take").runs(WaitingCommands::takeInTime),
+          below(Level.WHOLE_STREAM_READS, "xread", "xreadgroup")
+              .runs((arguments, database) -> new PortionedRead(arguments, database).readAll()),
           below(
                   Level.CONSUMER_REFUSALS,
                   "xinfo stream",
@@ -105,9 +106,9 @@ final class OldStreams {
   }
 
   /** One stream may take the whole portion. Each later one then gives a single entry. */
-  private static class GreedyRead extends StreamReadCommands {
+  private static class GreedyRead extends PortionedRead {
     GreedyRead(Arguments arguments, Database database) {
-      super(StreamRead.parse(arguments), database);
+      super(arguments, database);
     }
 
     @Override

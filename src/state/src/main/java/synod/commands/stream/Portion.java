@@ -27,11 +27,11 @@ public final class Portion {
     this.bytesLeft = bytes;
   }
 
-  static Portion ofRead(Database database) {
+  public static Portion ofRead(Database database) {
     return new Portion(Long.MAX_VALUE, database);
   }
 
-  static Portion ofGroup(Database database) {
+  public static Portion ofGroup(Database database) {
     return new Portion(
         MAX_PER_GROUP * times(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps()),
         database);
@@ -46,13 +46,13 @@ public final class Portion {
    * The next of so many streams gets an equal part, whatever those before it have taken. Together
    * they stay below twice the portion.
    */
-  void beginOneOf(int streams) {
+  public void beginOneOf(int streams) {
     entriesLeft = Math.max(entriesLeft, entries / streams);
     bytesLeft = Math.max(bytesLeft, bytes / streams);
   }
 
   /** Counts an entry, and returns whether another one may follow. */
-  boolean add(int bytes) {
+  public boolean add(int bytes) {
     limit.add(bytes);
     entriesLeft--;
     bytesLeft -= bytes;

@@ -173,7 +173,7 @@ public final class StreamCommands {
   }
 
   /** At most {@code count} entries from one id to another. */
-  private record Span(EntryId first, EntryId last, boolean isReverse, long count) {
+  record Span(EntryId first, EntryId last, boolean isReverse, long count) {
     /** A later page begins at the last entry of the one before, and leaves that out. */
     void scan(StreamValue stream, Listing.Page page) {
       boolean isLater = page.skipped() > 0;

@@ -12,7 +12,11 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.CommandLimits;
 import synod.commands.Database;
+import synod.commands.Listing;
+import synod.commands.MemoryLimit;
+import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Consumer;
 import synod.commands.stream.ConsumerGroup.Pending;
@@ -27,7 +31,8 @@ import synod.commands.usage.StreamRead;
  * {@code XREAD} and {@code XREADGROUP}. The functions answer at once; {@code Wait} describes what
  * their clients wait for.
  *
- * <p>A reader that is far behind gets a part of its entries and no error, so it catches up.
+ * <p>A reply has all entries that were asked for. That of {@code XREAD} is a {@link Listing}. That
+ * of a group comes from the log, so it is refused beyond the limits of a command.
  */
 public class StreamReadCommands {
   public static final List<RedisCommand> ALL =
@@ -55,15 +60,21 @@ public class StreamReadCommands {
               .notifiesNothing()
               .mayTakeLong());
 
+  /**
+   * Bounds the work of giving an entry to a consumer. So a read that is too large fails before that
+   * work, which its retries would repeat.
+   */
+  private static final int STEPS_PER_ENTRY = 500;
+
   private final StreamRead request;
   protected final Database database;
-  private final Portion portion;
+  private final MemoryLimit memory;
+  private long counted;
 
   protected StreamReadCommands(StreamRead request, Database database) {
     this.request = request;
     this.database = database;
-    this.portion =
-        request.reader().isPresent() ? Portion.ofGroup(database) : Portion.ofRead(database);
+    this.memory = MemoryLimit.ofEntries(database);
   }
 
   private static Reply read(Arguments arguments, Database database) {
@@ -80,7 +91,7 @@ public class StreamReadCommands {
       List<Reply> entries =
           request.reader().isPresent()
               ? readAs(request.reader().get(), group(stream, key), id)
-              : replies(entriesAfter(stream, start(stream, id), request.count()));
+              : list(stream, start(stream, id));
       boolean isOfPending = request.reader().isPresent() && !id.equals(StreamRead.UNDELIVERED);
       if (isOfPending || !entries.isEmpty()) {
         found.add(new Reply.Bulk(key));
@@ -90,8 +101,29 @@ public class StreamReadCommands {
     return found.isEmpty() ? Reply.NO_ARRAY : new Reply.ByKey(found);
   }
 
-  protected void beginStream() {
-    portion.beginOneOf(request.keys().size());
+  protected void beginStream() {}
+
+  /** The entries of an {@code XREAD}. Each stream keeps one page of them in memory. */
+  protected List<Reply> list(StreamValue stream, EntryId after) {
+    if (after.next().isEmpty()) {
+      return List.of();
+    }
+    var span = new StreamCommands.Span(after.next().get(), EntryId.MAX, false, request.count());
+    List<Reply> entries = Listing.of(database, memory, page -> span.scan(stream, page));
+    if (entries instanceof Reply.LazyItems pages) {
+      memory.add(Math.toIntExact(pages.memory()));
+    }
+    return entries;
+  }
+
+  /** Counts an entry for a consumer, and returns whether another one may follow. */
+  protected boolean add(int bytes) {
+    if (++counted
+        > Math.max(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps())
+            / STEPS_PER_ENTRY) {
+      throw RefusalCode.COMMAND_STEPS.error(database.limits().maxSteps());
+    }
+    return memory.add(bytes);
   }
 
   /** The id behind which an {@code XREAD} begins. */
@@ -107,15 +139,15 @@ public class StreamReadCommands {
     return id.equals(StreamRead.FROM_NOW) ? stream.past().last() : EntryId.parse(id);
   }
 
-  private List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
+  protected final List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
     List<StreamEntry> found = new ArrayList<>();
     Predicate<StreamEntry> gather =
-        entry -> found.add(entry) && portion.add(entry.replyBytes()) && found.size() < count;
+        entry -> found.add(entry) && add(entry.replyBytes()) && found.size() < count;
     id.next().ifPresent(from -> stream.scan(from, gather));
     return found;
   }
 
-  private static List<Reply> replies(List<StreamEntry> entries) {
+  protected static List<Reply> replies(List<StreamEntry> entries) {
     return entries.stream().map(StreamEntry::reply).toList();
   }
 
@@ -181,7 +213,7 @@ public class StreamReadCommands {
           } else {
             found.add(Reply.array(pending.id().reply(), Reply.NO_ARRAY));
           }
-          return portion.add(entry.map(StreamEntry::replyBytes).orElse(0))
+          return add(entry.map(StreamEntry::replyBytes).orElse(0))
               && found.size() < request.count();
         };
     after.next().ifPresent(from -> group.scanPending(consumer, from, gather));

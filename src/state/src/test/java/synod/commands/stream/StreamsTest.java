@@ -146,7 +146,37 @@ class StreamsTest {
   }
 
   @Test
-  void aReaderFarBehindGetsPortionsAndNoError() {
+  void aReaderFarBehindGetsAllEntriesOrAnErrorThatChangesNothing() {
+    fill(100, "x".repeat(100_000));
+    call("xgroup create s g 0");
+
+    assertTrue(call("xread streams s 0").contains("give a smaller count"));
+    assertEquals(50, read("xread count 50 streams s 0"));
+    assertTrue(call("xreadgroup group g c streams s >").contains("give a smaller count"));
+    assertEquals("[]", call("xinfo consumers s g"));
+    assertEquals(50, read("xreadgroup group g c count 50 streams s >"));
+    assertEquals(50, read("xreadgroup group g c streams s >"));
+    assertTrue(call("xreadgroup group g c streams s 0").contains("give a smaller count"));
+  }
+
+  @Test
+  @Tag("slow")
+  void aConsumerGetsAnErrorForMoreEntriesThanOneCommandCanAssign() {
+    fill(50_001, "v");
+    call("xgroup create s g 0");
+    state.apply(
+        new Command.Announce(
+            new ReplicaId(1),
+            new Command.Capacity(1 << 30, 1L << 32, 1 << 20, CommandLimits.DEFAULTS)));
+
+    assertTrue(call("xreadgroup group g c streams s >").contains("do it in parts"));
+    assertEquals(50_000, read("xreadgroup group g c count 50000 streams s >"));
+    assertTrue(call("xpending s g").startsWith("[50000 1-0 "));
+  }
+
+  @Test
+  void belowItsLevelAReaderFarBehindGetsPortionsAndNoError() {
+    state.useLevel(Level.WHOLE_STREAM_READS - 1);
     fill(100, "x".repeat(100_000));
     call("xgroup create s g 0");
 
@@ -203,7 +233,8 @@ class StreamsTest {
   }
 
   @Test
-  void aStreamWithLargeEntriesLeavesTheNextOneItsPart() {
+  void belowItsLevelAStreamWithLargeEntriesLeavesTheNextOneItsPart() {
+    state.useLevel(Level.WHOLE_STREAM_READS - 1);
     fill(100, "small");
     call("rename s second");
     fill(100, "x".repeat(100_000));
@@ -217,7 +248,8 @@ class StreamsTest {
 
   @Test
   @Tag("slow")
-  void aConsumerOfLongStreamsGetsAPartOfEach() {
+  void belowItsLevelAConsumerOfLongStreamsGetsAPartOfEach() {
+    state.useLevel(Level.WHOLE_STREAM_READS - 1);
     List<String> keys = List.of("a", "b", "c", "d");
     for (String key : keys) {
       fill(10_100, "v");

@@ -1,0 +1,43 @@
+package synod.commands.legacy;
+
+import java.util.List;
+import synod.commands.Arguments;
+import synod.commands.Database;
+import synod.commands.Reply;
+import synod.commands.stream.EntryId;
+import synod.commands.stream.Portion;
+import synod.commands.stream.StreamReadCommands;
+import synod.commands.stream.StreamValue;
+import synod.commands.usage.StreamRead;
+
+/** A reader of streams that is far behind gets a part of its entries, and no error. */
+class PortionedRead extends StreamReadCommands {
+  private final StreamRead request;
+  private final Portion portion;
+
+  PortionedRead(Arguments arguments, Database database) {
+    this(StreamRead.parse(arguments), database);
+  }
+
+  private PortionedRead(StreamRead request, Database database) {
+    super(request, database);
+    this.request = request;
+    this.portion =
+        request.reader().isPresent() ? Portion.ofGroup(database) : Portion.ofRead(database);
+  }
+
+  @Override
+  protected void beginStream() {
+    portion.beginOneOf(request.keys().size());
+  }
+
+  @Override
+  protected List<Reply> list(StreamValue stream, EntryId after) {
+    return replies(entriesAfter(stream, after, request.count()));
+  }
+
+  @Override
+  protected boolean add(int bytes) {
+    return portion.add(bytes);
+  }
+}
