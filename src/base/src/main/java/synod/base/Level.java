@@ -233,6 +233,9 @@ public final class Level {
   /** {@code XREAD} and {@code XREADGROUP} give all entries that were asked for, or an error. */
   public static final int WHOLE_STREAM_READS = 14;
 
+  /** Without certificates, all peers of a store with a password must prove their system user. */
+  public static final int PEER_PROOFS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

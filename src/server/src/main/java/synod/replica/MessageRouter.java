@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
 import synod.paxos.EpochGate;
@@ -25,6 +26,7 @@ import synod.replica.peers.LongSlots;
 import synod.replica.peers.PeerChecks;
 import synod.replica.peers.TokenPaths;
 import synod.replica.platform.Links;
+import synod.replica.remote.TokenRoute;
 import synod.store.KvStateMachine;
 import synod.transport.EventLoop;
 import synod.transport.TcpNetwork;
@@ -237,7 +239,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
    */
   private boolean endsProbe(ReplicaId peer, Message.Pong pong) {
     long now = loop.nowMs();
-    if (pong.at() == TokenPaths.PROBE.at()) {
+    if (pong.at() == TokenRoute.PROBE.at()) {
       tokenPaths.answered(peer, now);
       return true;
     }
@@ -245,7 +247,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
       if (tokenPaths.needsNewConnection(peer)) {
         links.reconnectElectors();
       }
-      sendToElector(new Envelope<>(self, peer, TokenPaths.PROBE));
+      sendToElector(new Envelope<>(self, peer, TokenRoute.PROBE));
     }
     return false;
   }
@@ -312,6 +314,12 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return isCut(from)
         || (!from.equals(self)
             && (!checks.admits(envelope) || gate.judge(envelope) != EpochGate.Verdict.PASSES));
+  }
+
+  /** The serializer lets no other envelope in, so the others come from a link or from here. */
+  @Override
+  public boolean isForged(Envelope<?> envelope, Bytes seal) {
+    return TokenRoute.carries(envelope) && !links.isGenuine(envelope, seal);
   }
 
   @Override

@@ -12,6 +12,7 @@ import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.RoleInput;
 import synod.replica.remote.AkkaCluster;
+import synod.replica.remote.Sealed;
 
 /** Sends ring messages, such as the token, to the electors of other replicas by Akka remoting. */
 public final class RemoteElectors {
@@ -41,9 +42,17 @@ public final class RemoteElectors {
 
   /** Drops a message for an unknown replica. */
   public void send(Envelope<Message.ToElector> envelope) {
-    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(envelope.to());
+    send(envelope.to(), envelope);
+  }
+
+  void send(Sealed<Message.ToElector> sealed) {
+    send(sealed.envelope().to(), sealed);
+  }
+
+  private void send(ReplicaId to, RoleInput<Message.ToElector> input) {
+    ActorRef<RoleInput<Message.ToElector>> elector = electors.get(to);
     if (elector != null) {
-      elector.tell(envelope);
+      elector.tell(input);
     }
   }
 }

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import synod.base.Bytes;
+import synod.base.Level;
 import synod.config.Listen;
 import synod.config.Settings;
 import synod.paxos.Envelope;
@@ -14,11 +16,17 @@ import synod.paxos.ReplicaId;
 import synod.paxos.flow.Link;
 import synod.replica.peers.Membership;
 import synod.replica.platform.Links;
+import synod.replica.platform.ReplicaStorage;
 import synod.replica.remote.ArteryConnections;
+import synod.replica.remote.Sealed;
 import synod.replica.remote.WireCodec;
+import synod.store.KvStateMachine;
+import synod.system.LinkKey;
 import synod.tls.PemFiles;
 import synod.transport.EventLoopThread;
 import synod.transport.Packets;
+import synod.transport.PeerTrust;
+import synod.transport.PeerTrust.Demand;
 import synod.transport.TcpNetwork;
 import synod.transport.Tls;
 import synod.transport.TransportSettings;
@@ -28,6 +36,8 @@ final class RemoteLinks implements Links, AutoCloseable {
   private final ReplicaId self;
   private final Membership membership;
   private final Optional<Tls> tls;
+  private final PeerTrust trust;
+  private final WireCodec codec;
   private final TcpNetwork network;
   private volatile Optional<ActorSystem<?>> system = Optional.empty();
   private volatile RemoteElectors electors = RemoteElectors.NONE;
@@ -37,6 +47,8 @@ final class RemoteLinks implements Links, AutoCloseable {
     this.self = replica.parts().self();
     this.membership = replica.parts().membership();
     this.tls = tls(self, membership);
+    this.trust = trust(membership.configured(), replica.parts().storage());
+    this.codec = codec;
     this.network = TcpNetwork.open(transportSettings(), codec, loop, replica.listener());
     network.setContacts(addresses(membership.configured().replicas()));
   }
@@ -53,6 +65,24 @@ final class RemoteLinks implements Links, AutoCloseable {
                     files, members.address().host(), () -> !members.others().isEmpty()));
   }
 
+  private static PeerTrust trust(Settings settings, ReplicaStorage storage) {
+    Optional<LinkKey> key = storage.disk().linkKey();
+    if (key.isEmpty() || settings.security().certificates().isPresent()) {
+      return PeerTrust.withoutKey();
+    }
+    return settings.security().insecure()
+        ? PeerTrust.insecure(key.get())
+        : PeerTrust.demanding(key.get(), () -> demand(settings, storage.machine()));
+  }
+
+  /** Any stored user counts as a password: it may have rights that the user default lacks. */
+  private static Demand demand(Settings settings, KvStateMachine state) {
+    if (settings.server().password().isEmpty() && state.users().isEmpty()) {
+      return Demand.NONE;
+    }
+    return state.level() >= Level.PEER_PROOFS ? Demand.OF_ALL : Demand.OF_NEW;
+  }
+
   private TransportSettings transportSettings() {
     Settings settings = membership.settings();
     Listen listen = membership.configured().member(self).orElseThrow().listen();
@@ -64,7 +94,8 @@ final class RemoteLinks implements Links, AutoCloseable {
         membership::epoch,
         Math.toIntExact(settings.links().maxQueue()),
         Math.toIntExact(settings.links().maxMessage()),
-        tls);
+        tls,
+        trust);
   }
 
   private static List<TransportSettings.Member> addresses(List<Settings.Member> members) {
@@ -100,7 +131,16 @@ final class RemoteLinks implements Links, AutoCloseable {
   /** Sends a ring message, such as the token, to a replica's elector by Akka remoting. */
   @Override
   public void sendToElector(Envelope<Message.ToElector> envelope) {
-    electors.send(envelope);
+    trust
+        .seal(envelope.to(), codec.encodeCbor(envelope))
+        .map(seal -> new Sealed<>(envelope, Bytes.of(seal)))
+        .ifPresentOrElse(electors::send, () -> electors.send(envelope));
+  }
+
+  @Override
+  public boolean isGenuine(Envelope<?> envelope, Bytes seal) {
+    return trust.hasSealed(envelope.from(), codec.encodeCbor(envelope), seal.array())
+        || !trust.demandsSeals();
   }
 
   @Override
@@ -167,6 +207,7 @@ final class RemoteLinks implements Links, AutoCloseable {
   @Override
   public void close() {
     network.close();
+    trust.close();
     tls.ifPresent(Tls::close);
   }
 }

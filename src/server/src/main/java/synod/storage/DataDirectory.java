@@ -35,6 +35,7 @@ import synod.storage.log.LogReader;
 import synod.storage.snapshots.SnapshotSchedule;
 import synod.store.KvStateMachine;
 import synod.system.DirectIo;
+import synod.system.LinkKey;
 import synod.system.PrivateFiles;
 
 /**
@@ -58,6 +59,7 @@ public final class DataDirectory implements AutoCloseable {
           line -> LoggerFactory.getLogger(DataDirectory.class).info("{}", line));
   private final List<String> notes = new ArrayList<>();
   private final Optional<Divergence> divergence;
+  private final LinkKey linkKey;
   private Identity identity;
 
   /**
@@ -170,6 +172,15 @@ public final class DataDirectory implements AutoCloseable {
     state.follow(machine, identity.owner());
     state.attach(log, new SnapshotSchedule(options.retainedBytes(), 0));
     this.backups = new Backups(path, state);
+    this.linkKey = closing.push(createLinkKey(path));
+  }
+
+  private static LinkKey createLinkKey(Path path) {
+    try {
+      return LinkKey.create(path);
+    } catch (IOException e) {
+      throw DurableFiles.failure("write", path.resolve(LinkKey.FILE), e);
+    }
   }
 
   private synchronized void raiseFormat(int levelOfSnapshot) {
@@ -385,6 +396,10 @@ public final class DataDirectory implements AutoCloseable {
   /** One line for each long task that is under way, such as a snapshot that is being loaded. */
   public List<String> progress() {
     return progress.lines();
+  }
+
+  public LinkKey linkKey() {
+    return linkKey;
   }
 
   public Journal journal() {

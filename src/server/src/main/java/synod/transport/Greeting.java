@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import synod.base.Levels;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
@@ -24,13 +25,15 @@ import synod.paxos.ReplicaId;
  *   number of members (1), and each of them (4)
  *   artery port (2)   link port (2)   client port (2)
  *   host: length (2), and its bytes   name of the cluster: length (2), and its bytes
+ *   an offer, if any: 0xF0 (1)   nonce (16)   location of the key: length (2), and its bytes
  *   fields of later versions, which this one ignores
  * </pre>
  *
  * @param to the replica that the sender expects at this address
  * @param connection a random name for this connection, which a trace uses at both ends
+ * @param offer begins a {@link Handshake}
  */
-record Greeting(Sender sender, ReplicaId to, long connection) {
+record Greeting(Sender sender, ReplicaId to, long connection, Optional<Handshake.Offer> offer) {
   /** In bytes. Enough for {@link Epoch#MAX_MEMBERS} and long names. */
   static final int MAX_LENGTH = 8192;
 
@@ -42,6 +45,8 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
    * covers it. Replicas with different numbers cannot work together.
    */
   private static final int VERSION = 10;
+
+  private static final int OFFER = 0xF0;
 
   private static final int FIXED_FIELDS = 5 * Integer.BYTES + Long.BYTES + 3;
 
@@ -58,6 +63,14 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
       int epoch,
       Members members,
       Epoch.Address address) {}
+
+  Greeting(Sender sender, ReplicaId to, long connection) {
+    this(sender, to, connection, Optional.empty());
+  }
+
+  Greeting with(Optional<Handshake.Offer> own) {
+    return new Greeting(sender, to, connection, own);
+  }
 
   ReplicaId from() {
     return sender.id();
@@ -80,10 +93,11 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
     out.writeShort(address.clientPort());
     write(address.host(), out);
     write(sender.cluster(), out);
+    offer.ifPresent(own -> own.write(out.writeByte(OFFER)));
     out.setInt(start, out.writerIndex() - start - Integer.BYTES);
   }
 
-  private static void write(String text, ByteBuf out) {
+  static void write(String text, ByteBuf out) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     out.writeShort(bytes.length).writeBytes(bytes);
   }
@@ -112,8 +126,10 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
     int epoch = in.readInt();
     Members members = members(in);
     Epoch.Address address = address(in);
+    Sender sender = new Sender(from, text(in), levels, epoch, members, address);
+    boolean offers = in.isReadable() && in.readUnsignedByte() == OFFER;
     return new Greeting(
-        new Sender(from, text(in), levels, epoch, members, address), to, connection);
+        sender, to, connection, offers ? Optional.of(Handshake.Offer.read(in)) : Optional.empty());
   }
 
   private static Members members(ByteBuf in) {
@@ -144,7 +160,7 @@ record Greeting(Sender sender, ReplicaId to, long connection) {
     return new Epoch.Address(host, arteryPort, linkPort, clientPort);
   }
 
-  private static String text(ByteBuf in) {
+  static String text(ByteBuf in) {
     requireBytes(in, Short.BYTES);
     int length = in.readUnsignedShort();
     requireBytes(in, length);

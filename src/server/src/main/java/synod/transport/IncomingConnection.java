@@ -1,6 +1,7 @@
 package synod.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -14,15 +15,20 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.heap.HeapPlan;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.flow.OldPeer;
+import synod.system.LinkKey;
+import synod.transport.Handshake.Challenge;
+import synod.transport.Handshake.Transcript;
+import synod.transport.PeerTrust.Standing;
 
 /**
- * A connection from another replica: first its greeting, then its messages. Any other input closes
- * the connection.
+ * A connection from another replica: first its greeting, perhaps a {@link Handshake}, and then its
+ * messages. Any other input closes the connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
 final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
@@ -44,6 +50,13 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** Whether the sender is refused. Its messages are then dropped. */
   private boolean refused;
 
+  /** The greeting with an offer, once it has arrived. */
+  private @Nullable Greeting offered;
+
+  /** The handshake, once the challenge has been sent. */
+  private @Nullable Transcript transcript;
+
+  private Standing standing = Standing.OLD;
   private long connection;
 
   /** The frames since the greeting. A trace identifies a message by its position. */
@@ -90,8 +103,13 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     if (refused) {
       return;
     }
-    if (from == null) {
-      greeted(context, Greeting.read(frame));
+    if (from == null && offered != null) {
+      responded(context, offered, frame);
+    } else if (from == null) {
+      greeted(context, frame);
+    } else if (isDistrusted(from)) {
+      refused = true;
+      channel.close();
     } else if (piece != null) {
       addPiece(from, frame, piece.value());
     } else {
@@ -157,12 +175,61 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     return new Envelope<>(from, network.self(), frame.cluster(), frame.members(), frame.message());
   }
 
-  private void greeted(ChannelHandlerContext context, Greeting greeting) {
+  private void greeted(ChannelHandlerContext context, ByteBuf frame) {
+    Bytes bytes = Bytes.of(ByteBufUtil.getBytes(frame));
+    Greeting greeting = Greeting.read(frame);
     if (!network.isGenuine(greeting, channel)) {
       throw new IllegalArgumentException(
           "its certificate does not name the host of replica " + greeting.from());
     }
-    if (!network.admits(greeting)) {
+    Optional<LinkKey> key = network.trust().keyFor(channel);
+    if (!network.compatibility().mayAdmit(greeting)) {
+      refuse(context, greeting);
+    } else if (key.isPresent() && greeting.offer().isPresent()) {
+      offered = greeting;
+      network
+          .trust()
+          .pairWith(greeting.offer().get().location())
+          .thenAcceptAsync(pair -> challenge(key.get(), pair, bytes), channel.eventLoop());
+    } else {
+      admit(context, greeting);
+    }
+  }
+
+  private void challenge(LinkKey key, Optional<PairKey> pair, Bytes greeting) {
+    if (channel.isActive()) {
+      Challenge challenge =
+          new Challenge(
+              Handshake.Offer.of(key),
+              network.trust().ownDemand(),
+              Handshake.address(network.address().host(), network.address().linkPort()),
+              Handshake.address(channel.localAddress()));
+      transcript = new Transcript(pair, greeting, challenge);
+      channel.writeAndFlush(transcript.challengeFrame());
+    }
+  }
+
+  private void responded(ChannelHandlerContext context, Greeting greeting, ByteBuf frame) {
+    if (transcript == null) {
+      throw new IllegalArgumentException("a response before the challenge");
+    }
+    Optional<PeerTrust.Demand> proven = transcript.readResponse(frame);
+    proven.ifPresent(network.trust()::heard);
+    standing = proven.isPresent() ? Standing.PROVEN : Standing.FAILED;
+    admit(context, greeting);
+  }
+
+  /** Whether the sender lacks a proof that it needs by now. If so, this records the refusal. */
+  private boolean isDistrusted(ReplicaId from) {
+    boolean refuses = network.trust().refuses(standing);
+    if (refuses) {
+      network.compatibility().refuse(from, standing.refusal());
+    }
+    return refuses;
+  }
+
+  private void admit(ChannelHandlerContext context, Greeting greeting) {
+    if (isDistrusted(greeting.from()) || !network.admits(greeting)) {
       refuse(context, greeting);
       return;
     }

@@ -2,6 +2,8 @@ package synod.transport;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -21,8 +23,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.paxos.Envelope;
 import synod.paxos.flow.Link;
+import synod.transport.Handshake.Challenge;
+import synod.transport.Handshake.Transcript;
+import synod.transport.PeerTrust.Standing;
 
 /**
  * The connection to one peer. It reconnects until it is closed. Messages are lost while there is no
@@ -64,8 +70,16 @@ final class OutgoingConnection {
 
   private @Nullable Channel channel;
 
-  /** The writer of {@link #channel}. */
+  /** The writer of {@link #channel}, once a {@link Handshake} is over. */
   private @Nullable LinkWriter writer;
+
+  /** The writer while the handshake lasts. */
+  private @Nullable LinkWriter held;
+
+  /** The greeting with an offer, until the peer has answered it. */
+  private @Nullable Bytes offered;
+
+  private Standing standing = Standing.OLD;
 
   private boolean hostResolves = true;
 
@@ -106,7 +120,7 @@ final class OutgoingConnection {
   // ---------------------------------------------------------------- messages
 
   void send(Envelope<?> envelope) {
-    if (writer == null) {
+    if (writer == null || closeIfDistrusted()) {
       listener.lost(envelope);
     } else {
       writer.send(envelope, Clock.MACHINE.nowMs());
@@ -124,7 +138,7 @@ final class OutgoingConnection {
   /** Sends the message on a side link, which connects once for it if necessary. */
   void sendAsGuest(Envelope<?> envelope) {
     asGuest = true;
-    if (channel == null) {
+    if (writer == null) {
       waiting = envelope;
       connect();
     } else {
@@ -252,21 +266,91 @@ final class OutgoingConnection {
       reconnect();
       return;
     }
-    writer = new LinkWriter(opened, frames, listener, settings.maxQueue());
-    long connection = writer.connection();
+    held = new LinkWriter(opened, frames, listener, settings.maxQueue());
+    long connection = held.connection();
     accepted = false;
+    standing = Standing.OLD;
     ByteBuf greeting = opened.alloc().buffer();
     Greeting own =
         asGuest
             ? compatibility.greetingAsGuest(peer.id(), connection)
             : compatibility.greeting(peer.id(), connection);
-    own.write(greeting);
+    Optional<Handshake.Offer> offer = settings.trust().keyFor(opened).map(Handshake.Offer::of);
+    own.with(offer).write(greeting);
+    byte[] bytes = ByteBufUtil.getBytes(greeting.duplicate().skipBytes(Integer.BYTES));
+    offered = offer.isPresent() ? Bytes.of(bytes) : null;
     opened.writeAndFlush(greeting);
     channel = opened;
     lastSignOfLife = System.nanoTime();
+    if (offer.isEmpty()) {
+      begin(Standing.OLD, Optional.empty());
+    }
+  }
+
+  private void challenged(Channel opened, Bytes greeting, ByteBuf frame) {
+    Challenge challenge = Challenge.read(frame);
+    ByteBuf mac = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(frame));
+    settings
+        .trust()
+        .pairWith(challenge.offer().location())
+        .thenAcceptAsync(
+            pair -> respond(opened, new Transcript(pair, greeting, challenge), mac), loop)
+        .exceptionally(
+            malformed -> {
+              opened.close();
+              return null;
+            });
+  }
+
+  private void respond(Channel opened, Transcript transcript, ByteBuf mac) {
+    if (opened != channel) {
+      return;
+    }
+    PeerTrust trust = settings.trust();
+    Challenge challenge = transcript.challenge();
+    if (transcript.provesListener(mac) && challenge.isFrom(peer, opened.remoteAddress())) {
+      trust.heard(challenge.demand());
+      opened.writeAndFlush(transcript.responseFrame(trust.ownDemand()));
+      begin(Standing.PROVEN, transcript.key());
+      return;
+    }
+    opened.writeAndFlush(transcript.withoutKey().responseFrame(trust.ownDemand()));
+    if (challenge.demand() == PeerTrust.Demand.NONE) {
+      begin(Standing.FAILED, Optional.empty());
+    } else {
+      distrust(Standing.FAILED);
+    }
+  }
+
+  /** Begins to send messages, unless the peer lacks a proof that it needs. */
+  private void begin(Standing found, Optional<PairKey> key) {
+    standing = found;
+    if (closeIfDistrusted()) {
+      return;
+    }
+    if (!asGuest) {
+      settings.trust().linked(peer.id(), key);
+    }
+    writer = held;
     if (waiting != null) {
       send(waiting);
       waiting = null;
+    }
+  }
+
+  private boolean closeIfDistrusted() {
+    boolean refuses = settings.trust().refuses(standing);
+    if (refuses) {
+      distrust(standing);
+    }
+    return refuses;
+  }
+
+  private void distrust(Standing found) {
+    attempts = QUICK_ATTEMPTS;
+    compatibility.refuse(peer.id(), found.refusal());
+    if (channel != null) {
+      channel.close();
     }
   }
 
@@ -300,15 +384,24 @@ final class OutgoingConnection {
   }
 
   /**
-   * Receives echoes, which are also the signs of life, or the greeting of a peer that refuses. An
-   * old peer sends empty frames in place of echoes.
+   * Receives echoes, which are also the signs of life, a challenge, or the greeting of a peer that
+   * refuses. An old peer sends empty frames in place of echoes.
    */
   private final class ReplyHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
       lastSignOfLife = System.nanoTime();
+      Bytes greeting = offered;
+      offered = null;
+      if (greeting != null && Challenge.isIn(frame)) {
+        challenged(context.channel(), greeting, frame);
+        return;
+      }
       long now = Clock.MACHINE.nowMs();
       Optional<Signal> echo = Signal.in(frame);
+      if (greeting != null && (echo.isPresent() || !frame.isReadable())) {
+        begin(Standing.OLD, Optional.empty());
+      }
       if (echo.isPresent()) {
         long position = echo.get().valueAs(Signal.Kind.ECHO);
         accepted();
@@ -324,6 +417,9 @@ final class OutgoingConnection {
     }
 
     private void accepted() {
+      if (writer == null) {
+        return;
+      }
       attempts = 0;
       hasEnded = false;
       if (!accepted) {
@@ -333,6 +429,10 @@ final class OutgoingConnection {
     }
 
     private void refused(ByteBuf frame) {
+      if (standing == Standing.FAILED) {
+        distrust(standing);
+        return;
+      }
       try {
         compatibility.refusedBy(peer.id(), Greeting.read(frame));
       } catch (IllegalArgumentException e) {
@@ -346,6 +446,7 @@ final class OutgoingConnection {
         link().ifPresent(Link::close);
         channel = null;
         writer = null;
+        held = null;
         reconnect();
       }
     }

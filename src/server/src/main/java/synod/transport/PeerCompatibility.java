@@ -86,6 +86,11 @@ final class PeerCompatibility {
     return why.isEmpty();
   }
 
+  /** The same, but a compatible sender is not accepted yet. */
+  boolean mayAdmit(Greeting greeting) {
+    return difference(greeting).isEmpty() || admits(greeting);
+  }
+
   /** The peer has refused this replica and answered with its own greeting. */
   void refusedBy(ReplicaId peer, Greeting greeting) {
     refuse(peer, difference(greeting).orElseGet(() -> whyRefusedBy(peer, greeting)));

@@ -388,6 +388,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
     return compatibility.admits(greeting) && peers.welcome(greeting.sender(), System.nanoTime());
   }
 
+  PeerTrust trust() {
+    return settings.trust();
+  }
+
+  Epoch.Address address() {
+    return settings.address();
+  }
+
   PeerCompatibility compatibility() {
     return compatibility;
   }

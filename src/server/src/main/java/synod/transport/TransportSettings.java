@@ -16,6 +16,7 @@ import synod.paxos.ReplicaId;
  * @param maxQueue the bytes that may wait for the network, for each peer; more messages are lost
  * @param maxMessage the bytes of commands in one message
  * @param tls empty if the connections are not encrypted
+ * @param trust authenticates the peers if they are not
  */
 public record TransportSettings(
     String cluster,
@@ -25,7 +26,8 @@ public record TransportSettings(
     Supplier<Epoch> epoch,
     int maxQueue,
     int maxMessage,
-    Optional<Tls> tls) {
+    Optional<Tls> tls,
+    PeerTrust trust) {
 
   /** Settings of a replica that listens at its address. */
   public TransportSettings(
@@ -36,7 +38,16 @@ public record TransportSettings(
       int maxQueue,
       int maxMessage,
       Optional<Tls> tls) {
-    this(cluster, self, address, Member.of(self, address), epoch, maxQueue, maxMessage, tls);
+    this(
+        cluster,
+        self,
+        address,
+        Member.of(self, address),
+        epoch,
+        maxQueue,
+        maxMessage,
+        tls,
+        PeerTrust.withoutKey());
   }
 
   /** The address of a replica. */

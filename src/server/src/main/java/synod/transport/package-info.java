@@ -29,7 +29,8 @@
  * <p>The receiver of a greeting refuses a sender of another cluster, one without a common level,
  * and one that expects another replica at this address. While both are in the first epoch, their
  * members and quorums must be equal too. With TLS, the certificate of a guest must name the host in
- * its greeting.
+ * its greeting. Without TLS, replicas of one machine prove by a {@link synod.transport.Handshake}
+ * that they run as the same user.
  *
  * <p><b>Bounded queues.</b>
  *

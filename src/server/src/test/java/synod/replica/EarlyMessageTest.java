@@ -46,25 +46,25 @@ class EarlyMessageTest {
 
   @Test
   void aMessageThatPrecedesItsRoleDoesNotBlockLaterOnes() {
-    TestProbe<Envelope<Message.Ping>> probe = there.createTestProbe();
+    TestProbe<Envelope<Message.TokenAck>> probe = there.createTestProbe();
     spawn("other", probe);
-    ActorRef<Envelope<Message.Ping>> late = byPath("late");
-    late.tell(ping(1));
-    byPath("other").tell(ping(2));
-    probe.expectMessage(ping(2));
+    ActorRef<Envelope<Message.TokenAck>> late = byPath("late");
+    late.tell(ack(1));
+    byPath("other").tell(ack(2));
+    probe.expectMessage(ack(2));
 
     spawn("late", probe);
 
     long began = System.nanoTime();
     for (int n = 3; System.nanoTime() - began < TEST_NANOS; n++) {
-      late.tell(ping(n));
-      probe.expectMessage(ping(n));
+      late.tell(ack(n));
+      probe.expectMessage(ack(n));
     }
   }
 
-  private void spawn(String name, TestProbe<Envelope<Message.Ping>> probe) {
+  private void spawn(String name, TestProbe<Envelope<Message.TokenAck>> probe) {
     there.spawn(
-        Behaviors.<Envelope<Message.Ping>>receiveMessage(
+        Behaviors.<Envelope<Message.TokenAck>>receiveMessage(
             message -> {
               probe.ref().tell(message);
               return Behaviors.same();
@@ -73,12 +73,13 @@ class EarlyMessageTest {
   }
 
   /** The guardian resolves the roles of peers in the same way. */
-  private ActorRef<Envelope<Message.Ping>> byPath(String name) {
+  private ActorRef<Envelope<Message.TokenAck>> byPath(String name) {
     return ActorRefResolver.get(here.system())
         .resolveActorRef(there.system().address() + "/user/" + name);
   }
 
-  private static Envelope<Message.Ping> ping(long at) {
-    return new Envelope<>(new ReplicaId(1), new ReplicaId(2), new Message.Ping(at));
+  private static Envelope<Message.TokenAck> ack(long number) {
+    return new Envelope<>(
+        new ReplicaId(1), new ReplicaId(2), new Message.TokenAck(number, new ReplicaId(1), 1));
   }
 }

@@ -16,6 +16,7 @@ import synod.paxos.Batch;
 import synod.paxos.Message;
 import synod.replica.hosting.ControlMessage;
 import synod.replica.hosting.Payload;
+import synod.replica.remote.Sealed;
 
 /**
  * The mailbox of the roles and of the gateway, bounded in bytes. Beyond the bound it drops messages
@@ -136,7 +137,8 @@ public final class BoundedMailbox
     }
 
     private static long size(Object message) {
-      return untraced(message) instanceof synod.paxos.Envelope<?> envelope
+      Object content = message instanceof Sealed<?> sealed ? sealed.envelope() : untraced(message);
+      return content instanceof synod.paxos.Envelope<?> envelope
           ? MESSAGE_OVERHEAD + Payload.of(envelope.message())
           : 0;
     }

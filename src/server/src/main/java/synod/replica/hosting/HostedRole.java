@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.diagnostics.RoleName;
 import synod.paxos.Envelope;
 import synod.paxos.Event;
@@ -11,6 +12,7 @@ import synod.paxos.Message;
 import synod.paxos.Outbox;
 import synod.paxos.Role;
 import synod.paxos.RoleInput;
+import synod.replica.remote.Sealed;
 
 /**
  * Passes inputs to a role, and releases its outbox. If the outbox has unsynced writes, it first
@@ -113,10 +115,9 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
 
     void handle(RoleInput<M> input) {
       if (input instanceof Envelope<M> envelope) {
-        if (!filter.ignores(envelope)) {
-          observers.trace().receivedByAkka(envelope);
-          receive(envelope);
-        }
+        receiveUntraced(envelope, Bytes.EMPTY);
+      } else if (input instanceof Sealed<M> sealed && name == RoleName.ELECTOR) {
+        receiveUntraced(sealed.envelope(), sealed.seal());
       } else if (input instanceof ControlMessage.Traced<M> traced) {
         observers.trace().received(traced);
         receive(traced.envelope());
@@ -129,6 +130,14 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
         synced(synced);
       } else if (input instanceof ControlMessage.Crash<M> crash) {
         throw new CrashedOnPurpose(crash.why());
+      }
+    }
+
+    private void receiveUntraced(Envelope<M> envelope, Bytes seal) {
+      boolean isForged = name == RoleName.ELECTOR && filter.isForged(envelope, seal);
+      if (!isForged && !filter.ignores(envelope)) {
+        observers.trace().receivedByAkka(envelope);
+        receive(envelope);
       }
     }
 

@@ -1,6 +1,7 @@
 package synod.replica.hosting;
 
 import java.util.function.LongSupplier;
+import synod.base.Bytes;
 import synod.diagnostics.Events;
 import synod.paxos.Envelope;
 import synod.paxos.Outbox;
@@ -24,6 +25,15 @@ public record RoleContext(
      * sender is in another epoch or another cluster.
      */
     boolean ignores(Envelope<?> envelope);
+
+    /**
+     * Returns whether an envelope for the elector may be that of a stranger, and must be dropped.
+     *
+     * @param seal empty if the envelope is not {@link synod.replica.remote.Sealed}
+     */
+    default boolean isForged(Envelope<?> envelope, Bytes seal) {
+      return false;
+    }
   }
 
   /** The listeners for the roles' syncs and messages. {@code clock} times the syncs. */

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
 /**
@@ -18,12 +17,6 @@ import synod.paxos.ReplicaId;
  * <p>The event loop calls all methods but {@link #isBlocked}.
  */
 public final class TokenPaths {
-  /**
-   * The probe: a ping with a time that no clock shows. The pong echoes that time, which identifies
-   * it.
-   */
-  public static final Message.Ping PROBE = new Message.Ping(Long.MIN_VALUE);
-
   /**
    * The interval between successful probes. It is long, because each Akka message wakes a dozen
    * threads.

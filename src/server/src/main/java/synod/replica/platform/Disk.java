@@ -8,6 +8,7 @@ import synod.replica.peers.MissedChange;
 import synod.storage.Backups;
 import synod.storage.OtherMembersException;
 import synod.storage.files.Syncs;
+import synod.system.LinkKey;
 
 /** Runs tasks that may wait for the disk. The default methods suit storage in memory. */
 public interface Disk {
@@ -96,6 +97,11 @@ public interface Disk {
    * storage does, and empty otherwise. {@link MissedChange} decides whether the replica may run.
    */
   default Optional<OtherMembersException> otherMembers() {
+    return Optional.empty();
+  }
+
+  /** The key by which local peers prove their user; empty if nothing is on a disk. */
+  default Optional<LinkKey> linkKey() {
     return Optional.empty();
   }
 

@@ -24,6 +24,7 @@ import synod.storage.OtherMembersException;
 import synod.storage.files.OtherFiles;
 import synod.storage.files.Syncs;
 import synod.system.Disks;
+import synod.system.LinkKey;
 import synod.transport.Clock;
 
 /**
@@ -214,6 +215,11 @@ public final class DiskThread implements Disk {
               self,
               Settings.JOIN));
     }
+  }
+
+  @Override
+  public Optional<LinkKey> linkKey() {
+    return Optional.of(directory.linkKey());
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import synod.base.Bytes;
 import synod.config.Settings;
 import synod.paxos.Envelope;
 import synod.paxos.Epoch;
@@ -34,6 +35,11 @@ public interface Links {
    * Sends a message to a peer's elector by the token's route, which in a server is Akka remoting.
    */
   void sendToElector(Envelope<Message.ToElector> envelope);
+
+  /** Whether a message by the token's route may count. Only the event loop may call it. */
+  default boolean isGenuine(Envelope<?> envelope, Bytes seal) {
+    return true;
+  }
 
   /** Closes the connections on the path of the token. The next messages open new ones. */
   default void reconnectElectors() {}

@@ -114,8 +114,10 @@ final class CborForm {
   }
 
   private static Object readValue(Type type, JsonParser from) throws IOException {
-    if (type instanceof ParameterizedType list) {
-      return readList(list.getActualTypeArguments()[0], from);
+    if (type instanceof ParameterizedType generic) {
+      return generic.getRawType() instanceof Class<?> raw && raw.isRecord()
+          ? readFields(raw, from)
+          : readList(generic.getActualTypeArguments()[0], from);
     }
     return type instanceof TypeVariable<?> variable
         ? readValue(variable.getBounds()[0], from)

@@ -10,14 +10,19 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import synod.paxos.Envelope;
 
-/** Gives Akka's Jackson serializer the {@link CborForm} of an envelope. */
+/**
+ * Gives Akka's Jackson serializer the {@link CborForm} of an envelope. It reads only the messages
+ * of an election: a role would take any other for one that has passed the checks of a link.
+ */
 public final class CborModule extends SimpleModule {
   private static final long serialVersionUID = 1;
 
   public CborModule() {
     super("synod");
     addSerializer(Envelope.class, new Writer());
+    addSerializer(Sealed.class, new Writer());
     addDeserializer(Envelope.class, new Reader());
+    addDeserializer(Sealed.class, new SealedReader());
   }
 
   private static final class Writer extends JsonSerializer<Object> {
@@ -32,7 +37,24 @@ public final class CborModule extends SimpleModule {
     @Override
     public Envelope<?> deserialize(JsonParser from, DeserializationContext context)
         throws IOException {
-      return CborForm.read(Envelope.class, from);
+      return requireOfElection(CborForm.read(Envelope.class, from));
     }
+  }
+
+  private static final class SealedReader extends JsonDeserializer<Sealed<?>> {
+    @Override
+    public Sealed<?> deserialize(JsonParser from, DeserializationContext context)
+        throws IOException {
+      Sealed<?> sealed = CborForm.read(Sealed.class, from);
+      requireOfElection(sealed.envelope());
+      return sealed;
+    }
+  }
+
+  private static Envelope<?> requireOfElection(Envelope<?> envelope) throws IOException {
+    if (!TokenRoute.carries(envelope)) {
+      throw new IOException("no message of another replica's elector");
+    }
+    return envelope;
   }
 }

@@ -52,11 +52,12 @@ public final class ElectionWarmUp {
   }
 
   private static Message copy(Message message, Serialization akka) {
-    Envelope<?> sent = new Envelope<>(ANY, ANY, message);
+    Sealed<?> sent = new Sealed<>(new Envelope<>(ANY, new ReplicaId(2), message), Bytes.EMPTY);
     Serializer serializer = akka.findSerializerFor(sent);
     String manifest = Serializers.manifestFor(serializer, sent);
     byte[] bytes = akka.serialize(sent).get();
-    return ((Envelope<?>) akka.deserialize(bytes, serializer.identifier(), manifest).get())
+    return ((Sealed<?>) akka.deserialize(bytes, serializer.identifier(), manifest).get())
+        .envelope()
         .message();
   }
 }

@@ -13,6 +13,7 @@ import synod.base.Bytes;
 import synod.base.Invariant;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
+import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
@@ -61,6 +62,15 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
 
   /** Encodes a message as CBOR, even if it has a compact form. */
   public byte[] encodeCbor(Message message) {
+    return toCbor(message);
+  }
+
+  /** Returns the bytes that the seal of an envelope covers. */
+  public byte[] encodeCbor(Envelope<?> envelope) {
+    return toCbor(envelope);
+  }
+
+  private byte[] toCbor(Object message) {
     ByteArrayBuilder bytes = new ByteArrayBuilder();
     try (JsonGenerator to = cbor.createGenerator(bytes)) {
       CborForm.write(message, to);

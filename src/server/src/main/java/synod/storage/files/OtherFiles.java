@@ -24,6 +24,7 @@ public final class OtherFiles {
           "identity",
           "identity.new",
           "lock",
+          "link-key",
           "fence.1",
           "fence.2",
           "log",

@@ -144,7 +144,12 @@ class TokenRingTest {
         probe.getRef().tell(envelope.message());
       } else {
         var message = (Message.ToElector) envelope.message();
-        peers.send(new Envelope<>(envelope.from(), envelope.to(), message));
+        var typed = new Envelope<>(envelope.from(), envelope.to(), message);
+        if (Message.isOfRing(message)) {
+          peers.send(typed);
+        } else {
+          all.get(envelope.to().number() - 1).elector.tell(typed);
+        }
       }
     }
 
@@ -166,9 +171,7 @@ class TokenRingTest {
       next(Event.RoleStarted.class);
     }
 
-    /**
-     * A replica can win only if a quorum answers its pings. Pings may be lost while it connects.
-     */
+    /** A replica can win only if a quorum answers its pings. They do not travel by Akka. */
     void awaitPongs() {
       probe.awaitAssert(
           TIMEOUT,

@@ -10,6 +10,7 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializer;
 import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
-/** Every message through the serializer that Artery uses. */
+/** Every message as CBOR, and those of an election through the serializer that Artery uses. */
 class WireTest {
   private static ActorSystem<Void> system;
   private static Serialization serialization;
@@ -88,10 +89,33 @@ class WireTest {
                       Envelope<?> sent =
                           new Envelope<>(new ReplicaId(1), new ReplicaId(5), Samples.of(type));
 
-                      Object received = throughTheWire(sent);
-
-                      assertEquals(sent, received);
+                      assertEquals(sent.message(), asCbor(sent.message()));
+                      if (Message.isOfRing(sent.message())) {
+                        assertEquals(sent, throughTheWire(sent));
+                        assertEquals(sealed(sent), throughTheWire(sealed(sent)));
+                      } else {
+                        assertThrows(IOException.class, () -> throughTheWire(sent));
+                        assertThrows(IOException.class, () -> throughTheWire(sealed(sent)));
+                      }
                     }));
+  }
+
+  /** A role trusts the messages of its own replica. */
+  @Test
+  void akkaAcceptsNoEnvelopeInTheNameOfItsReceiver() {
+    ReplicaId self = new ReplicaId(1);
+    Envelope<?> sent = new Envelope<>(self, self, Samples.of(Message.Token.class));
+
+    assertThrows(IOException.class, () -> throughTheWire(sent));
+  }
+
+  private static Sealed<?> sealed(Envelope<?> envelope) {
+    return new Sealed<>(envelope, Bytes.utf8("seal"));
+  }
+
+  private static Message asCbor(Message message) {
+    WireCodec codec = new WireCodec();
+    return codec.decode(codec.encodeCbor(message));
   }
 
   @Test
@@ -107,24 +131,17 @@ class WireTest {
     }
     Message.Submit submit = new Message.Submit(Bytes.of(all));
 
-    Envelope<?> received =
-        (Envelope<?>) throughTheWire(new Envelope<>(new ReplicaId(1), new ReplicaId(2), submit));
-
-    assertArrayEquals(all, ((Message.Submit) received.message()).commands().array());
+    assertArrayEquals(all, ((Message.Submit) asCbor(submit)).commands().array());
   }
 
   /** A ballot that is not there must never be read as ballot 0. */
   @Test
   void aMissingFieldIsAnError() {
-    Envelope<?> envelope =
-        new Envelope<>(
-            new ReplicaId(1),
-            new ReplicaId(2),
-            new Message.Confirm(new Ballot(9, new ReplicaId(1)), 4));
-    byte[] bytes = serialization.serialize(envelope).get();
+    WireCodec codec = new WireCodec();
+    byte[] bytes = codec.encodeCbor(new Message.Confirm(new Ballot(9, new ReplicaId(1)), 4));
     byte[] renamed = rename(bytes, "ballot", "Ballot");
 
-    assertThrows(Exception.class, () -> serialization.deserialize(renamed, Envelope.class).get());
+    assertThrows(Exception.class, () -> codec.decode(renamed));
   }
 
   @Test
