@@ -236,6 +236,9 @@ public final class Level {
   /** Without certificates, all peers of a store with a password must prove their system user. */
   public static final int PEER_PROOFS = 14;
 
+  /** The state has a hash of the configured password, which yields to a replica's own setting. */
+  public static final int RECORDED_PASSWORD = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

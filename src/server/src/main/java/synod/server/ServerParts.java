@@ -16,6 +16,7 @@ import synod.server.admin.SaveCommands;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.auth.AclCommands;
+import synod.server.auth.ConfiguredPassword;
 import synod.server.auth.Logins;
 import synod.server.auth.Passwords;
 import synod.server.auth.ReserveConnections;
@@ -103,6 +104,7 @@ final class ServerParts implements AutoCloseable {
   private final Connections connections;
   private final Holds holds = new Holds();
   private final StartupHold startupHold;
+  private final ConfiguredPassword configuredPassword;
   private final Pause pause;
   private final Kills kills;
   private final CommandTable commands = new CommandTable();
@@ -156,6 +158,8 @@ final class ServerParts implements AutoCloseable {
         new Metrics(settings.cluster(), replica, stats, connections, memory, commands, loop);
     Passwords passwords = new Passwords();
     Users users = new Users(replica, passwords, settings.access(), this::updateRights);
+    this.configuredPassword = new ConfiguredPassword(replica, events, users, passwords);
+    startupHold.endAfter(configuredPassword::record);
     this.access = new AccessControl(users, commands, settings.access().isProtected(), loop);
     this.rightsHold = new RightsHold(replica, replica, events, users);
     this.logins = new Logins(replica, events, access, passwords, connections);
@@ -376,6 +380,7 @@ final class ServerParts implements AutoCloseable {
     followers.forEach(Subscription::close);
     rightsHold.close();
     logins.close();
+    configuredPassword.close();
     blocked.close();
     trials.close();
     audit.close();

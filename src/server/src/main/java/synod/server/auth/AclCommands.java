@@ -112,9 +112,10 @@ public final class AclCommands {
     User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
     List<Bytes> rules = UserRules.withWholeSelectors(call.from(3));
+    Optional<String> recorded = access.users().recorded().filter(any -> name.equals(User.DEFAULT));
     logins.hash(
         call,
-        () -> withRules(user, rules, commands),
+        () -> withRecord(withRules(user, rules, commands), recorded, rules),
         changed -> {
           requireLevel(changed, commands);
           String stored = changed.withGeneration(generationAfter(user)).stored();
@@ -139,6 +140,14 @@ public final class AclCommands {
       user = user.with(passwords.seal(rule, user.login().passwords()), commands);
     }
     return user;
+  }
+
+  /** The {@link ConfiguredPassword} stays, unless the rules replace or remove it. */
+  private static User withRecord(User user, Optional<String> recorded, List<Bytes> rules) {
+    boolean stays =
+        user.login().needsNoPassword()
+            && rules.stream().noneMatch(rule -> rule.utf8().equalsIgnoreCase("nopass"));
+    return recorded.filter(any -> stays).map(hash -> user.with("#" + hash, Set.of())).orElse(user);
   }
 
   private void replace(Call call, Command.ChangeUser change, int attempt) {

@@ -34,6 +34,9 @@ public final class Passwords {
    */
   private static final int ITERATIONS = 100_000;
 
+  /** This number of iterations marks the hash of a {@link ConfiguredPassword}. */
+  private static final int OF_RECORD = ITERATIONS + 1;
+
   /** A hash that no password matches. */
   static final List<String> DECOYS =
       List.of(ITERATIONS + ":" + "0".repeat(32) + ":" + "0".repeat(64));
@@ -74,6 +77,15 @@ public final class Passwords {
    */
   String hashOfConfigured(String password) {
     return hash(digest(Bytes.utf8(password)), 1);
+  }
+
+  /** The hash of a {@link ConfiguredPassword} for the state. Takes a tenth of a second. */
+  String record(String digest) {
+    return hash(digest, OF_RECORD);
+  }
+
+  static boolean isRecord(String hash) {
+    return hash.startsWith(OF_RECORD + ":");
   }
 
   /** Computes a salted hash in the form of {@link UserRules#HASH}. */

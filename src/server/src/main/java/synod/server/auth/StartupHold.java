@@ -1,6 +1,7 @@
 package synod.server.auth;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.replica.api.Diagnostics;
@@ -21,6 +22,7 @@ public final class StartupHold implements Hold {
   private final Diagnostics replica;
   private final StoreEvents events;
   private final Runnable ended;
+  private Consumer<Runnable> lastStep = Runnable::run;
   private boolean isDone;
   private Optional<Failure> failure = Optional.empty();
   private boolean isReading;
@@ -41,6 +43,11 @@ public final class StartupHold implements Hold {
     this.store = store;
     this.replica = replica;
     this.ended = ended;
+  }
+
+  /** Sets a step that follows the catch-up. The hold ends when the step runs its argument. */
+  public void endAfter(Consumer<Runnable> step) {
+    lastStep = step;
   }
 
   public boolean isDone() {
@@ -89,8 +96,16 @@ public final class StartupHold implements Hold {
     }
     isReading = true;
     long beganAt = events.loop().now();
-    store.read(events.after(outcome -> end(outcome, beganAt)));
+    store.read(events.after(outcome -> read(outcome, beganAt)));
     return isDone;
+  }
+
+  private void read(Outcome outcome, long beganAt) {
+    if (outcome instanceof Outcome.Done) {
+      lastStep.accept(() -> end(outcome, beganAt));
+    } else {
+      end(outcome, beganAt);
+    }
   }
 
   private void end(Outcome outcome, long beganAt) {

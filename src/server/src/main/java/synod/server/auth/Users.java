@@ -35,11 +35,13 @@ public final class Users implements StoreEvents.Listener {
 
   private final ReplicatedStore replica;
   private final Passwords passwords;
+  private final Optional<String> configuredPassword;
   private final Optional<String> configured;
   private final Optional<User> rescue;
   private final Runnable changed;
   private Map<String, Bytes> stored = Map.of();
   private Map<String, User> users = Map.of();
+  private Optional<String> recorded = Optional.empty();
   private long version;
 
   /**
@@ -54,6 +56,7 @@ public final class Users implements StoreEvents.Listener {
       Runnable changed) {
     this.replica = replica;
     this.passwords = passwords;
+    this.configuredPassword = access.password();
     this.configured = access.password().map(passwords::hashOfConfigured);
     this.rescue =
         access
@@ -83,6 +86,13 @@ public final class Users implements StoreEvents.Listener {
     Map<String, User> next = new TreeMap<>();
     rules.forEach((name, text) -> next.put(name, parse(name, text)));
     User ofDefault = next.getOrDefault(User.DEFAULT, INITIAL_DEFAULT);
+    if (configured.isEmpty() && recorded.isEmpty() && recordOf(ofDefault).isPresent()) {
+      LOG.warn(
+          "this replica lacks clients.requirepass and SYNOD_REQUIREPASS, and asks for the password"
+              + " that the store has recorded. To remove the password, log in and send: ACL SETUSER"
+              + " default nopass");
+    }
+    recorded = recordOf(ofDefault);
     next.put(User.DEFAULT, withConfiguredPassword(ofDefault));
     stored = rules;
     users = next;
@@ -103,11 +113,31 @@ public final class Users implements StoreEvents.Listener {
     }
   }
 
-  /** The configured password holds until there is one in the state. */
+  /** The configured password holds until {@code ACL SETUSER} sets one. */
   private User withConfiguredPassword(User user) {
-    return configured.isPresent() && user.login().needsNoPassword()
+    return configured.isPresent() && withoutRecord(user).login().needsNoPassword()
         ? user.with("resetpass", Set.of()).with("#" + configured.get(), Set.of())
         : user;
+  }
+
+  private static Optional<String> recordOf(User user) {
+    List<String> hashes = user.login().passwords();
+    return user.name().equals(User.DEFAULT) && hashes.size() == 1
+        ? Optional.of(hashes.get(0)).filter(Passwords::isRecord)
+        : Optional.empty();
+  }
+
+  private static User withoutRecord(User user) {
+    return recordOf(user).isPresent() ? user.with("nopass", Set.of()) : user;
+  }
+
+  Optional<String> configuredPassword() {
+    return configuredPassword;
+  }
+
+  /** The hash of the {@link ConfiguredPassword} in the state. */
+  Optional<String> recorded() {
+    return recorded;
   }
 
   /** All users but {@link #RESCUE}, by name. */
@@ -144,10 +174,10 @@ public final class Users implements StoreEvents.Listener {
     return version;
   }
 
-  /** The user that a change begins with: the stored one, or a new one. */
+  /** The user that a change begins with: the stored one without {@link #recorded}, or a new one. */
   User toChange(String name) {
     return stored(name)
-        .map(rules -> User.parse(name, rules.utf8()))
+        .map(rules -> withoutRecord(User.parse(name, rules.utf8())))
         .orElseGet(() -> name.equals(User.DEFAULT) ? INITIAL_DEFAULT : User.create(name));
   }
 
