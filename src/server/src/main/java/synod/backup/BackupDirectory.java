@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import synod.base.StoreException;
 import synod.storage.files.DurableFiles;
+import synod.system.PrivateFiles;
 
 /** Finds the histories in a backup directory. */
 public final class BackupDirectory {
@@ -93,6 +94,11 @@ public final class BackupDirectory {
       Thread.currentThread().interrupt();
       throw new StoreException("interrupted while listing " + directory, e);
     }
+  }
+
+  /** Makes the histories of old versions private, also those from before a restore. */
+  public static void closeToOthers(Path directory) {
+    folders(directory).forEach(PrivateFiles::closeToOthers);
   }
 
   private static void fail(StoreException failure) {

@@ -214,6 +214,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       create(path);
       closing.push(DirectoryLock.take(path));
+      PrivateFiles.closeToOthers(path, DirectoryContent::isOwn);
       DiskReserve reserve = new DiskReserve(path, options.reserveMebibytes());
       reserve.makeRoom();
       Optional<String> repaired = DivergedDirectory.repair(path);
@@ -264,14 +265,15 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Versions before 0.7.0 left the modes to the umask. Only the operator knows who needs them. */
+  /** The files may belong to another user, or the volume may have fixed modes. */
   private static Optional<String> exposure(Path path) {
     if (Stream.of("log", "snapshots").noneMatch(part -> PrivateFiles.isExposed(path, part))) {
       return Optional.empty();
     }
     return Optional.of(
-        "the permissions of the data directory let other users read the stored values. To make it"
-            + " private, run: chmod -R go= "
+        "the permissions of the data directory let other users read the stored values, and the replica"
+            + " cannot change them. Mount the volume with other modes, or let its owner run:"
+            + " chmod -R o= "
             + UserText.quoteForShell(path.toAbsolutePath().toString()));
   }
 

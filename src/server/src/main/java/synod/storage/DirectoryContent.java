@@ -41,8 +41,8 @@ public final class DirectoryContent {
   /** What else a replica or a tool leaves there. The first format has a journal and a state. */
   private static final Pattern FURTHER =
       Pattern.compile(
-          "lock|link-key|reserve|(identity|diverged|addresses)\\.new|restoring|recovering\\.(tmp|state)"
-              + "|journal|state");
+          "lock|link-key|reserve|(identity|diverged|addresses)\\.new|restoring"
+              + "|recovering\\.(tmp|state)|journal|state");
 
   private DirectoryContent() {}
 

@@ -26,6 +26,8 @@ public final class FilePermissions {
   private static final int GROUP_WRITES = 0020;
   private static final int ALL_READ = 0004;
   private static final int ALL_ENTER = 0001;
+  private static final int ALL_RIGHTS = 0007;
+  private static final int MODE = 07777;
 
   private FilePermissions() {}
 
@@ -111,6 +113,21 @@ public final class FilePermissions {
     } catch (IOException missing) {
       return false;
     }
+  }
+
+  /** Removes the rights of other users, and keeps all else. Returns whether they had any. */
+  static boolean closeToOthers(Path path) {
+    try {
+      int mode = isUnix(path) ? (int) Files.getAttribute(path, "unix:mode") & MODE : 0;
+      if ((mode & ALL_RIGHTS) == 0) {
+        return false;
+      }
+      Files.setAttribute(path, "unix:mode", mode & ~ALL_RIGHTS);
+    } catch (IOException fixedModes) {
+      // A file below it may still belong to this user.
+      return true;
+    }
+    return true;
   }
 
   /** Whether the group of the directory above this path may write there. */

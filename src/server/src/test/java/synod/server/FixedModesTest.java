@@ -9,12 +9,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Waits;
+import synod.paxos.Members;
+import synod.paxos.ReplicaId;
 import synod.server.call.ServerSettings;
+import synod.storage.DataDirectory;
 import synod.storage.disk.Strace;
 import synod.system.FilePermissions;
 import synod.system.PrivateFiles;
@@ -64,6 +68,30 @@ final class FixedModesTest {
       server = Server.open(shop, loop, replica);
       Waits.awaitUntil("it has a file", () -> Files.exists(directory.resolve("synod-shop-1.prom")));
       System.out.println("written");
+    }
+  }
+
+  @Test
+  void oldDataOpenWithAWarning(@TempDir Path directory) throws IOException {
+    Path data = directory.resolve("data");
+    DataDirectory.open(data, WithData.OWNER).close();
+    try (Stream<Path> all = Files.walk(data)) {
+      for (Path path : all.toList()) {
+        FilePermissions.set(path, "rwxr-xr-x");
+      }
+    }
+
+    assertPrints("warned", WithData.class, directory);
+  }
+
+  static final class WithData {
+    static final DataDirectory.Owner OWNER =
+        new DataDirectory.Owner("shop", new ReplicaId(1), Members.of(List.of(new ReplicaId(1))));
+
+    public static void main(String[] arguments) {
+      try (DataDirectory data = DataDirectory.open(Path.of(arguments[0], "data"), OWNER)) {
+        System.out.println(data.notes().toString().contains("chmod -R o=") ? "warned" : "silent");
+      }
     }
   }
 

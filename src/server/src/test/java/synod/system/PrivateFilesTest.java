@@ -9,6 +9,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -76,6 +77,23 @@ class PrivateFilesTest {
     FilePermissions.set(data, top);
 
     assertEquals(isExposed, PrivateFiles.isExposed(data, "log"), name);
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void closesOnlyItsOwnFilesAndFollowsNoLinkWithinThem(@TempDir Path data) throws IOException {
+    Path log = Files.createDirectory(data.resolve("log"));
+    Path segment = Files.createFile(log.resolve("1"));
+    Path foreign = Files.createFile(data.resolve("notes"));
+    Files.createSymbolicLink(log.resolve("link"), foreign);
+    for (Path path : List.of(data, log, segment, foreign)) {
+      FilePermissions.set(path, "rwxrwxr-x");
+    }
+
+    PrivateFiles.closeToOthers(data, "log"::equals);
+
+    assertEquals(List.of("rwxrwx---", "rwxrwx---"), List.of(mode(log), mode(segment)));
+    assertEquals(List.of("rwxrwxr-x", "rwxrwxr-x"), List.of(mode(data), mode(foreign)));
   }
 
   private static String mode(Path path) throws IOException {

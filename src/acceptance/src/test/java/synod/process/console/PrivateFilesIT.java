@@ -79,17 +79,20 @@ class PrivateFilesIT {
   }
 
   @Test
-  void anOldDirectoryOpensWithAdviceThatEndsTheWarning() throws IOException, InterruptedException {
-    type("synod start; synod exec 'put key secret'; synod stop; chmod -R go+rX run/data/1");
+  void aStartClosesOldFilesToOthersAndKeepsTheRightsOfTheGroup()
+      throws IOException, InterruptedException {
+    type("mkdir -m 700 backups; echo \"backup.directory = \\\"$PWD/backups\\\"\" >>$SYNOD_CONF");
+    type("synod start; synod exec 'put key secret'");
+    Await.until("it has a continuous backup", () -> has("backups/.*/snapshot-0.*"), () -> "");
+    type("synod stop; cp -a run/data/1 run/data/9; touch trace.svg");
+    type("chmod -R go+rX run/data/* run/logs backups/* trace.svg");
 
-    assertTrue(type("synod start; synod exec 'get key'").contains("secret"));
-    String warning = type("synod stop >/dev/null; grep '" + WARNING + "' run/logs/replica-1.log");
-    assertEquals(1, warning.lines().count(), warning);
+    assertTrue(type("synod start; synod exec 'get key' 'trace 1s trace.svg'").contains("secret"));
+    type("synod stop");
 
-    type(warning.substring(warning.indexOf("chmod")));
-    type("rm run/logs/*; synod start; synod stop");
+    assertEquals("", type("find run/data/* run/logs backups trace.svg -perm /007"));
+    assertEquals("750\n750\n", type("stat -c %a run/data/1 run/data/1/log"));
     assertFalse(type("cat run/logs/replica-1.log").contains(WARNING));
-    assertEquals(List.of(), notPrivateExcept("run/logs/.*[.]log"));
   }
 
   private List<String> written() throws IOException {

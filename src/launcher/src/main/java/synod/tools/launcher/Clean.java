@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import synod.replica.platform.EarlierCluster;
 import synod.storage.DirectoryContent;
 import synod.storage.files.DurableFiles;
+import synod.system.PrivateFiles;
 
 /**
  * Deletes what replicas and the launcher have left in a run directory. It goes by the names that
@@ -49,6 +50,17 @@ record Clean(Path run) {
     }
     if (!person.get().test("delete " + what)) {
       throw new Refused(Refused.FAILED, "nothing was deleted");
+    }
+  }
+
+  /** Makes the files of old versions private, also those of replicas that do not start again. */
+  void closeToOthers() {
+    for (Path data : named(run.resolve("data"), DATA)) {
+      PrivateFiles.closeToOthers(data, DirectoryContent::isOwn);
+    }
+    PrivateFiles.closeToOthers(run.resolve("logs"), name -> name.matches(LOGS));
+    if (Files.isRegularFile(run.resolve("history"))) {
+      PrivateFiles.closeToOthers(run.resolve("history"));
     }
   }
 

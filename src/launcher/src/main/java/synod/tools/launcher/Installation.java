@@ -52,12 +52,24 @@ record Installation(
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.replaceAll(
         (name, value) -> name.startsWith("SYNOD_") ? TextInput.withoutLineEnd(value) : value);
-    Path name = file(environment, Settings.CONF, home.resolve("conf/synod.conf"));
+    Path name = file(environment, Settings.CONF, usualConfiguration(home));
     Path configuration = real(name);
     Path run = real(file(environment, "SYNOD_RUN", home.resolve("run")));
     environment.put(Settings.CONF, configuration.toString());
     environment.put("SYNOD_RUN", run.toString());
     return new Installation(started, home, jar, configuration, name, run, environment);
+  }
+
+  /**
+   * In Debian's package only the group {@code synod} may read the configuration. Other users still
+   * get their trial, with the shipped one.
+   */
+  private static Path usualConfiguration(Path home) {
+    Path usual = home.resolve("conf/synod.conf");
+    Path shipped = home.resolve("defaults/synod.conf");
+    return Files.exists(usual) && !Files.isReadable(usual) && Files.exists(shipped)
+        ? shipped
+        : usual;
   }
 
   /**

@@ -39,6 +39,7 @@ record Programs(Installation installation) {
               + installation.run().resolve("logs")
               + " is not writable");
     }
+    new Clean(installation.run()).closeToOthers();
     List<String> options =
         Jvm.replicaLine(installation, HeapOptions.Share.ALONE, id, List.of("-Dsynod.id=" + id));
     if (!Installation.isCalledByScript()) {

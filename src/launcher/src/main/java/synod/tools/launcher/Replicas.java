@@ -74,6 +74,7 @@ final class Replicas {
     List<String> fresh = new ArrayList<>();
     FileChannel lock = installation.lock();
     try (lock) {
+      new Clean(installation.run()).closeToOthers();
       for (String id : wanted) {
         Optional<ProcessHandle> running = processes.find(id);
         if (running.isPresent()) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import synod.backup.BackupDirectory;
 import synod.backup.BackupFiles;
 import synod.backup.BlockHeader;
 import synod.backup.RestorePoint;
@@ -117,6 +118,7 @@ final class BackupWriter {
     restorable = Optional.empty();
     destination.requireUsable();
     if (folder.isEmpty() && source.clusterId() != 0) {
+      BackupDirectory.closeToOthers(destination.directory());
       Path path = BackupFiles.history(destination.directory(), source.clusterId());
       folder = Optional.of(new Folder(path));
     }

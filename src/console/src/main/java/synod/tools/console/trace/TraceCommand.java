@@ -275,6 +275,9 @@ public final class TraceCommand {
     Path write(String text) throws ConsoleCommand.Failed {
       Path path = file.orElseThrow();
       try {
+        if (Files.isRegularFile(path)) {
+          PrivateFiles.closeToOthers(path);
+        }
         return PrivateFiles.write(path, text);
       } catch (IOException e) {
         throw new ConsoleCommand.Failed(path + " cannot be written: " + e.getMessage());
