@@ -29,7 +29,7 @@ import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.Capacity;
 import synod.store.members.StoredCapacities;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 
 /** No command here knows that the store is full: its replica has seen an empty one. */
 class AgreedLimitTest {

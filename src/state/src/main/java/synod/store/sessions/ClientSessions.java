@@ -21,6 +21,7 @@ import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
 import synod.store.tables.Changes;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;

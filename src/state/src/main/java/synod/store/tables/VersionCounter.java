@@ -1,7 +1,6 @@
 package synod.store.tables;
 
 import synod.commands.Versions;
-import synod.store.sessions.RestoreOffset;
 
 /**
  * Numbers the changes of a store. Each command of the log takes one version, and so does each piece

@@ -22,7 +22,7 @@ import synod.store.SnapshotReader;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
 import synod.store.StateRepair;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.Tables;
 
 /**

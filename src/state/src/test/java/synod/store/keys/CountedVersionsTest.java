@@ -22,7 +22,7 @@ import synod.store.StateMachineFixture;
 import synod.store.StateRepair;
 import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents.KeyChange;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.VersionCounter;
 
 /** Versions that Lua and JavaScript can compare (rule 52). */

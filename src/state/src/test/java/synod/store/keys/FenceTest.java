@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
 import synod.store.StateMachineFixture;
 import synod.store.StateRepair;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Table;
 import synod.store.tables.VersionCounter;

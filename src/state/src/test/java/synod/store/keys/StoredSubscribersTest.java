@@ -21,7 +21,7 @@ import synod.store.StateRepair;
 import synod.store.log.Answer;
 import synod.store.log.Command;
 import synod.store.log.Command.Subscribers.Count;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 
 final class StoredSubscribersTest {
   private final StateMachineFixture state = new StateMachineFixture();

@@ -24,7 +24,7 @@ import synod.store.log.Command.CallLimits;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.Tables;
 
 /** The users in the replicated state. */

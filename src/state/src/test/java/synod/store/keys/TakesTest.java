@@ -33,7 +33,7 @@ import synod.store.log.Command.OfPops;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.Table;
 
 /** What the log does with the elements of blocking pops. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 
 /**
  * What the replicas say about the members. A configuration file may list replicas that have left,

@@ -14,7 +14,7 @@ import synod.base.StoreException;
 import synod.base.UserText;
 import synod.store.HeapTooSmall;
 import synod.store.KvStateMachine;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.offline.KnownBackups;

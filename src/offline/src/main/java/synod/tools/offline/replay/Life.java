@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import synod.backup.BackupHistory;
 import synod.backup.RestorePoint;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 
 /**
  * The time in which the cluster of one history ran, as far as its backups show it. The histories of

@@ -35,7 +35,7 @@ import synod.store.StateRepair;
 import synod.store.log.Command;
 import synod.store.log.Command.SessionRequest;
 import synod.store.sessions.ExactlyOnce;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.Tables;

@@ -26,7 +26,7 @@ import synod.backup.Receipt;
 import synod.backup.WrittenHistory;
 import synod.base.StoreException;
 import synod.store.StateRepair;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.console.shell.Times;

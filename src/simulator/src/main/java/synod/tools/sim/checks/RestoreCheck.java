@@ -20,7 +20,7 @@ import synod.store.log.Command.SessionRequest;
 import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
-import synod.store.sessions.RestoreOffset;
+import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.tools.sim.world.SimulatedReplica;

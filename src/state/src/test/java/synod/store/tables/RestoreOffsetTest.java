@@ -1,4 +1,4 @@
-package synod.store.sessions;
+package synod.store.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import synod.store.log.SessionId;
-import synod.store.tables.StoredValue;
 
 class RestoreOffsetTest {
   private static final long YEAR = 365L * 24 * 3600 * 1000;

@@ -1,4 +1,4 @@
-package synod.store.sessions;
+package synod.store.tables;
 
 import java.util.Optional;
 
