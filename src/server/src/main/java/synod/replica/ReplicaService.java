@@ -421,8 +421,8 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
-  public Optional<BackupSource> backupSource() {
-    return storage.disk().backups().map(BackupSource::new);
+  public BackupSource backupSource() {
+    return copies.source();
   }
 
   // ---------------------------------------------------------------- members

@@ -96,9 +96,10 @@ final class MovingTest extends MovingFixture {
       assertEquals(ALL, exitCodeOf("import", address, "--delete", "--yes"));
       assertEquals(before, allContents(store));
 
-      store.aclSetUser("default", "-info");
       Path file = directory.resolve("exported");
       assertEquals(ALL, exitCodeOf("export", file.toString()));
+      store.aclSetUser("default", "-info");
+      assertEquals(NOT_ALL, exitCodeOf("export", file + ".2"), "a snapshot needs all rights");
       redis.flushAll();
       send(Files.readAllBytes(file), other.port());
       assertEquals(before, allContents(redis));

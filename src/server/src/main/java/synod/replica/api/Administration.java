@@ -3,7 +3,6 @@ package synod.replica.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,8 +52,8 @@ public interface Administration extends Diagnostics {
    */
   void backup(Path to, Consumer<CopyResult> then);
 
-  /** Returns the source of backups that a client downloads; empty if the replica has no disk. */
-  Optional<BackupSource> backupSource();
+  /** Returns the source of backups that a client downloads. */
+  BackupSource backupSource();
 
   /** The result of {@link #snapshot} and {@link #backup}. */
   sealed interface CopyResult {

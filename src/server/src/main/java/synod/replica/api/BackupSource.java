@@ -12,20 +12,10 @@ import synod.store.tables.StateSummary;
  * Makes backups that a client reads piece by piece. Each callback is called once, unless the store
  * fails before.
  */
-public final class BackupSource {
-  private final Backups backups;
-
-  public BackupSource(Backups backups) {
-    this.backups = backups;
-  }
-
+public interface BackupSource {
   /** See {@link Backups#offer}. */
-  public void offer(BiConsumer<Snapshot, StateSummary> done, Consumer<String> refused) {
-    backups.offer(done, refused);
-  }
+  void offer(BiConsumer<Snapshot, StateSummary> done, Consumer<String> refused);
 
   /** See {@link Backups#read}. */
-  public void read(long id, long offset, Consumer<Optional<Bytes>> then) {
-    backups.read(id, offset, then);
-  }
+  void read(long id, long offset, Consumer<Optional<Bytes>> then);
 }

@@ -167,8 +167,6 @@ public final class BackupCommands {
     if (!call.client().mayDoEverything()) {
       throw new CommandError("NOPERM only a user with all rights may read a backup");
     }
-    return replica
-        .backupSource()
-        .orElseThrow(() -> CommandError.of("this replica has no disk of its own"));
+    return replica.backupSource();
   }
 }

@@ -122,6 +122,28 @@ public final class BackupCommand {
     }
   }
 
+  /**
+   * Hands the pieces of a snapshot to a reader, which must verify them. The snapshot has all writes
+   * that were acknowledged before the call.
+   */
+  public void read(Pieces reader) throws ConsoleCommand.Failed {
+    client.replicas();
+    Optional<Address> confirmed = firstConfirmed();
+    // The error of this replica tells why none is confirmed, such as a wrong password.
+    Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
+    Receiver receiver =
+        (connection, offer) -> {
+          if (offer.has("warning")) {
+            throw new IOException("no quorum has confirmed it. 'status' tells why");
+          }
+          copy(connection, offer, reader);
+        };
+    if (fetch(replica, "this machine", receiver).isEmpty()) {
+      throw new ConsoleCommand.Failed(
+          "this needs a snapshot of the store, which only a user with all rights may read (NOPERM)");
+    }
+  }
+
   private interface Destination {
     Made copyFrom(Address replica, boolean isOfLevelEight) throws ConsoleCommand.Failed;
   }
@@ -231,7 +253,8 @@ public final class BackupCommand {
     void receive(RespConnection connection, ReplicaFields offer) throws IOException;
   }
 
-  private interface Pieces {
+  /** Takes the bytes of a snapshot in their order. */
+  public interface Pieces {
     void accept(byte[] piece) throws IOException;
   }
 

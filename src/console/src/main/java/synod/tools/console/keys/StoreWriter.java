@@ -2,7 +2,6 @@ package synod.tools.console.keys;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import synod.client.ErrorCode;
 import synod.tools.console.remote.Advice;
@@ -77,33 +76,6 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
     }
   }
 
-  @Override
-  public void callGroups(int size, List<List<String>> commands, Sink<List<RespReply>> replies)
-      throws ConsoleCommand.Failed {
-    int[] done = {0};
-    Await await = new Await(timeout, DELAY_MS);
-    repeat(
-        await,
-        open -> {
-          List<RespReply> group = new ArrayList<>();
-          open.<ConsoleCommand.Failed>callAll(
-              commands.subList(done[0], commands.size()),
-              reply -> {
-                if (mayPass(reply)) {
-                  throw new IOException(reply.display());
-                }
-                group.add(reply);
-                if (group.size() == size) {
-                  replies.accept(List.copyOf(group));
-                  group.clear();
-                  done[0] += size;
-                  await.renew();
-                }
-              });
-          return done[0];
-        });
-  }
-
   /** Requests that depend on the state of one connection, such as those after {@code WATCH}. */
   public interface Exchange<T> {
     T run(RespConnection connection) throws IOException, ConsoleCommand.Failed;
@@ -111,10 +83,7 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
 
   /** Runs an exchange, and again on a new connection after each {@link IOException}. */
   public <T> T repeat(Exchange<T> exchange) throws ConsoleCommand.Failed {
-    return repeat(new Await(timeout, DELAY_MS), exchange);
-  }
-
-  private <T> T repeat(Await await, Exchange<T> exchange) throws ConsoleCommand.Failed {
+    Await await = new Await(timeout, DELAY_MS);
     while (true) {
       try {
         return exchange.run(connection);

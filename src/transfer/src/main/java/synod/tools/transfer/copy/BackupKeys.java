@@ -3,13 +3,17 @@ package synod.tools.transfer.copy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.base.UserText;
 import synod.commands.Reply;
+import synod.store.SnapshotLoader;
 import synod.store.StoreReader;
+import synod.store.encoding.MalformedException;
 import synod.store.log.Command.CallLimits;
 import synod.store.tables.SpaceDirectory;
+import synod.tools.console.backup.BackupCommand;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -38,6 +42,21 @@ public final class BackupKeys implements CommandSender {
     } catch (StoreException e) {
       throw new ConsoleCommand.Failed(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Loads a new snapshot of a running store, without a file. */
+  static BackupKeys download(BackupCommand backups) throws ConsoleCommand.Failed {
+    SnapshotLoader loader = new SnapshotLoader();
+    try {
+      backups.read(piece -> loader.accept(Bytes.of(piece)).run());
+    } catch (MalformedException e) {
+      throw new ConsoleCommand.Failed("the snapshot is damaged: " + e.getMessage());
+    }
+    Optional<String> flaw = loader.isComplete() ? loader.flaw() : Optional.of("it ends too early");
+    if (flaw.isPresent()) {
+      throw new ConsoleCommand.Failed("the snapshot is damaged: " + flaw.get());
+    }
+    return new BackupKeys(BackupReader.open(loader.tables()));
   }
 
   @Override

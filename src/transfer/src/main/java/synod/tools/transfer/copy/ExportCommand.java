@@ -25,10 +25,11 @@ import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
 import synod.commands.dump.Payload;
 import synod.storage.files.WholeFile;
+import synod.store.HeapTooSmall;
+import synod.tools.console.backup.BackupCommand;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeySelection;
 import synod.tools.console.keys.KeyText;
-import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespConnection;
@@ -36,6 +37,7 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
+import synod.tools.offline.replay.HeapAdvice;
 import synod.tools.transfer.values.ExpiryTimes;
 import synod.tools.transfer.values.FunctionLibraries;
 import synod.tools.transfer.values.KeyDump;
@@ -71,10 +73,21 @@ public final class ExportCommand {
       throw new ConsoleCommand.Failed(
           "'export -' is for a pipe, such as: export - | redis-cli --pipe");
     }
-    try (StoreWriter store = new StoreWriter(client)) {
-      export(store, arguments.get(0), screen);
+    try {
+      exportSnapshot(arguments.get(0));
     } catch (ConsoleCommand.Failed e) {
       throw isData ? e.besideData() : e;
+    }
+  }
+
+  /** The keys take as much memory here as in a replica. */
+  private void exportSnapshot(String file) throws ConsoleCommand.Failed {
+    requireNew(file);
+    try {
+      export(BackupKeys.download(new BackupCommand(client, screen)), file, screen);
+    } catch (HeapTooSmall | OutOfMemoryError e) {
+      throw new ConsoleCommand.Failed(
+          HeapAdvice.of(e).replace("SYNOD_JAVA_OPTS", "JDK_JAVA_OPTIONS"));
     }
   }
 
@@ -94,7 +107,7 @@ public final class ExportCommand {
     launcher.run(command);
   }
 
-  /** Writes the keys that a server or a backup has. */
+  /** Writes the keys of a snapshot. Nothing may change them meanwhile. */
   public static void export(CommandSender store, String name, Screen screen)
       throws ConsoleCommand.Failed {
     export(store, KeySelection.ALL, name, screen);
@@ -218,11 +231,7 @@ public final class ExportCommand {
     }
 
     private void addLibraries() throws ConsoleCommand.Failed {
-      if (FunctionLibraries.isDenied(store)) {
-        System.err.println("warning: no libraries of functions, since FUNCTION LIST is refused");
-      } else {
-        FunctionLibraries.read(store).values().forEach(text -> write(FunctionLibraries.load(text)));
-      }
+      FunctionLibraries.read(store).values().forEach(text -> write(FunctionLibraries.load(text)));
     }
 
     private void addKeys(

@@ -15,10 +15,7 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
-/**
- * The elements that blocking pops have removed, and that may have reached no worker. An export
- * reads them before the keys, so it cannot miss one that goes back to its key meanwhile.
- */
+/** The elements that blocking pops have removed, and that may have reached no worker. */
 final class HeldElements {
   private final Map<Integer, Map<String, OfKey>> databases = new TreeMap<>();
 
@@ -42,10 +39,7 @@ final class HeldElements {
       throws ConsoleCommand.Failed {
     HeldElements held = new HeldElements();
     RespReply page = store.callOne("SYNOD", "HELD");
-    if (page.is(ErrorCode.NOPERM)) {
-      System.err.println(
-          "warning: jobs in flight to workers are not copied, since SYNOD HELD is refused");
-    } else if (!page.is(ErrorCode.ERR)) {
+    if (!page.is(ErrorCode.ERR)) {
       while (!page.array().isEmpty()) {
         List<RespReply> pop = List.of();
         for (RespReply entry : page.array()) {
