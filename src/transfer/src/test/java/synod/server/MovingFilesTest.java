@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.base.StoreException;
 import synod.fixtures.RedisServer;
+import synod.fixtures.Waits;
 import synod.store.SnapshotWriter;
 import synod.store.tables.Tables;
 import synod.tools.console.Commands;
@@ -196,8 +197,36 @@ final class MovingFilesTest extends MovingFixture {
     // No name server is asked for a label of more than 63 bytes.
     assertRefuses(Path.of("dump-" + "1".repeat(64) + ":30"), "there is no file");
 
-    assertTrue(console("import " + aof.resolve("appendonly.aof.1.base.rdb")), last::output);
-    assertSays("without the later changes");
+    assertRefuses(aof.resolve("appendonly.aof.1.base.rdb"), "changes in appendonly.aof.1.incr.aof");
+  }
+
+  @Test
+  void importsTheBaseOfAnAofUnaskedOnlyIfItIsComplete() throws Exception {
+    start("valkey-server", "--appendonly", "yes", "--appendfsync", "always");
+    redis.set("name", "value");
+    redis.bgrewriteaof();
+    Path aof = directory.resolve("appendonlydir");
+    Path base = aof.resolve("appendonly.aof.2.base.rdb");
+    Waits.awaitUntil(
+        "the AOF is rewritten",
+        () -> Files.exists(base) && Files.notExists(aof.resolve("appendonly.aof.1.incr.aof")));
+    Path alone = Files.copy(base, directory.resolve("alone.rdb"));
+
+    assertFalse(console("import " + alone));
+    assertSays("*.incr.aof", "--yes");
+    InputStream before = System.in;
+    System.setIn(Files.newInputStream(base));
+    try {
+      assertFalse(console("import -"));
+    } finally {
+      System.setIn(before);
+    }
+    assertEquals(0, store.dbSize());
+
+    assertTrue(console("import " + alone + " --yes"), last::output);
+    assertEquals("value", store.getDel("name"));
+    assertTrue(console("import " + base), last::output);
+    assertEquals("value", store.get("name"));
   }
 
   private void assertRefuses(String content, String cause) throws IOException {
@@ -246,7 +275,7 @@ final class MovingFilesTest extends MovingFixture {
     }
 
     assertSays("is truncated", "Written before that: 1 key; nothing was deleted");
-    assertEquals(Set.of("small", "only here"), store.keys("*"));
+    assertEquals(Set.of("small", "only here", "synod:import:versions"), store.keys("*"));
     store.select(1);
     assertEquals(Set.of(), store.keys("*"));
   }

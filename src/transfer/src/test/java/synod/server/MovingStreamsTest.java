@@ -59,7 +59,8 @@ final class MovingStreamsTest extends MovingFixture {
     store.watch("trimmed", "empty", "new");
     call(redis, "xack small g 3-0");
     call(redis, "xgroup destroy large late");
-    assertEquals(0, importAll());
+    assertEquals(1, importAll());
+    assertEquals(0, exitCodeOf("import", "127.0.0.1:" + other.port(), "--yes"));
     List<String> before = contents(redis);
     assertEquals(before, contents(store));
     assertEquals(List.of(), store.multi().exec(), "what has not changed is left alone");

@@ -111,6 +111,7 @@ final class MovingTest extends MovingFixture {
 
       redis.select(16);
       redis.set("beyond", "1");
+      store.del("name");
       assertEquals(NOT_ALL, exitCodeOf("import", address));
       assertEquals(before, allContents(store));
     }

@@ -53,6 +53,7 @@ import synod.store.log.SessionId;
  *                             If blocking pops hold elements of it: held.elements, held.replicas,
  *                             held.ms (the age of the oldest).
  *                             With DB n it looks into that database, not the selected one
+ *   SYNOD EXPLAIN VERSIONS key...   only the version of each key, of any type
  *   SYNOD HISTORY [count]     lines: micros times kind text
  * </pre>
  */
@@ -107,9 +108,22 @@ public final class ExplainCommands {
     } else if (subject.equals("key") && call.size() == 6 && call.is(4, "DB")) {
       int database = Databases.parse(call.argument(5), Databases.MAX_COUNT);
       explainKey(call, new DatabaseKey(database, call.argument(3)));
+    } else if (subject.equals("versions") && call.size() > 3) {
+      explainVersions(call, call.from(3));
     } else {
       throw CommandError.of(USAGE);
     }
+  }
+
+  private void explainVersions(Call call, List<Bytes> keys) {
+    data.read(
+        time -> data.state().hasDueKey(call.database(), keys, time),
+        Outcomes.ifDone(
+            call,
+            read -> {
+              List<Long> versions = data.state().versions(call.database(), keys);
+              call.answer(new Reply.Array(versions.stream().<Reply>map(Reply.Int::new).toList()));
+            }));
   }
 
   private void explainKey(Call call, DatabaseKey key) {

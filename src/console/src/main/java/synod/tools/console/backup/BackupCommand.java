@@ -140,7 +140,7 @@ public final class BackupCommand {
         };
     if (fetch(replica, "this machine", receiver).isEmpty()) {
       throw new ConsoleCommand.Failed(
-          "this needs a snapshot of the store, which only a user with all rights may read (NOPERM)");
+          "this needs a snapshot, which only a user with all rights may read (NOPERM)");
     }
   }
 

@@ -14,7 +14,7 @@ public interface FoundKeys {
   }
 
   /** Returns how many it has deleted. Stops before they are more than the user has agreed to. */
-  default long delete(CommandSender store, long agreed) throws ConsoleCommand.Failed {
+  default long delete(Sink<List<String>> deletion, long agreed) throws ConsoleCommand.Failed {
     long[] deleted = {0};
     scan(
         names -> {
@@ -23,7 +23,7 @@ public interface FoundKeys {
             throw new ConsoleCommand.Failed(
                 done + "; there are more than " + agreed + " now: run it again");
           }
-          store.delete(names);
+          deletion.accept(names);
           deleted[0] += names.size();
         });
     return deleted[0];

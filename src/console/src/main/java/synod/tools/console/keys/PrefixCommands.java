@@ -106,7 +106,7 @@ public final class PrefixCommands {
     if (count == 0) {
       screen.print("(none)");
     } else if (isConfirmed || question.ask("delete " + keys + " with " + screen.display(prefix))) {
-      long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
+      long deleted = found.delete(store::delete, isConfirmed ? Long.MAX_VALUE : count);
       screen.print("deleted", deleted, "deleted " + KeyText.counted(deleted));
     } else {
       screen.print("nothing was deleted");

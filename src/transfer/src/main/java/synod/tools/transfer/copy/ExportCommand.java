@@ -263,6 +263,9 @@ public final class ExportCommand {
       List<KeyReader.Entry> small = new ArrayList<>();
       long bytes = 0;
       for (KeyReader.Entry key : reader.describe(names.stream().filter(isWanted).toList())) {
+        if (key.name().equals(ImportJournal.KEY)) {
+          continue; // its versions mean nothing in another store
+        }
         held.computeIfPresent(key.name(), (name, some) -> some.fits(key.type()) ? some : null);
         if (key.isLarge() && !key.type().equals("list")) {
           addLarge(key);

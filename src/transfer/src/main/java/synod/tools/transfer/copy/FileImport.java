@@ -1,10 +1,14 @@
 package synod.tools.transfer.copy;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
@@ -13,43 +17,61 @@ import synod.storage.files.FileKind;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
 
 /**
  * One import of an RDB file. The checksum is at the end, so the whole file is checked before its
  * first key is written. A pipe can be read only once: its keys are written as they arrive.
  */
-final class FileImport {
+final class FileImport implements SourcePass {
   private static final int BUFFER = 64 << 10;
 
+  /** The auxiliary fields at the start of an RDB take about 200 bytes. */
+  private static final int AUX_BYTES = 512;
+
   private final ImportFile file;
-  private final CommandSender store;
   private final Screen screen;
-  private final ImportTally tally = new ImportTally();
+  private final int selected;
+  private final Question question;
+  private boolean isChecked;
+  private boolean mayBeBase;
 
-  FileImport(ImportFile file, CommandSender store, Screen screen) {
+  /** {@code selected}: the database of the store for a file of which only one is read. */
+  FileImport(ImportFile file, Screen screen, Question question, int selected) {
     this.file = file;
-    this.store = store;
+    this.question = question;
     this.screen = screen;
+    this.selected = selected;
   }
 
-  ImportTally tally() {
-    return tally;
+  @Override
+  public boolean canRepeat() {
+    return file.isRegular();
   }
 
-  /** Copies each database into the one with its number, or the only one into {@code selected}. */
-  KeyNames copy(int selected) throws ConsoleCommand.Failed {
+  @Override
+  public Result read(Destination to, Consumer<String> lines) throws ConsoleCommand.Failed {
     RdbLoader.Options options =
         file.onlyDatabase()
             .map(only -> new RdbLoader.Options(one -> one == only ? selected : -1, 0, false))
             .orElse(RdbLoader.Options.ALL);
     try {
       file.checkIsNoDirectory();
-      if (file.isRegular()) {
-        check();
+      if (file.isRegular() && !isChecked) {
+        mayBeBase = file.checkIncrements();
+        check(to.store());
+        isChecked = true;
       }
       try (InputStream in = open()) {
-        return load(in, new RdbLoader(store, options, tally), selected);
+        boolean isOfAof = checkBase(in);
+        RdbLoader.Loaded loaded = load(in, new RdbLoader(to, options), to, lines);
+        Optional<String> problem = ImportFile.problemOfRest(in.readNBytes(FileKind.HEAD), isOfAof);
+        if (problem.isPresent()) {
+          throw afterWrites(file.name() + " " + problem.get(), to);
+        }
+        loaded.notes().forEach(lines);
+        return new Result(loaded.names(), Optional.empty());
       }
     } catch (RdbError e) {
       throw file.refusal(String.valueOf(e.getMessage()));
@@ -73,7 +95,36 @@ final class FileImport {
 
   // ---------------------------------------------------------------- the check
 
-  private void check() throws ConsoleCommand.Failed, IOException {
+  /**
+   * Returns whether the input belongs to an AOF, as a field before its first key tells. A base
+   * without its increments needs consent. It reads no more than that, and resets the input.
+   */
+  private boolean checkBase(InputStream in) throws ConsoleCommand.Failed, IOException {
+    in.mark(AUX_BYTES);
+    InputStream head = new ByteArrayInputStream(in.readNBytes(AUX_BYTES));
+    in.reset();
+    Set<String> flags = new HashSet<>();
+    try {
+      RdbReader reader = new RdbReader(RdbLoader.source(head), AUX_BYTES);
+      while (reader.next() instanceof RdbItem.Aux field) {
+        flags.add(field.name().utf8() + "=" + field.value().utf8());
+      }
+    } catch (RdbError endOfHead) {
+      // The copy reports a fault of the input.
+    }
+    if (flags.contains("aof-base=1") && !mayBeBase) {
+      mayBeBase =
+          question.ask(
+              "import the base of an append-only file (AOF) without the later changes in its"
+                  + " files *.incr.aof");
+      if (!mayBeBase) {
+        throw new ConsoleCommand.Failed("nothing was imported");
+      }
+    }
+    return flags.contains("aof-preamble=1");
+  }
+
+  private void check(CommandSender store) throws ConsoleCommand.Failed, IOException {
     ImportProgress progress = new ImportProgress(screen);
     long size = file.size();
     try (InputStream in = open()) {
@@ -115,13 +166,15 @@ final class FileImport {
 
   // ---------------------------------------------------------------- the copy
 
-  private KeyNames load(InputStream in, RdbLoader loader, int selected)
+  private RdbLoader.Loaded load(
+      InputStream in, RdbLoader loader, Destination to, Consumer<String> lines)
       throws ConsoleCommand.Failed, IOException {
     String title =
         file.onlyDatabase()
             .filter(only -> only != selected)
             .map(only -> "database " + only + " into " + selected + ": ")
             .orElse("");
+    String phase = (to.isSurvey() ? "comparing: " : "") + title;
     long size = file.size();
     ImportProgress progress = new ImportProgress(screen);
     RdbLoader.Loaded loaded;
@@ -130,44 +183,28 @@ final class FileImport {
           loader.read(
               in,
               (keys, bytes) ->
-                  progress.show(() -> title + progress.rate(keys) + share(bytes, size)));
-      Optional<String> problem = ImportFile.problemOfRest(in.readNBytes(FileKind.HEAD), false);
-      if (problem.isPresent()) {
-        throw new ConsoleCommand.Failed(file.name() + " " + problem.get());
-      }
+                  progress.show(() -> phase + progress.rate(keys) + share(bytes, size)));
     } catch (RdbError e) {
       String doubt = e.kind() == RdbError.Kind.TRUNCATED ? "" : ", so written values may be wrong";
-      throw afterWrites(file.name() + " " + e.getMessage() + doubt, loader);
+      throw afterWrites(file.name() + " " + e.getMessage() + doubt, to);
     } catch (IOException e) {
-      throw afterWrites(file.name() + " cannot be read: " + e.getMessage(), loader);
+      throw afterWrites(file.name() + " cannot be read: " + e.getMessage(), to);
     } catch (ConsoleCommand.Failed e) {
-      throw afterWrites(e.getMessage(), loader);
+      throw afterWrites(e.getMessage(), to);
     } finally {
       progress.end();
     }
-    screen.print(title + progress.rate(loaded.keys()));
-    report(loaded, loader.libraries());
-    return loaded.names();
+    lines.accept(title + progress.rate(loaded.keys()));
+    return loaded;
   }
 
-  private ConsoleCommand.Failed afterWrites(String problem, RdbLoader loader) {
+  private static ConsoleCommand.Failed afterWrites(String problem, Destination to) {
+    ImportTally tally = to.isSurvey() ? new ImportTally() : to.tally();
     return new ConsoleCommand.Failed(
         problem
             + ". Written before that: "
             + KeyText.counted(tally.copied())
-            + (loader.libraries() > 0 ? ", and libraries of functions" : "")
+            + (tally.libraries() > 0 ? ", and libraries of functions" : "")
             + "; nothing was deleted");
-  }
-
-  private void report(RdbLoader.Loaded loaded, long libraries) {
-    if (libraries > 0) {
-      screen.print("libraries", libraries, "libraries of functions: " + libraries);
-    }
-    loaded.notes().forEach(screen::print);
-    if ("1".equals(loaded.aux().get("aof-base"))) {
-      screen.print(
-          "warning: this is the base of an append-only file (AOF), without the later changes in"
-              + " the files *.incr.aof");
-    }
   }
 }

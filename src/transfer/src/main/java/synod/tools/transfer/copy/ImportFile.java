@@ -6,6 +6,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -115,6 +118,39 @@ public record ImportFile(Path path, Optional<Integer> onlyDatabase) {
               ? "is a directory of append-only files (AOF), not an RDB file: " + FROM_AOF
               : "is a directory: name an RDB file, such as dump.rdb");
     }
+  }
+
+  /**
+   * Fails if this is the base of an AOF, and files beside it have later changes. Returns whether it
+   * has such files, and all are empty. The name decides, since a replica takes the RDB of its
+   * master as a base, and that has no mark.
+   */
+  boolean checkIncrements() throws ConsoleCommand.Failed, IOException {
+    if (!isRegular()) {
+      return false;
+    }
+    Path real = path.toRealPath();
+    String aof =
+        String.valueOf(real.getFileName()).replaceFirst("\\.[0-9]+\\.base\\.(rdb|aof)$", "");
+    String increment = Pattern.quote(aof) + "\\.[0-9]+\\.incr\\.aof";
+    // In a directory that the user may not list, nothing is known.
+    String[] all =
+        Objects.requireNonNullElse(real.resolveSibling("").toFile().list(), new String[0]);
+    List<String> names = Stream.of(all).filter(name -> name.matches(increment)).sorted().toList();
+    List<String> later = new ArrayList<>();
+    for (String name : names) {
+      if (Files.size(real.resolveSibling(name)) > 0) {
+        later.add(UserText.show(name));
+      }
+    }
+    if (!later.isEmpty()) {
+      throw refusal(
+          "is the base of an append-only file (AOF), and lacks the changes in "
+              + String.join(", ", later)
+              + ": "
+              + FROM_AOF.replace("on it", "on that directory"));
+    }
+    return !names.isEmpty();
   }
 
   /** {@code head}: the first bytes of the file. */

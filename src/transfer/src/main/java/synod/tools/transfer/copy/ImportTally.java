@@ -23,6 +23,9 @@ public final class ImportTally {
   static final String LONG_NAMES = "names longer than clients.max-key";
   static final String LONG_VALUES = "values longer than clients.max-value";
 
+  private static final String DIFFERS = "another value in Synod, which --yes replaces";
+  private static final String NEWER = "written in Synod during the import";
+
   private static final int NAMED = 5;
   private static final int MAX_REASONS = 50;
   private static final int SHOWN_BYTES = 100;
@@ -32,6 +35,8 @@ public final class ImportTally {
   private long copied;
   private long same;
   private long expired;
+  private long libraries;
+  private boolean hasNewLibraries;
 
   /** Keys that the store cannot take for one reason, with the first of their names. */
   public record Refused(long count, List<String> names) {
@@ -70,6 +75,33 @@ public final class ImportTally {
 
   void addExpired() {
     expired++;
+  }
+
+  void addLibrary(boolean isNew) {
+    libraries++;
+    hasNewLibraries |= isNew;
+  }
+
+  long libraries() {
+    return libraries;
+  }
+
+  /** Whether anything was written, or would be if the pass is a survey. */
+  boolean hasWrites() {
+    return copied > 0 || hasNewLibraries;
+  }
+
+  /** Lists a key that keeps another value than the source has. */
+  void keep(boolean hadConsent, String name) {
+    refused.merge(
+        hadConsent ? NEWER : DIFFERS,
+        new Refused(1, List.of(name)),
+        (before, one) -> before.with(name));
+  }
+
+  /** The keys that only consent would replace. */
+  Optional<Refused> differing() {
+    return Optional.ofNullable(refused.get(DIFFERS));
   }
 
   /** Some "databases" or "libraries of functions" were refused, and a line has said why. */
@@ -125,6 +157,9 @@ public final class ImportTally {
 
   /** Prints the numbers and the keys that were not copied. Fails unless everything was copied. */
   public void report(Screen screen) throws ConsoleCommand.Failed {
+    if (libraries > 0) {
+      screen.print("libraries", libraries, "libraries of functions: " + libraries);
+    }
     screen.print("copied", copied, "copied: " + copied);
     screen.print("same", same, "the same already: " + same);
     if (expired > 0) {

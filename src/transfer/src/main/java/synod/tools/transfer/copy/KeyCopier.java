@@ -20,18 +20,23 @@ public final class KeyCopier {
   public static final String UNFINISHED = Imports.UNFINISHED;
 
   private final CommandSender source;
-  private final CommandSender store;
+  private final Destination to;
   private final KeyReader reader;
   private final ExpiryTimes times;
   private final ImportTally tally;
   private boolean rewritesEqualKeys;
 
+  /** For a store whose databases the import holds. */
   public KeyCopier(
       CommandSender source, CommandSender store, ExpiryTimes times, ImportTally tally) {
+    this(source, times, Destination.held(store, tally));
+  }
+
+  KeyCopier(CommandSender source, ExpiryTimes times, Destination to) {
     this.source = source;
-    this.store = store;
+    this.to = to;
     this.times = times;
-    this.tally = tally;
+    this.tally = to.tally();
     this.reader = new KeyReader(source, times.clockShift());
   }
 
@@ -69,7 +74,7 @@ public final class KeyCopier {
   }
 
   private void copySmall(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
-    SmallValues values = new SmallValues(store, tally);
+    SmallValues values = new SmallValues(to);
     List<KeyDump> dumps = dump(keys);
     for (KeyDump refused : rewritesEqualKeys ? values.writeAll(dumps) : values.write(dumps)) {
       copyLarge(refused.key());
@@ -128,7 +133,7 @@ public final class KeyCopier {
       tally.refuse(ImportTally.LONG_VALUES, key.name());
       return;
     }
-    LargeValue value = new LargeValue(store, tally, key);
+    ValueInParts value = ValueInParts.open(to, key);
     OptionalLong expiry;
     try {
       if (!value.isRefused()) {

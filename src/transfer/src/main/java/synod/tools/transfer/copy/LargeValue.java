@@ -10,7 +10,6 @@ import synod.commands.RefusalCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.transfer.values.ExpiryTimes;
 import synod.tools.transfer.values.HashPieces;
 import synod.tools.transfer.values.KeyReader;
 import synod.tools.transfer.values.StreamWrites;
@@ -19,7 +18,7 @@ import synod.tools.transfer.values.StreamWrites;
  * Gathers a value in the store under another name, so that nobody sees a part of it. Its commands
  * are applied once, however often they are sent. None is sent after an error.
  */
-final class LargeValue {
+final class LargeValue implements ValueInParts {
   /** An unfinished value of an import that was interrupted expires after this time. */
   private static final String LIFETIME_MS = String.valueOf(TimeUnit.DAYS.toMillis(1));
 
@@ -27,9 +26,11 @@ final class LargeValue {
   private static final RespReply.Failure FIELDS_EXPIRE =
       new RespReply.Failure(RefusalCode.UNKNOWN_KIND.error("fields that expire").text());
 
+  private final Destination to;
   private final CommandSender store;
   private final ImportTally tally;
   private final KeyReader.Entry key;
+  private final boolean existed;
   private final String session;
 
   /** No other import has the same session, so none writes to this key. */
@@ -41,32 +42,35 @@ final class LargeValue {
   private long count;
   private boolean hasFieldTimes;
 
-  LargeValue(CommandSender store, ImportTally tally, KeyReader.Entry key)
-      throws ConsoleCommand.Failed {
-    this.store = store;
-    this.tally = tally;
+  /** {@code exists}: the reply of the store to {@code EXISTS}. */
+  LargeValue(Destination to, KeyReader.Entry key, RespReply exists) throws ConsoleCommand.Failed {
+    this.to = to;
+    this.store = to.store();
+    this.tally = to.tally();
+    this.existed = exists.number() > 0;
     this.key = key;
     this.session = store.callSure("SYNOD", "SESSION", "OPEN").display();
     this.unfinished = KeyCopier.UNFINISHED + session;
     this.batch = new ScriptBatch(unfinished, this::gather);
-    if (SmallValues.refusesName(store.callOne("EXISTS", key.name()))) {
+    if (SmallValues.refusesName(exists)) {
       failure = Optional.of(new RespReply.Failure(RefusalCode.LONG_KEY.error("", "").text()));
     }
     send("DEL", unfinished);
   }
 
-  /** The key to which the commands for {@link #add} write. */
-  String unfinished() {
+  @Override
+  public String unfinished() {
     return unfinished;
   }
 
-  /** Whether the rest of the value will be discarded. */
-  boolean isRefused() {
+  @Override
+  public boolean isRefused() {
     return failure.isPresent();
   }
 
   /** Each entry of a stream and each time of a field needs a command, so these go in scripts. */
-  void add(List<String> command) throws ConsoleCommand.Failed {
+  @Override
+  public void add(List<String> command) throws ConsoleCommand.Failed {
     if (command.get(0).equals(HashPieces.EXPIRE)) {
       checkFieldTimes();
       batch.accept(command);
@@ -106,18 +110,14 @@ final class LargeValue {
 
   // ---------------------------------------------------------------- the end
 
-  /** Writes the commands that wait for others. */
-  void flush() throws ConsoleCommand.Failed {
+  @Override
+  public void flush() throws ConsoleCommand.Failed {
     batch.flush();
   }
 
-  /**
-   * Gives the value its name, or removes it. Returns false if the tally has not counted the key: it
-   * has no elements, or has expired.
-   *
-   * @param expiry as in {@link ExpiryTimes#read}. If the key has gone, a part of it may be missing
-   */
-  boolean finish(OptionalLong expiry) throws ConsoleCommand.Failed {
+  /** Gives the value its name, or removes it. */
+  @Override
+  public boolean finish(OptionalLong expiry) throws ConsoleCommand.Failed {
     flush();
     if (count > 0 && expiry.isPresent() && name(expiry.getAsLong())) {
       store.callOne("SYNOD", "SESSION", "CLOSE", session);
@@ -133,7 +133,9 @@ final class LargeValue {
 
   /** Smaller keys may fit when this one is removed. */
   private void refuse(RespReply.Failure refusal) throws ConsoleCommand.Failed {
-    if (refusal.is(ErrorCode.OOM)) {
+    if (refusal.equals(GuardedStore.KEPT)) {
+      to.keep(key.name());
+    } else if (refusal.is(ErrorCode.OOM)) {
       tally.refuse("large values beyond store.max-memory", key.name());
     } else if (refusal.is(ErrorCode.NOPERM)) {
       tally.refuse("large values, by way of synod:import:*: " + refusal.message(), key.name());
@@ -142,8 +144,8 @@ final class LargeValue {
     }
   }
 
-  /** Removes what was gathered. */
-  void discard() throws ConsoleCommand.Failed {
+  @Override
+  public void discard() throws ConsoleCommand.Failed {
     store.callOne("SYNOD", "SESSION", "CLOSE", session);
     store.callOne("DEL", unfinished);
   }
@@ -154,13 +156,34 @@ final class LargeValue {
     } else {
       send("PERSIST", unfinished);
     }
-    sendOnce(List.of("RENAME", unfinished, key.name()));
+    rename();
     boolean isGone = failure.filter(error -> error.is(ErrorCode.NO_SUCH_KEY)).isPresent();
     if (isGone && (expiry > 0 || hasFieldTimes)) {
       failure = Optional.empty();
       return false;
     }
     return failure.isEmpty();
+  }
+
+  private void rename() throws ConsoleCommand.Failed {
+    List<String> rename = List.of("RENAME", unfinished, key.name());
+    if (to.guard().isEmpty()) {
+      sendOnce(rename);
+    } else if (failure.isEmpty()) {
+      List<String> create = List.of("RENAMENX", unfinished, key.name());
+      var change = new GuardedStore.Change(key.name(), existed, create, rename);
+      if (to.write(List.of(change)).get(0) instanceof RespReply.Failure refusal
+          && !hasItsName(refusal)) {
+        failure = Optional.of(refusal);
+      }
+    }
+  }
+
+  /** Whether the error comes from the repeat of a write whose outcome was unknown. */
+  private boolean hasItsName(RespReply.Failure refusal) throws ConsoleCommand.Failed {
+    return (refusal.equals(GuardedStore.KEPT) || refusal.is(ErrorCode.NO_SUCH_KEY))
+        && to.guard().orElseThrow().hasRepeated()
+        && store.callOne("EXISTS", unfinished).number() == 0;
   }
 
   private void sendOnce(List<String> command) throws ConsoleCommand.Failed {

@@ -1,7 +1,6 @@
 package synod.tools.transfer.copy;
 
 import java.util.List;
-import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.FoundKeys;
 import synod.tools.console.keys.KeyText;
 import synod.tools.console.keys.Sink;
@@ -10,9 +9,9 @@ import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
 
 /** Deletes the keys of the store that the source of an import does not have. */
-public record Leftovers(CommandSender store, Screen screen, Question question) {
+record Leftovers(GuardedStore store, Screen screen, Question question, ImportTally tally) {
   /** The keys of a source. Databases have their numbers in the store. */
-  public interface Source {
+  interface Source {
     /** Other databases of the store are left alone. It is asked before their keys are. */
     boolean covers(int database) throws ConsoleCommand.Failed;
 
@@ -20,21 +19,44 @@ public record Leftovers(CommandSender store, Screen screen, Question question) {
     List<String> missing(int database, List<String> names) throws ConsoleCommand.Failed;
   }
 
-  /** Counts the keys and asks first, unless the deletion is confirmed. */
-  void delete(Source source, List<Integer> databases, boolean isConfirmed)
-      throws ConsoleCommand.Failed {
+  /** Counts the keys and asks first, unless they are at most {@code agreed}. */
+  void delete(Source source, List<Integer> databases, long agreed) throws ConsoleCommand.Failed {
     FoundKeys found = pages -> scan(source, databases, pages);
     long count = found.count();
     if (count == 0) {
       return;
     }
     String keys = KeyText.counted(count) + " that the source does not have";
-    if (!isConfirmed && !question.ask("delete " + keys)) {
+    if (count > agreed && !question.ask("delete " + keys)) {
       screen.print("kept " + keys);
       return;
     }
-    long deleted = found.delete(store, isConfirmed ? Long.MAX_VALUE : count);
+    long[] kept = {0};
+    Sink<List<String>> deletion =
+        names -> {
+          for (String name : store.deleteUnchanged(names)) {
+            tally.keep(true, name);
+            kept[0]++;
+          }
+        };
+    long deleted = found.delete(deletion, Math.max(agreed, count)) - kept[0];
     screen.print("deleted", deleted, "deleted: " + deleted);
+  }
+
+  /** The part of a source that concerns the keys which its interrupted import has written. */
+  Source ofInterrupted(Source source) {
+    return new Source() {
+      @Override
+      public boolean covers(int database) throws ConsoleCommand.Failed {
+        store.select(database);
+        return store.journal().resumes() && source.covers(database);
+      }
+
+      @Override
+      public List<String> missing(int database, List<String> names) throws ConsoleCommand.Failed {
+        return store.ofSource(source.missing(database, names));
+      }
+    };
   }
 
   private void scan(Source source, List<Integer> databases, Sink<List<String>> found)

@@ -1,10 +1,13 @@
 package synod.tools.transfer.copy;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -14,16 +17,19 @@ import synod.tools.transfer.values.ExpiryTimes;
 import synod.tools.transfer.values.FunctionLibraries;
 
 /** One import from a running Redis or Valkey, or from all masters of a Redis Cluster. */
-final class LiveImport implements Leftovers.Source, AutoCloseable {
+final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
   private final ImportSource named;
   private final CommandSender store;
   private final Screen screen;
   private final Masters masters;
   private final Map<Master, ImportSource> servers = new LinkedHashMap<>();
   private final FencingTokens tokens;
-  private final ImportTally tally = new ImportTally();
+  private final int selected;
 
-  LiveImport(ImportSource named, CommandSender store, Screen screen) throws ConsoleCommand.Failed {
+  /** {@code selected}: the database of the store for a source that names only one. */
+  LiveImport(ImportSource named, CommandSender store, Screen screen, int selected)
+      throws ConsoleCommand.Failed {
+    this.selected = selected;
     this.named = named;
     this.store = store;
     this.screen = screen;
@@ -42,78 +48,136 @@ final class LiveImport implements Leftovers.Source, AutoCloseable {
     tokens.follow();
   }
 
-  /** Copies each database into the one with its number, or the only one into {@code selected}. */
-  ImportTally copy(int selected) throws ConsoleCommand.Failed {
-    for (ImportSource server : servers.values()) {
-      copy(server, selected);
+  @Override
+  public boolean canRepeat() {
+    return true;
+  }
+
+  @Override
+  public boolean rewritesEqualKeys() {
+    return tokens.hasRaised();
+  }
+
+  @Override
+  public Result read(Destination to, Consumer<String> lines) throws ConsoleCommand.Failed {
+    return new Result(this, new Reading(to, lines).toEnd());
+  }
+
+  /** One pass over all servers. */
+  private final class Reading {
+    private final Destination to;
+    private final Consumer<String> lines;
+    private final Map<String, SourceChanges> changes = new LinkedHashMap<>();
+    private final Set<String> libraries = new HashSet<>();
+
+    private Reading(Destination to, Consumer<String> lines) {
+      this.to = to;
+      this.lines = lines;
     }
-    tokens.follow();
-    for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
-      if (!masters.isSteady(server.getKey(), server.getValue())) {
-        screen.print(server.getKey().name() + " moves slots: import again when that is over");
-        tally.lack("slots");
+
+    /** Returns the name of a server that was written meanwhile. */
+    private Optional<String> toEnd() throws ConsoleCommand.Failed {
+      for (ImportSource server : servers.values()) {
+        changes.put(server.name(), new SourceChanges(server));
+      }
+      for (ImportSource server : servers.values()) {
+        copy(server);
+      }
+      tokens.follow();
+      for (Map.Entry<Master, ImportSource> server : servers.entrySet()) {
+        if (!masters.isSteady(server.getKey(), server.getValue())) {
+          lack("slots", server.getKey().name() + " moves slots: import again when that is over");
+        }
+      }
+      for (Map.Entry<String, SourceChanges> server : changes.entrySet()) {
+        if (server.getValue().hasChanged()) {
+          return Optional.of(server.getKey());
+        }
+        if (!server.getValue().isKnown()) {
+          lines.accept(
+              "warning: " + server.getKey() + " does not tell by INFO whether it was written");
+        }
+      }
+      return Optional.empty();
+    }
+
+    private void copy(ImportSource source) throws ConsoleCommand.Failed {
+      String title = masters.isCluster() ? source.name() + ": " : "";
+      Optional<Integer> only = source.onlyDatabase();
+      if (only.isEmpty()) {
+        copyDatabases(source, title);
+      } else {
+        String databases = "database " + only.get() + " into " + selected + ": ";
+        store.select(selected);
+        copyKeys(source, title + (only.get() == selected ? "" : databases));
+      }
+      copyLibraries(source);
+      source.otherDatabases().forEach(lines);
+    }
+
+    private void lack(String things, String line) {
+      lines.accept(line);
+      to.tally().lack(things);
+    }
+
+    private void copyLibraries(ImportSource source) throws ConsoleCommand.Failed {
+      if (FunctionLibraries.isDenied(source)) {
+        lines.accept("not read: libraries of functions, since the source refuses FUNCTION LIST");
+        if (!source.info("memory").getOrDefault("number_of_libraries", "0").equals("0")) {
+          to.tally().lack("libraries of functions");
+        }
+        return;
+      }
+      for (Map.Entry<String, String> library : FunctionLibraries.read(source).entrySet()) {
+        // Each master of a cluster has the same libraries.
+        if (libraries.add(library.getValue())) {
+          to.load(library.getValue())
+              .ifPresent(
+                  no ->
+                      lines.accept("library " + library.getKey() + " could not be copied: " + no));
+        }
       }
     }
-    return tally;
-  }
 
-  private void copy(ImportSource source, int selected) throws ConsoleCommand.Failed {
-    String title = masters.isCluster() ? source.name() + ": " : "";
-    Optional<Integer> only = source.onlyDatabase();
-    if (only.isEmpty()) {
-      list(copyDatabases(source, title), "databases");
-    } else {
-      String databases = "database " + only.get() + " into " + selected + ": ";
-      copyKeys(source, title + (only.get() == selected ? "" : databases));
-    }
-    list(FunctionLibraries.copy(source, store, screen), "libraries of functions");
-    source.otherDatabases().forEach(screen::print);
-  }
-
-  private void list(List<String> refusals, String things) {
-    for (String refusal : refusals) {
-      screen.print(refusal);
-      tally.lack(things);
-    }
-  }
-
-  /** Returns a line for each database that the store refuses. */
-  private List<String> copyDatabases(ImportSource source, String title)
-      throws ConsoleCommand.Failed {
-    List<String> refused = new ArrayList<>();
-    List<Integer> databases = source.databases();
-    boolean hasOthers = databases.stream().anyMatch(database -> database != 0);
-    for (int database : hasOthers ? databases : List.of(0)) {
-      try {
-        store.select(database);
-      } catch (ConsoleCommand.Failed e) {
-        refused.add("database " + database + " could not be copied: " + e.getMessage());
-        continue;
+    private void copyDatabases(ImportSource source, String title) throws ConsoleCommand.Failed {
+      List<Integer> databases = source.databases();
+      boolean hasOthers = databases.stream().anyMatch(database -> database != 0);
+      for (int database : hasOthers ? databases : List.of(0)) {
+        try {
+          store.select(database);
+        } catch (ConsoleCommand.Failed e) {
+          lack("databases", "database " + database + " could not be copied: " + e.getMessage());
+          continue;
+        }
+        source.select(database);
+        copyKeys(source, title + (hasOthers ? "database " + database + ": " : ""));
       }
-      source.select(database);
-      copyKeys(source, title + (hasOthers ? "database " + database + ": " : ""));
     }
-    return refused;
-  }
 
-  private void copyKeys(ImportSource source, String title) throws ConsoleCommand.Failed {
-    KeyCopier copier = new KeyCopier(source, store, ExpiryTimes.between(source, store), tally);
-    String all = source.callSure("DBSIZE").display();
-    ImportProgress progress = new ImportProgress(screen);
-    long[] read = {0};
-    source.scan(
-        "",
-        names -> {
-          tokens.follow();
-          if (tokens.hasRaised()) {
-            copier.rewriteEqualKeys();
-          }
-          copier.copy(names);
-          read[0] += names.size();
-          progress.show(() -> title + progress.rate(read[0]) + " of " + all);
-        });
-    progress.end();
-    screen.print(title + progress.rate(read[0]));
+    private void copyKeys(ImportSource source, String title) throws ConsoleCommand.Failed {
+      KeyCopier copier = new KeyCopier(source, ExpiryTimes.between(source, store), to);
+      String all = source.callSure("DBSIZE").display();
+      String phase = (to.isSurvey() ? "comparing: " : "") + title;
+      ImportProgress progress = new ImportProgress(screen);
+      long[] read = {0};
+      source.scan(
+          "",
+          names -> {
+            tokens.follow();
+            if (tokens.hasRaised() && !to.isSurvey()) {
+              copier.rewriteEqualKeys();
+            }
+            // The versions of another Synod mean nothing here.
+            copier.copy(names.stream().filter(name -> !name.equals(ImportJournal.KEY)).toList());
+            for (SourceChanges server : changes.values()) {
+              server.poll();
+            }
+            read[0] += names.size();
+            progress.show(() -> phase + progress.rate(read[0]) + " of " + all);
+          });
+      progress.end();
+      lines.accept(title + progress.rate(read[0]));
+    }
   }
 
   /** A database that the source does not offer is left alone. */

@@ -90,7 +90,8 @@ public final class Preflight {
   static void checkStore(CommandSender store, boolean deletes, Screen screen)
       throws ConsoleCommand.Failed {
     require(deniedWrites(store, WRITES + (deletes ? "; SCAN 0; DEL K" : "")), "Synod");
-    List<String> denied = deniedWrites(store, WRITES_IN_PIECES + "; SYNOD DO 1 1 PING");
+    List<String> denied =
+        deniedWrites(store, WRITES_IN_PIECES + "; RENAMENX K K; SYNOD DO 1 1 PING");
     if (!denied.isEmpty()) {
       screen.print("warning: large values may not be copied, since " + lack(denied, "Synod"));
     }

@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import synod.base.Bytes;
-import synod.base.UserText;
 import synod.commands.dump.RdbError;
 import synod.commands.dump.RdbItem;
 import synod.commands.dump.RdbReader;
@@ -30,7 +29,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.transfer.values.ExpiryTimes;
-import synod.tools.transfer.values.FunctionLibraries;
 import synod.tools.transfer.values.KeyDump;
 import synod.tools.transfer.values.KeyReader;
 
@@ -72,6 +70,7 @@ public final class RdbLoader {
   public record Loaded(
       Map<String, String> aux, KeyNames names, long keys, long bytes, List<String> notes) {}
 
+  private final Destination to;
   private final CommandSender store;
   private final Options options;
   private final ImportTally tally;
@@ -86,12 +85,17 @@ public final class RdbLoader {
   private long batchBytes;
   private int selected = -1;
   private long keys;
-  private long libraries;
 
+  /** For a store whose databases the import holds. */
   public RdbLoader(CommandSender store, Options options, ImportTally tally) {
-    this.store = store;
+    this(Destination.held(store, tally), options);
+  }
+
+  RdbLoader(Destination to, Options options) {
+    this.to = to;
+    this.store = to.store();
     this.options = options;
-    this.tally = tally;
+    this.tally = to.tally();
   }
 
   /**
@@ -156,18 +160,9 @@ public final class RdbLoader {
   }
 
   private void loadLibrary(Bytes code) throws ConsoleCommand.Failed {
-    List<String> load = FunctionLibraries.load(raw(code));
-    if (store.call(List.of(load)).get(0) instanceof RespReply.Failure no) {
-      String head = RawText.display(raw(code).lines().findFirst().orElse(""));
-      notes.add("library " + head + " could not be copied: " + UserText.inLine(no.message()));
-      tally.lack("libraries of functions");
-    } else {
-      libraries++;
-    }
-  }
-
-  long libraries() {
-    return libraries;
+    String head = RawText.display(raw(code).lines().findFirst().orElse(""));
+    to.load(raw(code))
+        .ifPresent(no -> notes.add("library " + head + " could not be copied: " + no));
   }
 
   private final class Reading implements RdbValue.Context {
@@ -268,7 +263,7 @@ public final class RdbLoader {
     }
 
     private void flush() throws ConsoleCommand.Failed {
-      for (KeyDump refused : new SmallValues(store, tally).write(batch)) {
+      for (KeyDump refused : new SmallValues(to).write(batch)) {
         try (RdbValue value = Objects.requireNonNull(values.get(refused))) {
           if (!value.finish()) {
             tally.addExpired();
@@ -295,8 +290,8 @@ public final class RdbLoader {
     }
 
     @Override
-    public LargeValue gather(KeyReader.Entry key) throws ConsoleCommand.Failed {
-      return new LargeValue(store, tally, key);
+    public ValueInParts gather(KeyReader.Entry key) throws ConsoleCommand.Failed {
+      return ValueInParts.open(to, key);
     }
 
     @Override

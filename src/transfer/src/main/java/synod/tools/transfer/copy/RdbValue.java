@@ -26,7 +26,7 @@ import synod.tools.transfer.values.StreamWrites;
 
 /**
  * The value of one key of an RDB file, while its parts arrive. A small value stays in memory, to be
- * restored together with others. Once it is large, its parts go on to a {@link LargeValue}.
+ * restored together with others. Once it is large, its parts go on to a {@link ValueInParts}.
  */
 final class RdbValue implements AutoCloseable {
   private static final int MANY = 512;
@@ -39,7 +39,7 @@ final class RdbValue implements AutoCloseable {
 
     long clockShift();
 
-    LargeValue gather(KeyReader.Entry key) throws ConsoleCommand.Failed;
+    ValueInParts gather(KeyReader.Entry key) throws ConsoleCommand.Failed;
 
     /** A part of a large value was read, or written. */
     void advance() throws ConsoleCommand.Failed;
@@ -49,7 +49,7 @@ final class RdbValue implements AutoCloseable {
   private final long expiry;
   private final Context context;
   private final List<RdbItem.Part> kept = new ArrayList<>();
-  private Optional<LargeValue> large = Optional.empty();
+  private Optional<ValueInParts> large = Optional.empty();
   private Optional<SpooledStream> stream = Optional.empty();
   private long elements;
   private long bytes;
@@ -172,7 +172,7 @@ final class RdbValue implements AutoCloseable {
 
   /** Writes the value in parts. Returns false if it has expired meanwhile. */
   boolean finish() throws ConsoleCommand.Failed {
-    LargeValue value = writeKept();
+    ValueInParts value = writeKept();
     if (stream.isPresent() && !value.isRefused()) {
       stream
           .get()
@@ -188,12 +188,12 @@ final class RdbValue implements AutoCloseable {
     return value.finish(OptionalLong.of(expiry));
   }
 
-  private LargeValue writeKept() throws ConsoleCommand.Failed {
+  private ValueInParts writeKept() throws ConsoleCommand.Failed {
     if (large.isEmpty()) {
       large = Optional.of(context.gather(key));
       stream = isStream() ? Optional.of(new SpooledStream(context.clockShift())) : stream;
     }
-    LargeValue value = large.get();
+    ValueInParts value = large.get();
     for (RdbItem.Part part : value.isRefused() ? List.<RdbItem.Part>of() : kept) {
       if (part instanceof RdbItem.Elements some) {
         write(some.piece(), value.unfinished(), value::add);

@@ -2,6 +2,7 @@ package synod.tools.transfer.copy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import synod.commands.RefusalCode;
 import synod.tools.console.keys.CommandSender;
@@ -13,57 +14,84 @@ import synod.tools.transfer.values.KeyDump;
 import synod.tools.transfer.values.KeyReader;
 
 /** Writes many small values into the store at once. A key that is the same there is left alone. */
-record SmallValues(CommandSender store, ImportTally tally) {
+record SmallValues(Destination to) {
   /** A batch has about this many bytes. */
   static final int BATCH_BYTES = 256 << 10;
 
-  /** Returns the keys that {@code RESTORE} refuses, and that a {@link LargeValue} may take. */
-  List<KeyDump> write(List<KeyDump> dumps) throws ConsoleCommand.Failed {
-    return writeAll(different(dumps));
+  /** A key of the source, and what the store has of that name. */
+  private record Pair(KeyDump wanted, Optional<KeyDump> found) {
+    String name() {
+      return wanted.key().name();
+    }
   }
 
-  /** The same without a look at what the store has. */
-  List<KeyDump> writeAll(List<KeyDump> wanted) throws ConsoleCommand.Failed {
-    List<KeyDump> inParts = new ArrayList<>();
-    List<RespReply> replies = wanted.isEmpty() ? List.of() : restoreAll(wanted);
-    for (int i = 0; i < wanted.size(); i++) {
-      KeyReader.Entry key = wanted.get(i).key();
-      if (!(replies.get(i) instanceof RespReply.Failure failure)) {
-        tally.addCopied();
-      } else if (ErrorSentences.refusedData(failure)
-          .filter(why -> fitsInParts(why, key))
-          .isPresent()) {
-        inParts.add(wanted.get(i));
+  /** Returns the keys that {@code RESTORE} refuses, and that a {@link LargeValue} may take. */
+  List<KeyDump> write(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+    List<Pair> different = new ArrayList<>();
+    for (Pair pair : look(dumps)) {
+      if (pair.found().filter(pair.wanted()::isSameAs).isPresent()) {
+        to.tally().addSame();
       } else {
-        tally.refuse(failure, key.name());
+        different.add(pair);
+      }
+    }
+    return restore(different);
+  }
+
+  /** The same, but also for keys that the store has with the same value. */
+  List<KeyDump> writeAll(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+    return restore(look(dumps));
+  }
+
+  private List<KeyDump> restore(List<Pair> pairs) throws ConsoleCommand.Failed {
+    List<KeyDump> inParts = new ArrayList<>();
+    List<KeyDump> kept = new ArrayList<>();
+    List<RespReply> replies = pairs.isEmpty() ? List.of() : restoreAll(pairs);
+    for (int i = 0; i < pairs.size(); i++) {
+      KeyDump wanted = pairs.get(i).wanted();
+      if (!(replies.get(i) instanceof RespReply.Failure failure)) {
+        to.tally().addCopied();
+      } else if (failure.equals(GuardedStore.KEPT)) {
+        (wanted.isReadable() ? kept : inParts).add(wanted);
+      } else if (ErrorSentences.refusedData(failure)
+          .filter(why -> fitsInParts(why, wanted.key()))
+          .isPresent()) {
+        inParts.add(wanted);
+      } else {
+        to.tally().refuse(failure, wanted.key().name());
+      }
+    }
+    // A write that was repeated after an unknown outcome finds its own value.
+    for (Pair pair : look(kept)) {
+      if (pair.found().filter(pair.wanted()::isLike).isPresent()) {
+        to.tally().addSame();
+      } else {
+        to.keep(pair.name());
       }
     }
     return inParts;
   }
 
-  /** A key that the store refuses to read is different: {@code RESTORE} then tells the reason. */
-  private List<KeyDump> different(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+  /** A key that the store refuses to read counts as missing: {@code RESTORE} tells the reason. */
+  private List<Pair> look(List<KeyDump> dumps) throws ConsoleCommand.Failed {
     ExpiryTimes times = ExpiryTimes.ofStore();
     List<List<String>> commands = times.withDumps(dumps.stream().map(KeyDump::key).toList());
-    List<RespReply> replies = dumps.isEmpty() ? List.of() : store.call(commands);
-    List<KeyDump> different = new ArrayList<>();
+    List<RespReply> replies = dumps.isEmpty() ? List.of() : to.store().call(commands);
+    List<Pair> pairs = new ArrayList<>();
     for (int i = 0; i < dumps.size(); i++) {
       KeyDump dump = dumps.get(i);
       RespReply time = replies.get(2 * i);
-      OptionalLong expiry =
-          time instanceof RespReply.Failure ? OptionalLong.empty() : times.read(time);
+      OptionalLong expiry = time.isError() ? OptionalLong.empty() : times.read(time);
       String payload = replies.get(2 * i + 1).raw();
       if (refusesName(time)) {
-        tally.refuse(ImportTally.LONG_NAMES, dump.key().name());
-      } else if (expiry.isPresent()
-          && !payload.isEmpty()
-          && dump.isSameAs(new KeyDump(dump.key(), expiry.getAsLong(), payload))) {
-        tally.addSame();
+        to.tally().refuse(ImportTally.LONG_NAMES, dump.key().name());
+      } else if (expiry.isPresent() || !payload.isEmpty()) {
+        pairs.add(new Pair(dump, Optional.of(new KeyDump(dump.key(), expiry.orElse(0), payload))));
       } else {
-        different.add(dump);
+        pairs.add(new Pair(dump, Optional.empty()));
       }
     }
-    return different;
+    return pairs;
   }
 
   /** Whether a command with no argument but a key was refused for the length of that key. */
@@ -76,14 +104,24 @@ record SmallValues(CommandSender store, ImportTally tally) {
    * A transaction is one command of the log, however many keys it stores. If one of them is
    * refused, or they are too much together, each goes alone.
    */
-  private List<RespReply> restoreAll(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+  private List<RespReply> restoreAll(List<Pair> pairs) throws ConsoleCommand.Failed {
+    if (to.guard().isPresent()) {
+      return to.write(pairs.stream().map(SmallValues::change).toList());
+    }
+    CommandSender store = to.store();
     List<List<String>> transaction = new ArrayList<>(List.of(List.of("MULTI")));
-    dumps.forEach(dump -> transaction.add(dump.restored()));
+    pairs.forEach(pair -> transaction.add(pair.wanted().restored()));
     transaction.add(List.of("EXEC"));
     List<RespReply> replies = store.call(transaction);
     return replies.get(replies.size() - 1) instanceof RespReply.Items done
         ? done.items()
         : store.call(transaction.subList(1, transaction.size() - 1));
+  }
+
+  private static GuardedStore.Change change(Pair pair) {
+    KeyDump dump = pair.wanted();
+    return new GuardedStore.Change(
+        pair.name(), pair.found().isPresent(), dump.created(), dump.restored());
   }
 
   /** Whether the commands for elements may store a value that RESTORE has refused. */

@@ -12,6 +12,7 @@ import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyText;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Question;
+import synod.tools.transfer.values.FunctionLibraries;
 
 /**
  * The keys of the store that the user has given up with {@code --delete}. That holds for the source
@@ -54,6 +55,20 @@ final class Consent {
       throw occupied(shown);
     }
     if (!shown.isEmpty() && !isYes && !question.ask("replace the " + describe(shown))) {
+      throw new ConsoleCommand.Failed("nothing was imported");
+    }
+  }
+
+  /** Libraries belong to no database, so an import into an empty one can replace them too. */
+  void askForLibraries(CommandSender store, Map<String, String> wanted, Question question)
+      throws ConsoleCommand.Failed {
+    List<String> names =
+        FunctionLibraries.readIfAllowed(store).entrySet().stream()
+            .filter(it -> !it.getValue().equals(wanted.getOrDefault(it.getKey(), it.getValue())))
+            .map(Map.Entry::getKey)
+            .toList();
+    String replace = "replace the libraries of functions " + String.join(", ", names);
+    if (!names.isEmpty() && !isYes && !question.ask(replace)) {
       throw new ConsoleCommand.Failed("nothing was imported");
     }
   }

@@ -96,6 +96,9 @@ public final class FollowCommand {
       Set<Integer> own = ownDatabases(scope, wanted, old, reader);
       report.pause();
       consent.ask(reader, wanted, own, question);
+      if (own.isEmpty()) {
+        consent.askForLibraries(reader, source.libraries(), question);
+      }
       report.progress("connecting");
       old = old.isPresent() ? Optional.of(old.get().takeOver(reader)) : old;
       Target target = new Target(scope, FencedStore.takeOver(writer, scope), reader, consent);

@@ -17,6 +17,7 @@ import synod.tools.transfer.copy.Masters;
 import synod.tools.transfer.copy.Masters.Master;
 import synod.tools.transfer.copy.Preflight;
 import synod.tools.transfer.copy.SpoolFile;
+import synod.tools.transfer.values.FunctionLibraries;
 
 /** The Redis or Redis Cluster that is followed. */
 final class Source implements AutoCloseable {
@@ -28,6 +29,7 @@ final class Source implements AutoCloseable {
   /** By the id of the master. */
   private final Map<String, Upstream> links = new LinkedHashMap<>();
 
+  private final Map<String, String> libraries;
   private Masters masters;
   private String problem = "";
   private long connectAt = System.nanoTime();
@@ -41,8 +43,14 @@ final class Source implements AutoCloseable {
         throw new ConsoleCommand.Failed("the source is a Synod, which has no replication stream");
       }
       this.named = first;
+      this.libraries = FunctionLibraries.readIfAllowed(first);
       this.masters = Masters.of(first).complete();
     }
+  }
+
+  /** The libraries of functions that the source had at first. */
+  Map<String, String> libraries() {
+    return libraries;
   }
 
   /** The address without a password. */

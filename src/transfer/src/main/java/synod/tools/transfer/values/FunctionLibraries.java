@@ -1,6 +1,5 @@
 package synod.tools.transfer.values;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,9 +7,8 @@ import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.Screen;
 
-/** Reads and copies the libraries of {@code FUNCTION LOAD}. They belong to no database. */
+/** Reads the libraries of {@code FUNCTION LOAD}. They belong to no database. */
 public final class FunctionLibraries {
   private FunctionLibraries() {}
 
@@ -32,6 +30,12 @@ public final class FunctionLibraries {
     return texts;
   }
 
+  /** The same, or none if the user {@linkplain #isDenied may not read them}. */
+  public static Map<String, String> readIfAllowed(CommandSender server)
+      throws ConsoleCommand.Failed {
+    return isDenied(server) ? Map.of() : read(server);
+  }
+
   private static String field(RespReply library, String name) throws ConsoleCommand.Failed {
     if (library.field(name) instanceof RespReply.Text text) {
       return text.raw();
@@ -41,30 +45,6 @@ public final class FunctionLibraries {
 
   public static List<String> load(String text) {
     return List.of("FUNCTION", "LOAD", "REPLACE", text);
-  }
-
-  /**
-   * Loads the libraries of the source, in place of those with the same names. Returns a line for
-   * each one that the store refuses.
-   */
-  public static List<String> copy(CommandSender source, CommandSender store, Screen screen)
-      throws ConsoleCommand.Failed {
-    if (isDenied(source)) {
-      screen.print("not read: libraries of functions, since the source refuses FUNCTION LIST");
-      return List.of();
-    }
-    Map<String, String> texts = read(source);
-    List<String> refused = new ArrayList<>();
-    for (Map.Entry<String, String> library : texts.entrySet()) {
-      if (store.call(List.of(load(library.getValue()))).get(0) instanceof RespReply.Failure no) {
-        refused.add("library " + library.getKey() + " could not be copied: " + no.message());
-      }
-    }
-    if (!texts.isEmpty()) {
-      int copied = texts.size() - refused.size();
-      screen.print("libraries", copied, "libraries of functions: " + copied);
-    }
-    return refused;
   }
 
   /** A user that was made for an earlier version of this tool may lack the right. */

@@ -14,10 +14,7 @@ import synod.tools.console.shell.ConsoleCommand;
 public final class KeyComparer {
   private static final int BATCH_BYTES = 1 << 20;
 
-  private static final int QUESTIONS_AT_ONCE = 200;
-
-  /** Times this close are equal. */
-  private static final long SAME_MS = 1000;
+  private static final long SAME_MS = ValueComparison.SAME_MS;
 
   private final CommandSender source;
   private final CommandSender store;
@@ -119,7 +116,7 @@ public final class KeyComparer {
       KeyReader.Entry key = keys.get(i);
       KeyDump original = originals.get(i);
       KeyDump copy = copies.get(i);
-      if (!isClose(original.expiry(), copy.expiry())
+      if (!ValueComparison.isClose(original.expiry(), copy.expiry())
           || !original.isSameAs(new KeyDump(key, original.expiry(), copy.payload()))) {
         // Payloads also differ in what does not count, such as the cache of a HyperLogLog.
         compareInPieces(key, key).ifPresent(difference -> found.put(key.name(), difference));
@@ -146,9 +143,9 @@ public final class KeyComparer {
     long soon = (long) ExpiryTimes.timeOfDay(store) + SAME_MS;
     KeyReader ofSource = new KeyReader(source, new KeyReader.Times(times.clockShift(), soon));
     KeyReader ofStore = new KeyReader(store, new KeyReader.Times(0, soon));
-    FieldTimes fields = new FieldTimes();
-    String original = ValueDigest.of(ofSource, key, fields::add);
-    if (!original.equals(ValueDigest.of(ofStore, copy, piece -> {}))) {
+    ValueComparison comparison = new ValueComparison(store);
+    ofSource.readInPieces(key, key.name(), comparison::add);
+    if (!comparison.hasElementsOf(ofStore, copy)) {
       return Optional.of(Difference.VALUE);
     }
     long expiry = times.read(source.callOne(times.command(), key.name())).orElse(0);
@@ -156,48 +153,8 @@ public final class KeyComparer {
     if ((expiry == 0) != (copied == 0)) {
       return Optional.of(Difference.PERSISTENCE);
     }
-    return isClose(expiry, copied) && fields.areClose()
+    return ValueComparison.isClose(expiry, copied) && comparison.hasTimesOfFields()
         ? Optional.empty()
         : Optional.of(Difference.EXPIRY);
-  }
-
-  /** Asks the store for the times of fields, which no digest could compare within a tolerance. */
-  private final class FieldTimes {
-    private final List<List<String>> questions = new ArrayList<>();
-    private final List<Long> expected = new ArrayList<>();
-    private boolean areClose = true;
-
-    /** {@code piece}: a command that would write a part of the value of the source. */
-    private void add(List<String> piece) throws ConsoleCommand.Failed {
-      if (piece.get(0).equals(HashPieces.EXPIRE)) {
-        List<String> question = new ArrayList<>(piece);
-        question.set(0, "HPEXPIRETIME");
-        expected.add(Long.valueOf(question.remove(2)));
-        questions.add(question);
-      }
-      if (questions.size() == QUESTIONS_AT_ONCE) {
-        ask();
-      }
-    }
-
-    private void ask() throws ConsoleCommand.Failed {
-      List<RespReply> replies = store.call(questions);
-      for (int i = 0; i < replies.size(); i++) {
-        for (RespReply time : replies.get(i).array()) {
-          areClose &= isClose(expected.get(i), time.number());
-        }
-      }
-      questions.clear();
-      expected.clear();
-    }
-
-    private boolean areClose() throws ConsoleCommand.Failed {
-      ask();
-      return areClose;
-    }
-  }
-
-  private static boolean isClose(long time, long other) {
-    return Math.abs(time - other) < SAME_MS;
   }
 }

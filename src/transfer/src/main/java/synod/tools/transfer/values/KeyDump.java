@@ -33,6 +33,11 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
     return List.of("RESTORE", key.name(), String.valueOf(expiry), payload, "REPLACE", "ABSTTL");
   }
 
+  /** Like {@link #restored}, but the command fails if the key exists. */
+  public List<String> created() {
+    return List.of("RESTORE", key.name(), String.valueOf(expiry), payload, "ABSTTL");
+  }
+
   /**
    * Moves the times within a stream or a hash to another clock. For a stream a small shift is not
    * worth a new payload, which lacks the times at which consumers were last active.
@@ -64,9 +69,44 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
   }
 
   public boolean isSameAs(KeyDump other) {
-    boolean isNever = expiry == 0 || other.expiry == 0;
-    return (isNever ? expiry == other.expiry : Math.abs(expiry - other.expiry) < SAME_MS)
+    return isClose(expiry, other.expiry, SAME_MS)
         && value().flatMap(one -> other.value().map(two -> isSame(one, two))).orElse(false);
+  }
+
+  /**
+   * Like {@link #isSameAs}, but it ignores what differs without a write: the error in comparing two
+   * clocks, the idle times in a stream, and the cache of a HyperLogLog.
+   */
+  public boolean isLike(KeyDump other) {
+    return isClose(expiry, other.expiry, SAME_IDLE_MS)
+        && value().flatMap(one -> other.value().map(two -> isLike(one, two))).orElse(false);
+  }
+
+  private static boolean isLike(Dumped one, Dumped other) {
+    if (one instanceof Dumped.Fields first && other instanceof Dumped.Fields second) {
+      return first.values().equals(second.values())
+          && isClose(first.expiries(), second.expiries(), SAME_IDLE_MS);
+    }
+    if (one instanceof DumpedStream first && other instanceof DumpedStream second) {
+      return withoutTimes(first).equals(withoutTimes(second));
+    }
+    if (one instanceof Dumped.Text first && other instanceof Dumped.Text second) {
+      return withoutCache(first).equals(withoutCache(second));
+    }
+    return one.equals(other);
+  }
+
+  private static String withoutCache(Dumped.Text text) {
+    return ValueDigest.withoutCache(RawText.fromBytes(text.value().array()));
+  }
+
+  private static boolean isClose(long time, long other, long ms) {
+    return time == 0 || other == 0 ? time == other : Math.abs(time - other) < ms;
+  }
+
+  /** Whether the payload has a format that Synod knows. */
+  public boolean isReadable() {
+    return value().isPresent();
   }
 
   /** Redis has several encodings for one value. Empty if the store could not read it either. */
@@ -80,7 +120,8 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
 
   private static boolean isSame(Dumped one, Dumped other) {
     if (one instanceof Dumped.Fields first && other instanceof Dumped.Fields second) {
-      return first.values().equals(second.values()) && isSame(first.expiries(), second.expiries());
+      return first.values().equals(second.values())
+          && isClose(first.expiries(), second.expiries(), SAME_MS);
     }
     if (!(one instanceof DumpedStream first && other instanceof DumpedStream second)) {
       return one.equals(other);
@@ -92,12 +133,10 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
             .allMatch(i -> Math.abs(times.get(i) - otherTimes.get(i)) < SAME_IDLE_MS);
   }
 
-  private static boolean isSame(Map<Bytes, Long> one, Map<Bytes, Long> other) {
+  private static boolean isClose(Map<Bytes, Long> one, Map<Bytes, Long> other, long ms) {
     return one.keySet().equals(other.keySet())
         && one.entrySet().stream()
-            .allMatch(
-                time ->
-                    Math.abs(time.getValue() - other.getOrDefault(time.getKey(), 0L)) < SAME_MS);
+            .allMatch(time -> isClose(time.getValue(), other.getOrDefault(time.getKey(), 0L), ms));
   }
 
   /** The payload of a store does not tell whether a consumer was ever active. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import synod.tools.console.keys.Sink;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 
@@ -27,24 +26,19 @@ final class ValueDigest {
   private final MessageDigest element = sha256();
   private BigInteger unordered = BigInteger.ZERO;
 
-  private ValueDigest() {}
-
-  /** {@code pieces}: also gets the commands that would write the value. */
-  static String of(KeyReader reader, KeyReader.Entry key, Sink<List<String>> pieces)
-      throws ConsoleCommand.Failed {
+  static String of(KeyReader reader, KeyReader.Entry key) throws ConsoleCommand.Failed {
     ValueDigest digest = new ValueDigest();
-    reader.readInPieces(
-        key,
-        key.name(),
-        piece -> {
-          digest.add(piece);
-          pieces.accept(piece);
-        });
-    return HexFormat.of().formatHex(digest.ordered.digest()) + digest.unordered;
+    reader.readInPieces(key, key.name(), digest::add);
+    return digest.finish();
+  }
+
+  /** Returns the digest of all pieces. */
+  String finish() {
+    return HexFormat.of().formatHex(ordered.digest()) + unordered;
   }
 
   /** {@code command}: one that would write a piece of the value. */
-  private void add(List<String> command) {
+  void add(List<String> command) {
     List<String> rest = command.subList(2, command.size());
     switch (command.get(0)) {
       case "SET" -> ordered.update(RawText.toBytes(withoutCache(rest.get(0))));
@@ -76,7 +70,7 @@ final class ValueDigest {
     return kept;
   }
 
-  private static String withoutCache(String value) {
+  static String withoutCache(String value) {
     return value.startsWith("HYLL") && value.length() >= CACHE_TO
         ? value.substring(0, CACHE_FROM) + value.substring(CACHE_TO)
         : value;
