@@ -10,34 +10,26 @@ import synod.commands.stream.StreamReadCommands;
 import synod.commands.stream.StreamValue;
 import synod.commands.usage.StreamRead;
 
-/** A reader of streams that is far behind gets a part of its entries, and no error. */
+/**
+ * A reader of streams that is far behind gets a small part of its entries, also with {@code XREAD}.
+ */
 class PortionedRead extends StreamReadCommands {
   private final StreamRead request;
-  private final Portion portion;
 
   PortionedRead(Arguments arguments, Database database) {
     this(StreamRead.parse(arguments), database);
   }
 
   private PortionedRead(StreamRead request, Database database) {
-    super(request, database);
+    super(
+        request,
+        request.reader().isPresent() ? Portion.ofGroup(database) : Portion.ofRead(database),
+        database);
     this.request = request;
-    this.portion =
-        request.reader().isPresent() ? Portion.ofGroup(database) : Portion.ofRead(database);
-  }
-
-  @Override
-  protected void beginStream() {
-    portion.beginOneOf(request.keys().size());
   }
 
   @Override
   protected List<Reply> list(StreamValue stream, EntryId after) {
     return replies(entriesAfter(stream, after, request.count()));
-  }
-
-  @Override
-  protected boolean add(int bytes) {
-    return portion.add(bytes);
   }
 }

@@ -11,6 +11,9 @@ public final class Portion {
 
   private static final int BYTES = 4 << 20;
 
+  /** A bound on the work of giving an entry to a consumer. */
+  private static final int STEPS_PER_ENTRY = 500;
+
   /** Each stream of a request gives one entry, also to a full portion. */
   private final MemoryLimit limit;
 
@@ -20,9 +23,16 @@ public final class Portion {
   private long bytesLeft;
 
   private Portion(long entries, Database database) {
+    this(
+        entries,
+        BYTES * times(database.limits().maxReply(), CommandLimits.DEFAULTS.maxReply()),
+        database);
+  }
+
+  private Portion(long entries, long bytes, Database database) {
     this.limit = MemoryLimit.ofWork(database);
     this.entries = entries;
-    this.bytes = BYTES * times(database.limits().maxReply(), CommandLimits.DEFAULTS.maxReply());
+    this.bytes = bytes;
     this.entriesLeft = entries;
     this.bytesLeft = bytes;
   }
@@ -35,6 +45,17 @@ public final class Portion {
     return new Portion(
         MAX_PER_GROUP * times(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps()),
         database);
+  }
+
+  /**
+   * As much as the limits of one command allow. Half of a reply is left for the last entry, and
+   * {@linkplain #beginOneOf several streams} may take twice the portion.
+   */
+  static Portion largest(int streams, Database database) {
+    int parts = Math.min(streams, 2);
+    long steps = Math.max(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps());
+    return new Portion(
+        steps / STEPS_PER_ENTRY / parts, database.limits().maxReply() / 2 / parts, database);
   }
 
   /** A portion grows with a limit that is above its default. */

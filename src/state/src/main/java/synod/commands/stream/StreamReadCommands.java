@@ -12,11 +12,9 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
-import synod.commands.CommandLimits;
 import synod.commands.Database;
 import synod.commands.Listing;
 import synod.commands.MemoryLimit;
-import synod.commands.RefusalCode;
 import synod.commands.Reply;
 import synod.commands.stream.ConsumerGroup.Consumer;
 import synod.commands.stream.ConsumerGroup.Pending;
@@ -31,8 +29,9 @@ import synod.commands.usage.StreamRead;
  * {@code XREAD} and {@code XREADGROUP}. The functions answer at once; {@code Wait} describes what
  * their clients wait for.
  *
- * <p>A reply has all entries that were asked for. That of {@code XREAD} is a {@link Listing}. That
- * of a group comes from the log, so it is refused beyond the limits of a command.
+ * <p>The reply of {@code XREAD} has all entries that were asked for, as a {@link Listing}. That of
+ * a group comes from the log, so it ends at the limits of a command. The group keeps the rest for
+ * the next call. An error would stop a consumer for good, just when its backlog is largest.
  */
 public class StreamReadCommands {
   public static final List<RedisCommand> ALL =
@@ -60,18 +59,17 @@ public class StreamReadCommands {
               .notifiesNothing()
               .mayTakeLong());
 
-  /**
-   * Bounds the work of giving an entry to a consumer. So a read that is too large fails before that
-   * work, which its retries would repeat.
-   */
-  private static final int STEPS_PER_ENTRY = 500;
-
   private final StreamRead request;
   protected final Database database;
   private final MemoryLimit memory;
-  private long counted;
+  private final Portion portion;
 
-  protected StreamReadCommands(StreamRead request, Database database) {
+  private StreamReadCommands(StreamRead request, Database database) {
+    this(request, Portion.largest(request.keys().size(), database), database);
+  }
+
+  protected StreamReadCommands(StreamRead request, Portion portion, Database database) {
+    this.portion = portion;
     this.request = request;
     this.database = database;
     this.memory = MemoryLimit.ofEntries(database);
@@ -101,7 +99,9 @@ public class StreamReadCommands {
     return found.isEmpty() ? Reply.NO_ARRAY : new Reply.ByKey(found);
   }
 
-  protected void beginStream() {}
+  protected void beginStream() {
+    portion.beginOneOf(request.keys().size());
+  }
 
   /** The entries of an {@code XREAD}. Each stream keeps one page of them in memory. */
   protected List<Reply> list(StreamValue stream, EntryId after) {
@@ -114,16 +114,6 @@ public class StreamReadCommands {
       memory.add(Math.toIntExact(pages.memory()));
     }
     return entries;
-  }
-
-  /** Counts an entry for a consumer, and returns whether another one may follow. */
-  protected boolean add(int bytes) {
-    if (++counted
-        > Math.max(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps())
-            / STEPS_PER_ENTRY) {
-      throw RefusalCode.COMMAND_STEPS.error(database.limits().maxSteps());
-    }
-    return memory.add(bytes);
   }
 
   /** The id behind which an {@code XREAD} begins. */
@@ -142,7 +132,7 @@ public class StreamReadCommands {
   protected final List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
     List<StreamEntry> found = new ArrayList<>();
     Predicate<StreamEntry> gather =
-        entry -> found.add(entry) && add(entry.replyBytes()) && found.size() < count;
+        entry -> found.add(entry) && portion.add(entry.replyBytes()) && found.size() < count;
     id.next().ifPresent(from -> stream.scan(from, gather));
     return found;
   }
@@ -213,7 +203,7 @@ public class StreamReadCommands {
           } else {
             found.add(Reply.array(pending.id().reply(), Reply.NO_ARRAY));
           }
-          return add(entry.map(StreamEntry::replyBytes).orElse(0))
+          return portion.add(entry.map(StreamEntry::replyBytes).orElse(0))
               && found.size() < request.count();
         };
     after.next().ifPresent(from -> group.scanPending(consumer, from, gather));

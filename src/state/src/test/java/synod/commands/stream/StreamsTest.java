@@ -146,22 +146,29 @@ class StreamsTest {
   }
 
   @Test
-  void aReaderFarBehindGetsAllEntriesOrAnErrorThatChangesNothing() {
+  void aReadWithinTheLogGetsAllEntriesOrAnError() {
     fill(100, "x".repeat(100_000));
-    call("xgroup create s g 0");
 
     assertTrue(call("xread streams s 0").contains("give a smaller count"));
     assertEquals(50, read("xread count 50 streams s 0"));
-    assertTrue(call("xreadgroup group g c streams s >").contains("give a smaller count"));
-    assertEquals("[]", call("xinfo consumers s g"));
-    assertEquals(50, read("xreadgroup group g c count 50 streams s >"));
-    assertEquals(50, read("xreadgroup group g c streams s >"));
-    assertTrue(call("xreadgroup group g c streams s 0").contains("give a smaller count"));
+  }
+
+  @Test
+  void aConsumerWhoseBacklogExceedsAReplyCatchesUp() {
+    fill(100, "x".repeat(100_000));
+    call("xgroup create s g 0");
+
+    long first = read("xreadgroup group g c streams s >");
+    long second = read("xreadgroup group g c streams s >");
+
+    assertTrue(first > 30 && first < 100, "" + first);
+    assertEquals(100 - first - second, read("xreadgroup group g c streams s >"));
+    assertEquals(first, read("xreadgroup group g c streams s 0"));
   }
 
   @Test
   @Tag("slow")
-  void aConsumerGetsAnErrorForMoreEntriesThanOneCommandCanAssign() {
+  void aConsumerGetsAsManyEntriesAsOneCommandCanAssignAndThenTheRest() {
     fill(50_001, "v");
     call("xgroup create s g 0");
     state.apply(
@@ -169,9 +176,9 @@ class StreamsTest {
             new ReplicaId(1),
             new Command.Capacity(1 << 30, 1L << 32, 1 << 20, CommandLimits.DEFAULTS)));
 
-    assertTrue(call("xreadgroup group g c streams s >").contains("do it in parts"));
-    assertEquals(50_000, read("xreadgroup group g c count 50000 streams s >"));
-    assertTrue(call("xpending s g").startsWith("[50000 1-0 "));
+    assertEquals(50_000, read("xreadgroup group g c streams s >"));
+    assertEquals(1, read("xreadgroup group g c streams s >"));
+    assertTrue(call("xpending s g").startsWith("[50001 1-0 "));
   }
 
   @Test
