@@ -166,8 +166,34 @@ final class MovingAgainTest extends MovingFixture {
     assertSays("copied: 0\n");
 
     redis.set("new", "1");
-    assertTrue(run("import " + source(isFile)), this::output);
+    assertTrue(run("import " + source(isFile) + " --yes"), this::output);
     assertSays("copied: 1\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void asksBeforeItBringsBackAJobThatWasDone(boolean isFile) {
+    redis.set("setting", "on");
+    redis.rpush("jobs", "send the invoice");
+    assertTrue(run("import " + source(isFile)), this::output);
+    store.lpop("jobs");
+
+    assertFalse(run("import " + source(isFile)), this::output);
+    assertSays("may have deleted");
+    assertFalse(store.exists("jobs"));
+
+    assertTrue(run("import " + source(isFile) + " --yes"), this::output);
+    assertTrue(store.exists("jobs"));
+  }
+
+  @Test
+  void asksNothingForASecondSourceWithOtherKeys() {
+    store.set("ours", "1");
+    redis.set("theirs", "2");
+
+    assertTrue(run("import " + source(false)), this::output);
+
+    assertEquals("2", store.get("theirs"));
   }
 
   @Test

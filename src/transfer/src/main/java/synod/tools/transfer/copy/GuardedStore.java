@@ -107,6 +107,17 @@ final class GuardedStore implements CommandSender {
     return journal;
   }
 
+  /** Whether an import was interrupted. A user without transactions leaves no sign of that. */
+  boolean mayBeUnfinished(List<Integer> databases) throws ConsoleCommand.Failed {
+    for (int each : databases) {
+      select(each);
+      if (!journal().isEmpty()) {
+        return true;
+      }
+    }
+    return !hasTransactions;
+  }
+
   /** The import is complete, so its keys now belong to the programs. */
   void end(List<Integer> databases) throws ConsoleCommand.Failed {
     for (int each : databases) {

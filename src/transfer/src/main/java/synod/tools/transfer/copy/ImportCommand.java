@@ -96,6 +96,9 @@ public final class ImportCommand {
         if (differing.isPresent()) {
           ask(differing.get(), survey.tally());
           store.consent();
+        } else if (mayHaveDeleted(survey.tally())) {
+          askForMissing(survey.tally());
+          store.consent();
         } else if (source.rewritesEqualKeys()) {
           store.consent(); // no value changes
         } else if (!survey.tally().hasWrites()) {
@@ -120,6 +123,21 @@ public final class ImportCommand {
         }
       }
       return store.libraries().isEmpty();
+    }
+
+    /** An earlier import has finished, so a missing key may be a job that was done since. */
+    private boolean mayHaveDeleted(ImportTally survey) throws ConsoleCommand.Failed {
+      return survey.same() > 0 && survey.copied() > 0 && !store.mayBeUnfinished(databases());
+    }
+
+    private void askForMissing(ImportTally survey) throws ConsoleCommand.Failed {
+      if (!question.ask(
+          "copy "
+              + KeyText.counted(survey.copied())
+              + " that Synod lacks, and that its programs may have deleted since an earlier"
+              + " import")) {
+        throw new ConsoleCommand.Failed("nothing was imported");
+      }
     }
 
     private void ask(ImportTally.Refused differing, ImportTally survey)
