@@ -166,7 +166,8 @@ final class MovingAgainTest extends MovingFixture {
     assertSays("copied: 0\n");
 
     redis.set("new", "1");
-    assertTrue(run("import " + source(isFile) + " --yes"), this::output);
+    question = asked -> asked.startsWith("copy 1 key that Synod lacks");
+    assertTrue(run("import " + source(isFile)), this::output);
     assertSays("copied: 1\n");
   }
 

@@ -93,11 +93,11 @@ public final class ImportCommand {
         List<String> lines = new ArrayList<>();
         SourcePass.Result result = source.read(survey, lines::add);
         Optional<ImportTally.Refused> differing = survey.tally().differing();
+        if (differing.isEmpty() && mayHaveDeleted(survey.tally())) {
+          askForMissing(survey.tally());
+        }
         if (differing.isPresent()) {
           ask(differing.get(), survey.tally());
-          store.consent();
-        } else if (mayHaveDeleted(survey.tally())) {
-          askForMissing(survey.tally());
           store.consent();
         } else if (source.rewritesEqualKeys()) {
           store.consent(); // no value changes
