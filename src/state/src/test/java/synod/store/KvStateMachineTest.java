@@ -132,7 +132,7 @@ class KvStateMachineTest {
     for (Command command : List.of(put("ab", "c"), put("a", "bc"), put("ab", "d"))) {
       summaries.add(after(batch(command)));
     }
-    summaries.add(after(Batch.noOp(1), batch(put("ab", "c"))));
+    summaries.add(after(batch(put("ab", "d"), put("ab", "c"))));
 
     assertEquals(4, summaries.stream().map(StateSummary::digest).distinct().count());
   }

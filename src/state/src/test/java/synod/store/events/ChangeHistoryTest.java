@@ -158,7 +158,7 @@ class ChangeHistoryTest {
     }
 
     assertEquals("unknown", from(start));
-    long known = state.machine().changes().next() - (100L << 20);
+    long known = state.machine().changes().next() - 100;
     assertTrue(from(known).startsWith("set big="));
 
     state.reopen();

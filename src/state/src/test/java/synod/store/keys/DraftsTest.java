@@ -237,7 +237,7 @@ final class DraftsTest {
             .toArray(Command[]::new));
 
     long last = state.version("s");
-    assertEquals(from + 500, last);
+    assertEquals(from + 499, last);
     assertEquals(state.call("get s"), Reply.of(changes(state, last).get(0).value()));
     assertEquals("501", shown(state.call("bitcount s")));
   }

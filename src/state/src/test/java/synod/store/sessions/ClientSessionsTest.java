@@ -337,8 +337,9 @@ class ClientSessionsTest {
       Answer again = before.execute(session, 1, call(arguments, CallLimits.NONE));
 
       SessionFixture today = new SessionFixture();
+      today.stampWith(Level.COUNTED_VERSIONS - 1); // numbers its versions as the old levels do
       Answer expected = today.execute(today.open(), 1, call(arguments, CallLimits.NONE));
-      assertEquals(expected.toString().replace("1048576", "?"), again.toString(), first::toString);
+      assertEquals(expected, again, first::toString);
       assertEquals(
           refusal(Reason.OTHER_COMMAND),
           before.execute(session, 1, call("getdel other", CallLimits.NONE)));
