@@ -161,12 +161,13 @@
  *       program keeps it. Tests: {@code PrivateFilesTest}, {@code UncollectedLocksTest}.
  *   <li>Rule 49. With default settings there is no wrong result, loss or leak that a cure could
  *       prevent. A caveat in the manual states a law of distributed systems, or a contract of
- *       Redis. Tests: {@code TokensAtHandTest}.
+ *       Redis. Tests: {@code TokensAtHandTest}, {@code LocksInDowntimeTest}, {@code
+ *       WholeAnswersTest}.
  *   <li>Rule 50. A reply is sent only when the work that it causes is done or bounded, so no client
  *       outruns the replica. Tests: {@code PublishersTest}.
  *   <li>Rule 51. Whatever a user stores or is answered belongs to that user's rights, in sessions
- *       too. A store with a password is closed to other local users. Tests: {@code
- *       RevokedRightsTest}.
+ *       too. A store with a password is closed to other local users. Tests: {@code StrangersTest},
+ *       {@code StoreWithPasswordTest}.
  *   <li>Rule 52. Versions and tokens are exact in a double, so that Lua and JavaScript can compare
  *       them. Tests: {@code CountedVersionsTest}.
  * </ul>
