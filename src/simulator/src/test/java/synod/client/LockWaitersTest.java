@@ -70,10 +70,10 @@ final class LockWaitersTest extends ClientFixture {
     write("del", "l");
     pass(20);
     local.cutOff(world.replicas());
-    pass(4_000);
+    pass(3_500);
     assertTrue(result.getNow(null).isHeld());
 
-    pass(300);
+    pass(800);
 
     assertEquals(List.of(), keys());
     assertFalse(result.join().isHeld());

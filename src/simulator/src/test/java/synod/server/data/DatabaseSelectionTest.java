@@ -171,7 +171,7 @@ final class DatabaseSelectionTest extends SimulatedFixture {
     }
 
     try (TestClient late = in(1)) {
-      late.ask("SYNOD WATCH PREFIX k FROM " + (1 << 20));
+      late.ask("SYNOD WATCH PREFIX k FROM 1");
       for (String part : List.of("own", "all-gone", "lost", "all-gone")) {
         assertHas(part, client.reply());
         assertHas(part, late.reply());
