@@ -152,6 +152,7 @@ final class Handshake {
     return new byte[] {(byte) demand.ordinal()};
   }
 
+  @SuppressWarnings("EnumOrdinal")
   private static Demand readDemand(ByteBuf in) {
     int ordinal = bytes(in, 1).array()[0];
     if (ordinal < 0 || ordinal >= Demand.values().length) {

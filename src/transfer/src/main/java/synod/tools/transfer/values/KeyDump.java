@@ -101,7 +101,7 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
   }
 
   private static boolean isClose(long time, long other, long ms) {
-    return time == 0 || other == 0 ? time == other : Math.abs(time - other) < ms;
+    return (time == 0 || other == 0) ? time == other : Math.abs(time - other) < ms;
   }
 
   /** Whether the payload has a format that Synod knows. */
