@@ -13,6 +13,7 @@ import synod.replica.platform.EarlierCluster;
 import synod.storage.DirectoryContent;
 import synod.storage.files.DurableFiles;
 import synod.system.PrivateFiles;
+import synod.tools.offline.directories.MovedDirectories;
 
 /**
  * Deletes what replicas and the launcher have left in a run directory. It goes by the names that
@@ -89,10 +90,8 @@ record Clean(Path run) {
     for (Path data : directories) {
       left.addAll(delete(data, DirectoryContent::isOwn));
     }
-    for (Path note : named(run, EarlierCluster.NOTES)) {
-      if (EarlierCluster.isAbout(note, root)) {
-        Files.delete(note);
-      }
+    for (Path note : notes()) {
+      Files.delete(note);
     }
     delete(root, name -> name.matches(EarlierCluster.NOTES)).stream()
         .filter(one -> !directories.contains(one))
@@ -104,6 +103,34 @@ record Clean(Path run) {
       Files.delete(run.resolve("history"));
     }
     return left;
+  }
+
+  /**
+   * Lets a new cluster begin if the data that {@code start} has made were deleted by hand. A disk
+   * that is not mounted leaves its mount point or link, and data for a restore lie nearby.
+   */
+  void forgetDeleted(String cluster) throws IOException {
+    Path root = run.resolve("data");
+    if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    List<Path> notes = notes();
+    List<Path> lost =
+        notes.stream()
+            .map(note -> root.resolve(String.valueOf(note.getFileName()).replaceAll("\\D", "")))
+            .toList();
+    if (lost.stream().allMatch(this::isOfLauncher)
+        && MovedDirectories.beside(lost, cluster).isEmpty()) {
+      for (Path note : notes) {
+        Files.delete(note);
+      }
+    }
+  }
+
+  private List<Path> notes() {
+    return named(run, EarlierCluster.NOTES).stream()
+        .filter(note -> EarlierCluster.isAbout(note, run.resolve("data")))
+        .toList();
   }
 
   /** Returns the other files in their directory. */

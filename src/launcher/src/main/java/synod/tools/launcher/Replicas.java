@@ -106,7 +106,10 @@ final class Replicas {
   }
 
   /** Replicas that all lack their data would wait for each other. */
-  private void requireNoEarlierCluster() {
+  private void requireNoEarlierCluster() throws IOException {
+    if (settings.store().bootstraps()) {
+      new Clean(installation.run()).forgetDeleted(settings.cluster());
+    }
     List<ReplicaId> all = settings.members().replicas();
     if (all.stream().map(settings::dataOf).noneMatch(DirectoryContent::mayHaveWrites)) {
       for (ReplicaId id : all) {

@@ -1,6 +1,7 @@
 package synod.tools.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import synod.paxos.Members;
+import synod.paxos.ReplicaId;
+import synod.storage.DataDirectory;
 
 class CleanTest {
   @TempDir Path top = Path.of("");
@@ -81,6 +85,47 @@ class CleanTest {
     new Clean(top).protect();
 
     assertThrows(Refused.class, () -> new Clean(top).requireConsent(Optional.empty()));
+  }
+
+  private Path noteOfLostReplica() throws IOException {
+    create("logs/replica-1.out");
+    return Files.writeString(
+        top.resolve("1.cluster"),
+        "replica 1 has the data of a cluster in " + top.resolve("data/1") + "\n");
+  }
+
+  private boolean forgets(Path note) throws IOException {
+    new Clean(top).forgetDeleted("synod");
+    return !Files.exists(note);
+  }
+
+  @Test
+  void aTrialWhoseDataWereDeletedByHandIsForgotten() throws IOException {
+    assertTrue(forgets(noteOfLostReplica()));
+  }
+
+  @Test
+  void anEmptyMountPointIsNoDeletion() throws IOException {
+    Files.createDirectory(top.resolve("data"));
+
+    assertFalse(forgets(noteOfLostReplica()));
+  }
+
+  @Test
+  void dataThatWereMovedAsideAreNotForgotten() throws IOException {
+    ReplicaId one = new ReplicaId(1);
+    var owner = new DataDirectory.Owner("synod", one, Members.of(List.of(one)));
+    DataDirectory.open(top.resolve("data.old/1"), owner).close();
+
+    assertFalse(forgets(noteOfLostReplica()));
+  }
+
+  @Test
+  void dataThatStartHasNotMadeAreNotForgotten() throws IOException {
+    Path note = noteOfLostReplica();
+    new Clean(top).protect();
+
+    assertFalse(forgets(note));
   }
 
   @Test

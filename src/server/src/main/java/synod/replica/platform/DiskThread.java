@@ -149,7 +149,8 @@ public final class DiskThread implements Disk {
     disk.otherMembers = otherMembers;
     disk.awaitsEarlierCluster = refusal.isPresent();
     disk.remember = () -> earlier.remember(self);
-    refusal.ifPresent(why -> LOG.warn("waits for a member that has the data. {}", why));
+    refusal.ifPresent(
+        why -> LOG.warn("waits for a member that has the data. If there is none: {}", why));
     if (directory.clusterId().isPresent()) {
       disk.remember.run();
     }
