@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import synod.base.TextInput;
 import synod.base.UserText;
 import synod.config.BadSettings;
@@ -52,7 +53,7 @@ record Installation(
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.replaceAll(
         (name, value) -> name.startsWith("SYNOD_") ? TextInput.withoutLineEnd(value) : value);
-    Path name = file(environment, Settings.CONF, usualConfiguration(home));
+    Path name = file(environment, Settings.CONF, usualConfiguration(home, Files::isReadable));
     Path configuration = real(name);
     Path run = real(file(environment, "SYNOD_RUN", home.resolve("run")));
     environment.put(Settings.CONF, configuration.toString());
@@ -62,14 +63,17 @@ record Installation(
 
   /**
    * In Debian's package only the group {@code synod} may read the configuration. Other users still
-   * get their trial, with the shipped one.
+   * get their trial, with the shipped one. That must not stand in for an edited file, whose
+   * replicas are others. The length is all that these users can compare.
    */
-  private static Path usualConfiguration(Path home) {
+  static Path usualConfiguration(Path home, Predicate<Path> isReadable) {
     Path usual = home.resolve("conf/synod.conf");
     Path shipped = home.resolve("defaults/synod.conf");
-    return Files.exists(usual) && !Files.isReadable(usual) && Files.exists(shipped)
-        ? shipped
-        : usual;
+    try {
+      return !isReadable.test(usual) && Files.size(usual) == Files.size(shipped) ? shipped : usual;
+    } catch (IOException noPackage) {
+      return usual;
+    }
   }
 
   /**
