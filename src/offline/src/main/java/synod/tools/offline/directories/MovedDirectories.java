@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.storage.DirectoryContent;
+import synod.storage.DirectoryLock;
 import synod.storage.files.DurableFiles;
 
 /**
@@ -25,12 +26,22 @@ public final class MovedDirectories {
     Map<Long, List<Path>> found = new TreeMap<>();
     for (Path path : candidates(given)) {
       DirectoryContent.identity(path)
-          .filter(identity -> identity.owner().cluster().equals(cluster))
+          .filter(identity -> identity.owner().cluster().equals(cluster) && !isInUse(path))
           .ifPresent(
               identity ->
                   found.computeIfAbsent(identity.clusterId(), id -> new ArrayList<>()).add(path));
     }
     return found;
+  }
+
+  /** Another store may have the same name. Its tokens would lift those of this one for good. */
+  private static boolean isInUse(Path directory) {
+    try {
+      DirectoryLock.takeToRead(directory).close();
+      return false;
+    } catch (StoreException taken) {
+      return true;
+    }
   }
 
   private static List<Path> candidates(List<Path> given) {

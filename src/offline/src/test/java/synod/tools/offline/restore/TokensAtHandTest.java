@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.commands.Versions;
 import synod.fixtures.QuickSyncs;
+import synod.storage.DirectoryLock;
 import synod.tools.offline.HandReplicas;
 import synod.tools.offline.OperatorDirectory;
 import synod.tools.offline.OperatorFixture;
@@ -87,6 +88,22 @@ class TokensAtHandTest extends OperatorFixture {
     restore("").is(0, RAISED);
 
     assertContinuesExactlyAbove(token);
+  }
+
+  @Test
+  void aDirectoryInUseBelongsToAnotherStoreAndRaisesNothing() throws IOException {
+    fence();
+    HandReplicas.ALL.forEach(replicas::stop);
+    Path other = Files.move(replicas.data(1), site.root().resolve("billing"));
+    loseAll();
+
+    DirectoryLock inUse = DirectoryLock.take(other);
+    try (inUse) {
+      restore("").is(0);
+    }
+
+    site.startAll();
+    assertTrue(lock() < FENCE);
   }
 
   @Test
