@@ -51,7 +51,7 @@ public final class StateRepair {
 
   private static void store(StateSummary summary, VersionCounter counter, Tables state) {
     Changes changes = new Changes();
-    summary.with(summary.lastTime(), counter).stage(changes);
+    summary.with(counter).stage(changes);
     state.commit(changes);
   }
 

@@ -333,8 +333,8 @@ public final class StagedSlot {
     sessions += cached == null ? 0 : cached.caches().write();
     StateSummary after =
         before
-            .next(batch, keys.databases().keys(), digest, sessions)
-            .with(keys.lastTime(), versions.counter());
+            .next(batch, keys.databases().keys(), digest, sessions, versions.counter())
+            .withLastTime(keys.lastTime());
     after.stage(changes);
     return after;
   }

@@ -100,6 +100,12 @@ public record StateSummary(
 
   /** The summary after the next slot, which contains this batch. */
   public StateSummary next(Batch batch, long newKeys, long newDigest, long newSessions) {
+    return next(batch, newKeys, newDigest, newSessions, versions);
+  }
+
+  /** The same for a slot that has taken versions. */
+  public StateSummary next(
+      Batch batch, long newKeys, long newDigest, long newSessions, VersionCounter counter) {
     long slot = applied + 1;
     long times = Hash64.mix(Hash64.mix(Hash64.mix(chain, slot), batch.time()), batch.timeOfDay());
     // Logs without levels have a chain without levels.
@@ -118,7 +124,7 @@ public record StateSummary(
         newSessions,
         levelWith(batch),
         lastTime,
-        versions);
+        counter);
   }
 
   /** The summary of the same keys at a later slot. */
@@ -147,8 +153,16 @@ public record StateSummary(
         applied, chain, newKeys, newDigest, logTime, newSessions, level, lastTime, versions);
   }
 
-  public StateSummary with(LastTime last, VersionCounter counter) {
-    return new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last, counter);
+  /** The same with another {@link #lastTime}. */
+  public StateSummary withLastTime(LastTime last) {
+    return last.micros() == lastTime.micros() && last.at() == lastTime.at()
+        ? this
+        : new StateSummary(applied, chain, keys, digest, logTime, sessions, level, last, versions);
+  }
+
+  public StateSummary with(VersionCounter counter) {
+    return new StateSummary(
+        applied, chain, keys, digest, logTime, sessions, level, lastTime, counter);
   }
 
   // ---------------------------------------------------------------- the record in the state
