@@ -3,6 +3,7 @@ package synod.store;
 import java.util.Optional;
 import synod.base.Invariant;
 import synod.store.encoding.MalformedException;
+import synod.store.keys.ClientOrders;
 import synod.store.members.StoredEpoch;
 import synod.store.members.StoredSubscribers;
 import synod.store.sessions.ExactlyOnce;
@@ -66,6 +67,7 @@ public final class StateRepair {
     long sessions = before.sessions() + changes.sessionDigestChange();
     sessions += StoredEpoch.forget(state);
     sessions += StoredSubscribers.forget(state);
+    sessions += ClientOrders.forgetPause(state);
     StateSummary after = before.skipTo(slot).withCounts(before.keys(), before.digest(), sessions);
     after.stage(changes);
     state.commit(changes);

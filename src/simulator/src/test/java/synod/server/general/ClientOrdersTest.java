@@ -95,6 +95,38 @@ final class ClientOrdersTest extends SimulatedFixture {
   }
 
   @Test
+  void aPauseEndsOnTimeAtAReplicaThatWasDownForMostOfIt() {
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 60000 WRITE"));
+    pass(2_000);
+    machine(3).kill("killed");
+    pass(48_000);
+    machine(3).start();
+    pass(2_000);
+    TestClient writer = at(3).call("SET", "k", "v");
+
+    pass(7_000);
+    assertFalse(writer.hasReply());
+    pass(3_000);
+    assertTrue(writer.hasReply());
+  }
+
+  @Test
+  void aPauseThatIsOverAfterAnOutageHoldsNoClient() {
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 60000 WRITE"));
+    TestClient writer = at(3).call("SET", "k", "v");
+    pass(5_000);
+    machine(1).kill("killed");
+    machine(2).kill("killed");
+    pass(80_000);
+    machine(1).start();
+    machine(2).start();
+
+    pass(5_000);
+
+    assertTrue(writer.hasReply() || !writer.holdsASocket());
+  }
+
+  @Test
   void aPauseDoesNotHoldAReplicaWithoutAQuorumForGood() {
     assertEquals("+OK", at(1).ask("CLIENT PAUSE 2000 ALL"));
     world.network().isolate(machine(3).self());

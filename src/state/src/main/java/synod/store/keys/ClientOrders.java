@@ -13,6 +13,8 @@ import synod.store.log.ClientsCodec;
 import synod.store.log.Command.OfClients;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
+import synod.store.tables.Tables;
+import synod.store.tables.Undo;
 
 /**
  * What {@code CLIENT PAUSE} and {@code CLIENT KILL} have ordered for the clients of all replicas.
@@ -82,6 +84,19 @@ public final class ClientOrders {
     return Bytes.utf8("client-kill:" + number % KEPT_KILLS);
   }
 
+  /** A backup may be made during a pause. Returns by how much the digest changes. */
+  public static long forgetPause(Tables tables) {
+    LoggedTable table = new LoggedTable(tables, Table.SETTINGS, new Undo());
+    unpause(table);
+    return table.digestChange();
+  }
+
+  private static void unpause(LoggedTable table) {
+    if (table.get(PAUSE).isPresent()) {
+      table.delete(PAUSE);
+    }
+  }
+
   // ---------------------------------------------------------------- in a slot
 
   static void apply(OfClients command, Keyspace keys) {
@@ -94,8 +109,8 @@ public final class ClientOrders {
       long number = before.kills() + 1;
       table.put(KILLS, new ByteWriter(Long.BYTES).putLong(number).done());
       table.put(nameOfKill(number), ClientsCodec.encode(command));
-    } else if (table.get(PAUSE).isPresent()) {
-      table.delete(PAUSE);
+    } else {
+      unpause(table);
     }
     keys.events().userChanged();
   }
