@@ -60,6 +60,11 @@ public final class ByteReader {
     return end - at;
   }
 
+  /** Another reader of the last so many bytes, even if this one has read them. */
+  public ByteReader last(int bytes) {
+    return new ByteReader(array, end - bytes, end);
+  }
+
   public int readByte() {
     if (at >= end) {
       throw truncated(1);

@@ -117,7 +117,10 @@ public final class ReplyCodec {
   }
 
   private static Reply items(Function<List<Reply>, Reply> constructor, ByteReader from) {
-    return constructor.apply(new ArrayList<>(from.readList(1, ReplyCodec::decode)));
+    return constructor.apply(
+        EncodedItems.areNext(from)
+            ? new EncodedItems(from)
+            : new ArrayList<>(from.readList(1, ReplyCodec::decode)));
   }
 
   /** The number of bytes that {@link #encode} writes. */

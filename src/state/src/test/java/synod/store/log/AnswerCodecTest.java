@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -50,6 +51,25 @@ class AnswerCodecTest {
       assertEquals(answer, AnswerCodec.decode(AnswerCodec.encode(answer)));
     }
     assertEquals(REFUSED, AnswerCodec.decode(AnswerCodec.encode(REFUSED)));
+  }
+
+  @Test
+  void aLargeAnswerTakesLittleMoreMemoryThanItsEncoding() {
+    List<Reply> entries =
+        IntStream.range(0, 5_000)
+            .mapToObj(i -> Reply.array(new Reply.Int(i), Reply.texts(Collections.nCopies(80, "7"))))
+            .toList();
+    Reply stream = new Reply.ByKey(List.of(Reply.text("s"), new Reply.Array(entries)));
+    Reply reply = Reply.array(stream, Reply.OK);
+    Bytes encoded = AnswerCodec.encode(reply);
+
+    Reply decoded = ((Answer.Replied) AnswerCodec.decode(encoded)).reply();
+
+    assertEquals(reply, decoded);
+    assertTrue(Reply.memoryOf(decoded) >= encoded.size());
+    assertTrue(Reply.memoryOf(decoded) < 2 * encoded.size());
+    Bytes cut = Bytes.of(Arrays.copyOf(encoded.array(), encoded.size() / 2));
+    assertThrows(MalformedException.class, () -> AnswerCodec.decode(cut));
   }
 
   @Test
