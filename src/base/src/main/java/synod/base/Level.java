@@ -38,7 +38,9 @@ package synod.base;
  *   <tr><td>13</td><td>The rules of version 0.7. The clean-up of a slot is proportional to the
  *       work of its writes. An approximate trim of a stream removes entries in runs.</td></tr>
  *   <tr><td>14</td><td>The rules of version 0.8. Replicas tell each other of their backlogs of
- *       messages. The report of a poll creates no consumer. A pause refuses the writes of clients. Sessions have owners.</td></tr>
+ *       messages. The report of a poll creates no consumer. A pause refuses the writes of
+ *       clients. Sessions have owners. Versions count the commands. Downtime shortens no lock.
+ *       {@code XREAD} gives all entries.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -230,7 +232,7 @@ public final class Level {
   /** Sessions and saved answers belong to a user, and a transaction is known by all its words. */
   public static final int OWNED_SESSIONS = 14;
 
-  /** {@code XREAD} and {@code XREADGROUP} give all entries that were asked for, or an error. */
+  /** {@code XREAD} gives all entries, and {@code XREADGROUP} as many as one command can. */
   public static final int WHOLE_STREAM_READS = 14;
 
   /** Without certificates, all peers of a store with a password must prove their system user. */

@@ -19,6 +19,10 @@ public final class Portion {
 
   private final long entries;
   private final long bytes;
+
+  /** What each field or value takes in memory, beside its bytes. */
+  private final int itemBytes;
+
   private long entriesLeft;
   private long bytesLeft;
 
@@ -26,10 +30,12 @@ public final class Portion {
     this(
         entries,
         BYTES * times(database.limits().maxReply(), CommandLimits.DEFAULTS.maxReply()),
+        0,
         database);
   }
 
-  private Portion(long entries, long bytes, Database database) {
+  private Portion(long entries, long bytes, int itemBytes, Database database) {
+    this.itemBytes = itemBytes;
     this.limit = MemoryLimit.ofWork(database);
     this.entries = entries;
     this.bytes = bytes;
@@ -55,7 +61,10 @@ public final class Portion {
     int parts = Math.min(streams, 2);
     long steps = Math.max(database.limits().maxSteps(), CommandLimits.DEFAULTS.maxSteps());
     return new Portion(
-        steps / STEPS_PER_ENTRY / parts, database.limits().maxReply() / 2 / parts, database);
+        steps / STEPS_PER_ENTRY / parts,
+        database.limits().maxReply() / 2 / parts,
+        database.prices().heap().replyItem(),
+        database);
   }
 
   /** A portion grows with a limit that is above its default. */
@@ -73,6 +82,12 @@ public final class Portion {
   }
 
   /** Counts an entry, and returns whether another one may follow. */
+  boolean add(StreamEntry entry) {
+    long size = entry.replyBytes() + (long) itemBytes * entry.fields().size();
+    return add((int) Math.min(size, Integer.MAX_VALUE));
+  }
+
+  /** The same for an entry of so many bytes. */
   public boolean add(int bytes) {
     limit.add(bytes);
     entriesLeft--;

@@ -132,7 +132,7 @@ public class StreamReadCommands {
   protected final List<StreamEntry> entriesAfter(StreamValue stream, EntryId id, long count) {
     List<StreamEntry> found = new ArrayList<>();
     Predicate<StreamEntry> gather =
-        entry -> found.add(entry) && portion.add(entry.replyBytes()) && found.size() < count;
+        entry -> found.add(entry) && portion.add(entry) && found.size() < count;
     id.next().ifPresent(from -> stream.scan(from, gather));
     return found;
   }
@@ -203,7 +203,7 @@ public class StreamReadCommands {
           } else {
             found.add(Reply.array(pending.id().reply(), Reply.NO_ARRAY));
           }
-          return portion.add(entry.map(StreamEntry::replyBytes).orElse(0))
+          return (entry.isPresent() ? portion.add(entry.get()) : portion.add(0))
               && found.size() < request.count();
         };
     after.next().ifPresent(from -> group.scanPending(consumer, from, gather));

@@ -167,6 +167,18 @@ class StreamsTest {
   }
 
   @Test
+  void theEntriesForAConsumerFitAReplyEvenIfTheirFieldsAreTiny() {
+    fill(2_000, "v" + " f v".repeat(99));
+    call("xgroup create s g 0");
+
+    Reply first = state.call("xreadgroup group g c streams s >");
+    int entries = items(((Reply.ByKey) first).flat().get(1)).size();
+
+    Reply entry = items(state.call("xrange s - + count 1")).get(0);
+    assertTrue(entries * Reply.memoryOf(entry) < CommandLimits.INITIAL.maxReply(), "" + entries);
+  }
+
+  @Test
   @Tag("slow")
   void aConsumerGetsAsManyEntriesAsOneCommandCanAssignAndThenTheRest() {
     fill(50_001, "v");
