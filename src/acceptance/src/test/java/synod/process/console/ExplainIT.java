@@ -45,7 +45,7 @@ class ExplainIT {
 
     String key = exec("explain colour");
     assertTrue(key.contains("by a client through replica " + other), key);
-    String slot = key.replaceAll("(?s).*last in slot (\\d+),.*", "$1");
+    String slot = key.replaceAll("(?s).*last in slot (\\d+).*", "$1");
     String story = exec("explain " + slot);
     assertTrue(story.contains("set colour blue"), story);
     assertTrue(story.contains("counted by replica " + leader), story);
