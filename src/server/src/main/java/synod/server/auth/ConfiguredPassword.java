@@ -1,5 +1,6 @@
 package synod.server.auth;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,14 +67,26 @@ public final class ConfiguredPassword implements AutoCloseable {
       String digest = Passwords.digest(Bytes.utf8(password.get()));
       Optional<Bytes> before = users.stored(User.DEFAULT);
       List<String> recorded = users.recorded().stream().toList();
+      byte[] salt = salt();
       worker.execute(
           () -> {
             String hash =
-                passwords.find(recorded, digest).orElseGet(() -> passwords.record(digest));
+                passwords.find(recorded, digest).orElseGet(() -> passwords.record(digest, salt));
             Bytes after = Bytes.utf8(user.with("#" + hash, Set.of()).stored());
             events.loop().post(() -> replace(before, after, then));
           });
     }
+  }
+
+  /**
+   * A salt must be unique, and need not be secret. With the clocks, a simulation repeats itself.
+   */
+  private byte[] salt() {
+    EventLoop loop = events.loop();
+    return ByteBuffer.allocate(2 * Long.BYTES)
+        .putLong(loop.timeOfDay().toEpochMilli())
+        .putLong(loop.now())
+        .array();
   }
 
   private void replace(Optional<Bytes> before, Bytes after, Runnable then) {

@@ -80,8 +80,8 @@ public final class Passwords {
   }
 
   /** The hash of a {@link ConfiguredPassword} for the state. Takes a tenth of a second. */
-  String record(String digest) {
-    return hash(digest, OF_RECORD);
+  String record(String digest, byte[] salt) {
+    return hash(digest, OF_RECORD, salt);
   }
 
   static boolean isRecord(String hash) {
@@ -90,7 +90,10 @@ public final class Passwords {
 
   /** Computes a salted hash in the form of {@link UserRules#HASH}. */
   private String hash(String digest, int iterations) {
-    byte[] salt = randomBytes(SALT_BYTES);
+    return hash(digest, iterations, randomBytes(SALT_BYTES));
+  }
+
+  private String hash(String digest, int iterations, byte[] salt) {
     String hash = iterations + ":" + HEX.formatHex(salt) + ":" + derive(digest, salt, iterations);
     matched.put(hash, cheapHash(digest));
     return hash;
