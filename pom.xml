@@ -613,7 +613,7 @@
       <!-- The tests that take longer, or need more than a JDK. -->
       <id>full</id>
       <modules>
-        <module>src/compatibility</module>
+        <module>src/libraries</module>
         <module>src/links</module>
       </modules>
       <properties>
@@ -639,7 +639,7 @@
       <!-- The tests that can take as long as one likes, and variants of long tests. -->
       <id>soak</id>
       <modules>
-        <module>src/compatibility</module>
+        <module>src/libraries</module>
       </modules>
       <properties>
         <groups>soak | variant</groups>

@@ -155,7 +155,7 @@ class DocumentationTest {
   void linksLeadToFilesAndHeadings() {
     List<Path> pages = pages();
     pages.add(Path.of("src", "benchmarks", "README.md"));
-    pages.add(Path.of("src", "compatibility", "scaling.md"));
+    pages.add(Path.of("src", "libraries", "scaling.md"));
     assertEquals(Set.of(), brokenLinks(pages));
   }
 

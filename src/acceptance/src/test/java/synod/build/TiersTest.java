@@ -100,7 +100,7 @@ class TiersTest {
     "server,        WrongName, full",
     "server,        AnIT,      slow",
     "server,        ATest,     full alone",
-    "compatibility, ATest,     slow",
+    "libraries,     ATest,     slow",
     "benchmarks,    ATest,     full"
   })
   void aTestWithoutATierIsNoticed(String module, String type, String tags, @TempDir Path modules)

@@ -13,13 +13,13 @@ import synod.benchmarks.Workspace;
 
 /** Runs BullMQ and Sidekiq on Synod and on one Redis. {@code bench.mjs} does the measuring. */
 final class Queues implements Benchmark {
-  /** The libraries have the versions of the compatibility tests. */
+  /** The libraries have the versions of the tests in {@code src/libraries}. */
   private static final List<String> FILES =
       List.of(
           "src/benchmarks/queues/bench.mjs",
           "src/benchmarks/queues/bench.rb",
-          "src/compatibility/queues/package.json",
-          "src/compatibility/queues/package-lock.json");
+          "src/libraries/queues/package.json",
+          "src/libraries/queues/package-lock.json");
 
   private static final String[] PARTS = {"bullmq", "sidekiq", "latency"};
 

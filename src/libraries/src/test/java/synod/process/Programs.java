@@ -22,7 +22,7 @@ import synod.fixtures.Tools;
  */
 final class Programs {
   static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
-  static final Path SOURCES = HOME.resolve("src/compatibility");
+  static final Path SOURCES = HOME.resolve("src/libraries");
   static final String PYTHON = "/usr/bin/python3";
 
   private static final int TIMEOUT_SECONDS = 180;

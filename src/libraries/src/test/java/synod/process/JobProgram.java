@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A running program of {@code src/compatibility/queues}, with workers and a producer. It reports on
- * its output, so the count of its jobs does not depend on the store. It ends with its input.
+ * A running program of {@code src/libraries/queues}, with workers and a producer. It reports on its
+ * output, so the count of its jobs does not depend on the store. It ends with its input.
  *
  * <pre>
  * input         effect

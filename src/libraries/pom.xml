@@ -10,12 +10,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>synod-compatibility</artifactId>
-  <name>Synod compatibility tests</name>
+  <artifactId>synod-libraries</artifactId>
+  <name>Synod library tests</name>
   <description>Tests with clients, libraries and programs that were written for Redis.</description>
 
   <properties>
-    <module.name>synod.compatibility</module.name>
+    <module.name>synod.libraries</module.name>
     <unpublished>true</unpublished>
   </properties>
 

@@ -21,8 +21,7 @@ import redis.clients.jedis.Jedis;
 import synod.fixtures.Tools;
 
 /**
- * Runs the programs of {@code src/compatibility/scaling.md} against two clusters of one replica
- * each.
+ * Runs the programs of {@code src/libraries/scaling.md} against two clusters of one replica each.
  */
 @Tag("full")
 @Tag("libraries")
@@ -108,7 +107,7 @@ final class ScalingPageIT {
   private String example(String text) throws IOException {
     String block =
         BLOCK
-            .matcher(Files.readString(Programs.HOME.resolve("src/compatibility/scaling.md")))
+            .matcher(Files.readString(Programs.HOME.resolve("src/libraries/scaling.md")))
             .results()
             .map(found -> found.group(1))
             .filter(code -> code.contains(text))
