@@ -25,7 +25,7 @@ public record Audit(StateSummary recorded, StateSummary counted) {
   /**
    * Whether a replica may begin with this state. A log of the first level can leave a wrong
    * checksum over sessions, which the first slot of the next level counts anew: see {@link
-   * synod.store.sessions.SessionRecount}.
+   * synod.store.legacy.SessionRecount}.
    */
   public boolean isUsable() {
     return isConsistent()

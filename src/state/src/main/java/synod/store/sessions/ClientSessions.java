@@ -11,6 +11,7 @@ import synod.base.Rules;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;
+import synod.store.legacy.SessionRecount;
 import synod.store.log.Answer;
 import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
@@ -49,9 +50,6 @@ import synod.store.tables.Tables;
  */
 public final class ClientSessions {
   private static final Bytes LAST_ID_KEY = key(0);
-
-  /** The lowest key of a session in {@link Table#CLIENTS}. */
-  static final Bytes FIRST_KEY = key(1);
 
   /** More than one, so that the number of sessions falls gradually to a lowered limit. */
   private static final int MAX_EVICTIONS_PER_OPEN = 2;

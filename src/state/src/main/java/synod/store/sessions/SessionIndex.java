@@ -86,7 +86,7 @@ final class SessionIndex {
 
   /**
    * The session with the earliest deadline, if that has passed. At the first level the deadline may
-   * be that of a former session with its id: see {@link SessionRecount}.
+   * be that of a former session with its id: see {@link synod.store.legacy.SessionRecount}.
    */
   Optional<ClientSession> firstExpired(long now) {
     sort();

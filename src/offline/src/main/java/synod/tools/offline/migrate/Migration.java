@@ -16,7 +16,6 @@ import synod.storage.DataDirectory;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.WholeFile;
 import synod.store.SnapshotWriter;
-import synod.store.StateImport;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
 import synod.system.PrivateFiles;

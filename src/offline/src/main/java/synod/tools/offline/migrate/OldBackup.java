@@ -10,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import synod.base.StoreException;
-import synod.store.StateImport;
 
 /**
  * A backup of commit d908e0a: the state at one slot, as a RocksDB database. The file {@code header}

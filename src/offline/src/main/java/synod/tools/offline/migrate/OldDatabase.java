@@ -2,7 +2,6 @@ package synod.tools.offline.migrate;
 
 import java.nio.file.Path;
 import java.util.List;
-import synod.store.StateImport;
 
 /** A RocksDB database, open to read. */
 public interface OldDatabase extends StateImport.Source, AutoCloseable {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.StoreException;
-import synod.store.StateImport;
 import synod.store.encoding.MalformedException;
 
 /**

@@ -1,11 +1,11 @@
-package synod.store.sessions;
+package synod.store.legacy;
 
 import java.util.SortedSet;
 import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.store.encoding.ByteReader;
-import synod.store.log.SessionId;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.Changes;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
@@ -23,6 +23,9 @@ import synod.store.tables.Tables;
  * replayed it ended some of them early. A wrong checksum tells of the fault on both.
  */
 public final class SessionRecount {
+  /** The record with the id 0 is no session. */
+  private static final Bytes FIRST_SESSION = new ByteWriter(Long.BYTES).putLong(1).done();
+
   private final Tables tables;
   private final long time;
   private final boolean keepsOutcomes;
@@ -62,11 +65,11 @@ public final class SessionRecount {
     SortedSet<Long> live = new TreeSet<>();
     tables.scan(
         Table.CLIENTS,
-        ClientSessions.FIRST_KEY,
+        FIRST_SESSION,
         (key, record) -> {
           long id = ByteReader.of(key).readLong();
-          boolean isKept = keepsOutcomes || !SessionId.isGateways(id);
-          if (isKept && ClientSession.load(id, record).deadline() >= time) {
+          boolean isKept = keepsOutcomes || !isGateways(id);
+          if (isKept && deadline(record) >= time) {
             live.add(id);
           } else {
             delete(Table.CLIENTS, key, record);
@@ -74,6 +77,17 @@ public final class SessionRecount {
           return true;
         });
     return live;
+  }
+
+  /** The id of a gateway's session is a replica, and an incarnation of 40 bits. Neither is 0. */
+  private static boolean isGateways(long id) {
+    return id >> 40 > 0 && id << 24 != 0;
+  }
+
+  /** The record of a session begins with its timeout and the time of its last use. */
+  private static long deadline(Bytes record) {
+    ByteReader from = ByteReader.of(record);
+    return from.readVarint() + from.readVarint();
   }
 
   private void deleteAnswersWithout(SortedSet<Long> sessions) {

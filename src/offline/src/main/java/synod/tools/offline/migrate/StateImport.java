@@ -1,4 +1,4 @@
-package synod.store;
+package synod.tools.offline.migrate;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +9,8 @@ import synod.base.Bytes;
 import synod.commands.Lifetime;
 import synod.paxos.Batch;
 import synod.paxos.learner.Snapshots;
+import synod.store.Audit;
+import synod.store.KvStateMachine;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;

@@ -1,4 +1,4 @@
-package synod.store;
+package synod.tools.offline.migrate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,6 +12,7 @@ import synod.commands.Reply;
 import synod.memory.state.MemoryState;
 import synod.paxos.Batch;
 import synod.paxos.ReplicaId;
+import synod.store.KvStateMachine;
 import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;
 import synod.store.log.Answer;
