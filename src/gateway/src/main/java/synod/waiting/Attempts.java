@@ -139,7 +139,7 @@ final class Attempts {
   private void sendPolls() {
     while (!unseen.isEmpty() && window.hasSpareCapacity()) {
       Waiter next = unseen.remove();
-      if (next.isUnseen && open.isIdle(next) && next.client().presence() == Presence.PRESENT) {
+      if (next.isUnseen && open.isIdle(next) && next.isConnected()) {
         reportPoll(next);
       }
     }

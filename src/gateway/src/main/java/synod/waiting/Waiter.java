@@ -68,7 +68,12 @@ final class Waiter {
    * not {@linkplain #hasLeft left}.
    */
   boolean isPresent() {
-    return client.presence() != Presence.SILENT && !hasLeft();
+    return !client.isSilent() && !hasLeft();
+  }
+
+  /** Whether the client's connection is open in both directions, and its machine is responsive. */
+  boolean isConnected() {
+    return client.presence() == Presence.PRESENT && !client.isSilent();
   }
 
   /**

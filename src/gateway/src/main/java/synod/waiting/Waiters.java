@@ -181,16 +181,12 @@ public final class Waiters {
     long now = host.state().time();
     long idle = attempts.idleMsOfConsumer(waiter);
     boolean isOverdue = idle == Long.MAX_VALUE || idle - CHECK_MS > waiter.request().timeoutMs();
-    if (isOverdue && isConnected(waiter)) {
+    if (isOverdue && waiter.isConnected()) {
       attempts.tryNow(waiter);
     } else {
       waiter.isUnseen = idle >= RECENTLY_SEEN_MS;
       open.beginTimeout(waiter, now);
     }
-  }
-
-  private static boolean isConnected(Waiter waiter) {
-    return waiter.client().presence() == WaitingClient.Presence.PRESENT;
   }
 
   private void lookAgain(Waiter waiter, Consumer<Waiter> look) {

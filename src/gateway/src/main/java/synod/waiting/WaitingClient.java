@@ -9,8 +9,6 @@ public interface WaitingClient {
   /** Whether a reply can reach the client. */
   enum Presence {
     PRESENT,
-    /** It gets no element at the moment: its machine does not answer, or writes are paused. */
-    SILENT,
     /**
      * No further input comes from the client, but the requests that have arrived still run. The
      * client may still read replies.
@@ -33,6 +31,12 @@ public interface WaitingClient {
   long id();
 
   Presence presence();
+
+  /**
+   * Whether a client that is present gets no element at the moment: its machine does not answer, or
+   * writes are paused. This costs more than {@link #presence}.
+   */
+  boolean isSilent();
 
   Permission permission();
 

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import synod.base.DatabaseKey;
 import synod.commands.table.Wait.Source;
 import synod.waiting.Line.Place;
-import synod.waiting.WaitingClient.Presence;
 
 /**
  * Decides which blocked clients make the next attempts. Each source, such as a list or a consumer
@@ -158,7 +157,7 @@ final class WaitingLines {
     }
     while (line.hasIdle() && mayTake(line, elements - line.reserved)) {
       Waiter first = line.pick();
-      if (first.client().presence() == Presence.SILENT && !first.request().onlyReads()) {
+      if (first.client().isSilent() && !first.request().onlyReads()) {
         silent.add(first);
       } else if (!first.hasLeft()) {
         beginAttempt(first);

@@ -53,7 +53,6 @@ import synod.store.tables.LimitExceeded;
 import synod.waiting.WaitingClient.Denied;
 import synod.waiting.WaitingClient.Granted;
 import synod.waiting.WaitingClient.Permission;
-import synod.waiting.WaitingClient.Presence;
 
 /** The role alone, step by step. */
 final class WaitersTest {
@@ -73,11 +72,11 @@ final class WaitersTest {
     Worker first = waiting("brpop", "jobs", "0");
     Worker second = waiting("brpop", "jobs", "0");
     Worker third = waiting("brpop", "jobs", "0");
-    first.presence = Presence.SILENT;
+    first.condition = Condition.SILENT;
 
     push("a");
     finishSteps();
-    first.presence = Presence.PRESENT;
+    first.condition = Condition.PRESENT;
     role.tick(Waiters.CHECK_MS);
     push("b");
     finishSteps();
@@ -203,7 +202,7 @@ final class WaitersTest {
   void aReportThatIsRefusedIsSentAgain() {
     Worker worker = waiting("brpop", "jobs", "0");
     push("a");
-    worker.presence = Presence.GONE;
+    worker.condition = Condition.GONE;
     finishSteps();
     refusals.add(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
     pass(Deliveries.GATHER_MS);
@@ -261,8 +260,8 @@ final class WaitersTest {
     push("a");
     Worker first = arriving("brpop", "jobs", "0");
     Worker second = arriving("brpop", "jobs", "0");
-    first.presence = Presence.LEAVING;
-    second.presence = Presence.LEAVING;
+    first.condition = Condition.LEAVING;
+    second.condition = Condition.LEAVING;
     finishSteps();
 
     push("b");
@@ -485,13 +484,13 @@ final class WaitersTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SILENT", "LEAVING", "GONE"})
-  void aQueuedAttemptTakesNothingForAWorkerThatIsNoLongerThere(Presence presence) {
+  void aQueuedAttemptTakesNothingForAWorkerThatIsNoLongerThere(Condition condition) {
     Worker absent = waiting("blmove", "other", "of-absent", "left", "left", "0");
     Worker next = waiting("blmove", "other", "of-next", "left", "left", "0");
     workersWithAttempts(AttemptWindow.FIRST_SIZE, "a");
     write("lpush", "other", "b");
 
-    absent.presence = presence;
+    absent.condition = condition;
     finishSteps();
 
     assertEquals(Optional.empty(), absent.reply);
@@ -575,10 +574,10 @@ final class WaitersTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SILENT", "LEAVING", "GONE"})
-  void aNewConsumerThatIsNoLongerThereTakesNoEntry(Presence presence) {
+  void aNewConsumerThatIsNoLongerThereTakesNoEntry(Condition condition) {
     write("xgroup", "create", "s", "g", "$", "mkstream");
     Worker absent = arriving("xreadgroup group g a noack block 0 streams s >".split(" "));
-    absent.presence = presence;
+    absent.condition = condition;
     write("xadd", "s", "1-1", "f", "v");
     finishSteps();
 
@@ -656,8 +655,15 @@ final class WaitersTest {
     return Optional.of(Reply.texts(List.of("jobs", name)));
   }
 
+  enum Condition {
+    PRESENT,
+    SILENT,
+    LEAVING,
+    GONE
+  }
+
   private static final class Worker implements WaitingClient {
-    private Presence presence = Presence.PRESENT;
+    private Condition condition = Condition.PRESENT;
     private boolean isDenied;
     private Optional<Reply> reply = Optional.empty();
 
@@ -668,7 +674,16 @@ final class WaitersTest {
 
     @Override
     public Presence presence() {
-      return presence;
+      return switch (condition) {
+        case PRESENT, SILENT -> Presence.PRESENT;
+        case LEAVING -> Presence.LEAVING;
+        case GONE -> Presence.GONE;
+      };
+    }
+
+    @Override
+    public boolean isSilent() {
+      return condition == Condition.SILENT;
     }
 
     @Override

@@ -39,7 +39,13 @@ final class BlockedCall implements WaitingClient {
     if (connection.hasEnded()) {
       return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
     }
-    return connection.isSilent() || isPaused.getAsBoolean() ? Presence.SILENT : Presence.PRESENT;
+    return Presence.PRESENT;
+  }
+
+  @Override
+  public boolean isSilent() {
+    Connection connection = call.connection();
+    return !connection.hasEnded() && (connection.isSilent() || isPaused.getAsBoolean());
   }
 
   @Override
