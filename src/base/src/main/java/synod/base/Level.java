@@ -244,15 +244,17 @@ public final class Level {
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
-   * <p>To add a level, raise this number. Keep {@link #OLDEST_SPOKEN}, the oldest level accepted
-   * from peers, at or below the level of the last release. {@code storage.Identity} and {@code
-   * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
-   * reached the new level.
+   * <p>To add a level, raise this number, and set {@link #OLDEST_SPOKEN} to the level of the last
+   * release. {@code storage.Identity} and {@code store.SnapshotWriter} have their own format
+   * numbers: write a new format only once the log has reached the new level.
    */
   public static final int NEWEST = 14;
 
-  /** The lowest level that this version writes, and that its replicas speak with others. */
-  public static final int OLDEST_SPOKEN = MEMBERS;
+  /**
+   * The level of the last release, and the lowest at which this version serves or speaks with its
+   * peers. Lower levels are only replayed: a leader raises them with its first no-op.
+   */
+  public static final int OLDEST_SPOKEN = 13;
 
   private Level() {}
 

@@ -3,7 +3,7 @@ package synod.base;
 /**
  * The {@link Level}s of the log that a version writes. Levels below the oldest are only read.
  *
- * @param oldest that of the version before, or a lower one
+ * @param oldest that of the version before
  */
 public record Levels(int oldest, int newest) {
   /** Those of this version. */
@@ -16,8 +16,8 @@ public record Levels(int oldest, int newest) {
 
   /**
    * The level at which this version continues a log. A new log begins with the newest. An old one
-   * keeps its level until an operator raises it, since replicas of the version before may still
-   * run.
+   * rises to the oldest, and stays there until an operator raises it, since replicas of the version
+   * before may still run.
    *
    * @param reached the level of the log; 0 if it is empty
    */

@@ -65,6 +65,9 @@ import synod.store.log.Outcome.NotDone;
  * short, commands wait, for half of their timeout at most. An answer is dropped if there is no
  * memory for it.
  *
+ * <p><b>At an old level</b> of the log, all commands wait. The level never falls, so no command of
+ * this version enters a slot of a level that it does not serve.
+ *
  * <p><b>After a pause</b> of its process, the commands of connections wait until the server knows
  * which clients have left. The gateway gives their commands up, and sends the others.
  *
@@ -148,6 +151,9 @@ public final class Gateway implements Role<Message.ToGateway> {
 
     /** Whether the process was paused, and does not know yet which clients have left. */
     boolean isWakingUp();
+
+    /** Whether the local state has reached a level of the log that this version serves. */
+    boolean hasServedLevel();
   }
 
   public Gateway(Settings settings, MemberView view, Capacities capacities, Host host) {
@@ -295,7 +301,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   }
 
   private boolean mustWait() {
-    return (wasWakingUp && commands.hasAnyOfAConnection())
+    return !host.hasServedLevel()
+        || (wasWakingUp && commands.hasAnyOfAConnection())
         || (host.isShortOfMemoryForAnswers()
             && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2));
   }
@@ -313,7 +320,9 @@ public final class Gateway implements Role<Message.ToGateway> {
    */
   private boolean announce(Outbox out) {
     Optional<Command> due =
-        now < nextAnnouncement ? Optional.empty() : capacities.announcement(out.self(), view);
+        now < nextAnnouncement || !host.hasServedLevel()
+            ? Optional.empty()
+            : capacities.announcement(out.self(), view);
     if (due.isPresent()) {
       nextAnnouncement = Long.MAX_VALUE;
       commands.addFirst(
@@ -459,7 +468,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     if (commands.isEmpty() && !reads.isAsking()) {
       retry.resetBackoff();
     } else if (retry.isDue(now)) {
-      if (retry.isDueForReads(now) && !leader.equals(Ballot.NONE)) {
+      if (retry.isDueForReads(now) && !leader.equals(Ballot.NONE) && host.hasServedLevel()) {
         // The leader may be reachable although its answers are lost, so confirm the reads by a
         // slot.
         reads.stopAsking();

@@ -12,6 +12,7 @@ final class TestHost implements Gateway.Host {
   BusyReplicas busy = BusyReplicas.NONE;
   OptionalLong timeUnderLease = OptionalLong.empty();
   boolean isShortOfMemory;
+  boolean hasServedLevel = true;
 
   /** For a replica that takes commands of any size, and announces nothing. */
   static Capacities unlimited() {
@@ -36,6 +37,11 @@ final class TestHost implements Gateway.Host {
   @Override
   public boolean isShortOfMemoryForAnswers() {
     return isShortOfMemory;
+  }
+
+  @Override
+  public boolean hasServedLevel() {
+    return hasServedLevel;
   }
 
   @Override

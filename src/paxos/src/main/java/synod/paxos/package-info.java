@@ -89,10 +89,11 @@
  *   <li>Rule 22. The effect of a slot depends only on the log and its level: not on the version,
  *       locale, time zone, charset, heap, processor or JDK. Tests: {@code RecordedLogsTest}, {@code
  *       LevelTest}, {@code Arm64IT}.
- *   <li>Rule 23. A version works with replicas of its own level and of the one before, and opens
- *       the data of every earlier version. The operator raises the level; until then the old
- *       version may return. A release adds at most one level. Tests: {@code VersionsIT}, {@code
- *       ReleasedDataTest}, {@code RecordedLogsTest}.
+ *   <li>Rule 23. A version serves at its own level and at that of the last release. It replays the
+ *       data of every earlier level, and raises the level before it serves. From the last release,
+ *       the operator raises it; until then the old version may return. A release adds at most one
+ *       level. Tests: {@code VersionsIT}, {@code OldLevelTest}, {@code ReleasedDataTest}, {@code
+ *       RecordedLogsTest}.
  *   <li>Rule 24. An operator's mistake, such as a wrong port, an old file or an empty disk, leads
  *       to a refusal that names the cause, and never to a second history. Tests: {@code
  *       ClusterIdTest}, {@code StateComparisonTest}, {@code MemberMistakesIT}.

@@ -57,6 +57,11 @@ final class GatewayHost implements MemberView, Gateway.Host {
   }
 
   @Override
+  public boolean hasServedLevel() {
+    return parts.hasServedLevel();
+  }
+
+  @Override
   public Epoch epoch() {
     return parts.membership().epoch();
   }

@@ -65,6 +65,11 @@ record ReplicaParts(
     return wakeup.isInProgress(loop().now());
   }
 
+  /** Whether the local state has a level that this process serves. The level never falls. */
+  boolean hasServedLevel() {
+    return storage().machine().level() >= platform().hooks().levels().oldest();
+  }
+
   /** The configuration with the current members. */
   Settings settings() {
     return membership.settings();

@@ -201,6 +201,18 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void read(Consumer<Outcome> then) {
+    catchUp(parts.hasServedLevel() ? then : outcome -> then.accept(refuseAtOldLevel(outcome)));
+  }
+
+  /** Only a confirmed read tells an old level of the cluster from a replica that is behind. */
+  private Outcome refuseAtOldLevel(Outcome ofRead) {
+    return ofRead instanceof Outcome.Done && !parts.hasServedLevel()
+        ? NotDone.of(Cause.OLD_LEVEL)
+        : ofRead;
+  }
+
+  @Override
+  public void catchUp(Consumer<Outcome> then) {
     if (refusesAll(then)) {
       return;
     }

@@ -46,12 +46,6 @@ import synod.paxos.time.LogClock;
  * }</pre>
  */
 final class Leader {
-  /**
-   * At old levels of the log, a read index carries no time. A read then first gets a new slot if
-   * the last one is older than this, in ms. Otherwise it could find a key that expired long ago.
-   */
-  private static final long OLD_MS = 100;
-
   private final ProposerSettings settings;
   private final LogClock.Source clock;
   private final Stamper stamper;
@@ -385,7 +379,7 @@ final class Leader {
 
   /** Answers a read at once if the lease allows it. Returns whether it does. */
   boolean readUnderLease(ReplicaId from, long id, Outbox out) {
-    OptionalLong index = readNeedsSlot() ? OptionalLong.empty() : lease.readIndex();
+    OptionalLong index = lease.readIndex();
     if (index.isEmpty()) {
       return false;
     }
@@ -398,19 +392,12 @@ final class Leader {
     return true;
   }
 
-  private boolean readNeedsSlot() {
-    return !stamper.tellsTime() && now - phase2.lastProposal() >= OLD_MS;
-  }
-
   /** Starts to confirm a replica's queued read, unless this leader does not serve yet. */
   void readArrived(ReplicaId from, Outbox out) {
     if (!serving) {
       return;
     }
     phase2.hasRead(from, now);
-    if (readNeedsSlot()) {
-      proposeNoOp(out);
-    }
     reads.serve(state(), out);
     phase2.tellWaiting(out);
   }

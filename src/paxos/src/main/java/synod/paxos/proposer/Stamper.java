@@ -49,14 +49,15 @@ final class Stamper {
   }
 
   /**
-   * Returns a no-op without a timestamp, to fill a gap: a slot that no promise has reported.
+   * Returns a no-op without a timestamp, to fill a gap: a slot that no promise has reported. It
+   * keeps the level, so that the adopted batches after it are applied by the rules of their time.
    *
-   * @param adopted an adopted batch after the gap. If the local log is empty, the level of the
-   *     no-op is derived from this batch
+   * @param adopted an adopted batch after the gap. If the local log is empty, the no-op has the
+   *     level of this batch
    */
   Batch gap(Batch adopted) {
     int reached = clock.last().level();
-    int ofGap = settings.stamps().levels().after(reached == 0 ? adopted.level() : reached);
+    int ofGap = reached == 0 ? adopted.level() : reached;
     return new Batch(ofGap, 0, TimeOfDay.UNKNOWN, Run.NONE, Bytes.EMPTY);
   }
 
@@ -108,13 +109,8 @@ final class Stamper {
     return new Batch(at, clock.timeOfRun(), timeOfDay, at < Level.RUNS ? Run.NONE : run, commands);
   }
 
-  /** Whether a read index may carry a time. Replicas of earlier versions cannot decode it. */
-  boolean tellsTime() {
-    return level >= Level.RUNS;
-  }
-
-  /** Returns the log time for a read index, or 0 if the log's level does not allow one. */
+  /** Returns the log time for a read index. */
   long timeOfRead() {
-    return tellsTime() ? clock.timeOfRun() : 0;
+    return clock.timeOfRun();
   }
 }

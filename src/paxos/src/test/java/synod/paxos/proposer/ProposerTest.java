@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.fixtures.Clocks;
 import synod.paxos.Ballot;
 import synod.paxos.Envelope;
@@ -19,7 +18,6 @@ import synod.paxos.Quorums;
 import synod.paxos.proposer.ProposerSettings.Sizes;
 import synod.paxos.proposer.ProposerSettings.Timing;
 import synod.paxos.time.LogClock;
-import synod.paxos.time.LogTime;
 
 class ProposerTest {
   private static final ProposerSettings SETTINGS =
@@ -381,20 +379,6 @@ class ProposerTest {
     probe.tell(proposer, 2, new Message.Confirmed(ballot, confirmation));
 
     assertEquals(List.of(new Message.ReadIndex(1, 1, 150)), probe.only(Message.ReadIndex.class));
-  }
-
-  @Test
-  void atALevelWithoutTimesOfReadsAReadFindsNoKeyThatIsLongOver() {
-    clock.applied(1, LogTime.ZERO, Level.RUNS - 1);
-    givenSeldomHeartbeats();
-    proposer.tick(90, probe.outbox());
-    probe.tell(proposer, 3, new Message.Read(1));
-    assertEquals(List.of(), probe.only(Message.Accept.class));
-
-    proposer.tick(150, probe.outbox());
-    probe.tell(proposer, 3, new Message.Read(2));
-
-    assertTrue(probe.last(Message.Accept.class).orElseThrow().batch().noOp());
   }
 
   // ---------------------------------------------------------------- reads

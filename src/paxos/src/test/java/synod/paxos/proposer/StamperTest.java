@@ -214,11 +214,11 @@ class StamperTest {
   // ---------------------------------------------------------------- levels
 
   @Test
-  void aLogOfTheVersionBeforeGetsNeitherRunsNorTimesOfReads() {
-    clock.applied(9, new LogTime(7_000, DAY, Ballot.NONE), Level.RUNS - 1);
+  void anOpeningRaisesAnOldLevelToThatOfTheLastRelease() {
+    clock.applied(9, new LogTime(7_000, DAY, Ballot.NONE), Level.FIRST);
 
-    assertEquals(new Batch(Level.RUNS - 1, 7_000, UNKNOWN, Run.NONE, Bytes.EMPTY), open(10));
-    assertEquals(0, stamper.timeOfRead());
+    assertEquals(
+        new Batch(Level.OLDEST_SPOKEN, 7_000, UNKNOWN, new Run(OURS, true), Bytes.EMPTY), open(10));
   }
 
   @Test

@@ -41,7 +41,8 @@ public interface ReplicatedStore {
   /**
    * Confirms that {@link #state} is recent enough for a linearizable read that began before this
    * call. The callback is called exactly once; under a lease, before this method returns. A read of
-   * keys needs the time of the {@link Confirmation}.
+   * keys needs the time of the {@link Confirmation}. Below {@link synod.base.Level#OLDEST_SPOKEN}
+   * the read is refused.
    */
   void read(Consumer<Outcome> then);
 
@@ -69,11 +70,10 @@ public interface ReplicatedStore {
 
   /**
    * Performs a {@link #read} for the server itself, and not for a client. The server uses it to
-   * make sure that the local state has the latest changes to user accounts.
+   * make sure that the local state has the latest changes to user accounts. It also succeeds at a
+   * level that is not served, so an operator can log in there.
    */
-  default void catchUp(Consumer<Outcome> then) {
-    read(then);
-  }
+  void catchUp(Consumer<Outcome> then);
 
   /**
    * Returns the session timeout and the maximum number of sessions that apply when a client opens a

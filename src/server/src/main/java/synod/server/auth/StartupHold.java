@@ -1,10 +1,12 @@
 package synod.server.auth;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
-import synod.replica.api.Diagnostics;
+import synod.diagnostics.TakeoverOutcome;
+import synod.replica.api.Administration;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Guards.Guard;
@@ -16,10 +18,16 @@ import synod.store.log.Outcome;
  * Holds commands back until this replica has caught up after its start. Until then, it may not know
  * that a user was deleted, or that there is a password now. Commands that need no other replica run
  * at once, since an operator needs them when too few replicas run.
+ *
+ * <p>The hold also lasts while a leader of the last release keeps the log below {@link
+ * synod.base.Level#OLDEST_SPOKEN}. A voter then takes over, and its first no-op raises the level.
  */
 public final class StartupHold implements Hold {
+  private static final Outcome OLD_LEVEL = Outcome.NotDone.of(Outcome.Cause.OLD_LEVEL);
+  private static final Duration TAKEOVER_RETRY = Duration.ofSeconds(1);
+
   private final ReplicatedStore store;
-  private final Diagnostics replica;
+  private final Administration replica;
   private final StoreEvents events;
   private final Runnable ended;
   private Consumer<Runnable> lastStep = Runnable::run;
@@ -38,7 +46,7 @@ public final class StartupHold implements Hold {
    * @param ended is called after each attempt, on the event loop
    */
   public StartupHold(
-      ReplicatedStore store, Diagnostics replica, StoreEvents events, Runnable ended) {
+      ReplicatedStore store, Administration replica, StoreEvents events, Runnable ended) {
     this.events = events;
     this.store = store;
     this.replica = replica;
@@ -95,16 +103,35 @@ public final class StartupHold implements Hold {
       return isDone;
     }
     isReading = true;
-    long beganAt = events.loop().now();
-    store.read(events.after(outcome -> read(outcome, beganAt)));
+    confirm(events.loop().now());
     return isDone;
+  }
+
+  private void confirm(long beganAt) {
+    store.read(events.after(outcome -> read(outcome, beganAt)));
   }
 
   private void read(Outcome outcome, long beganAt) {
     if (outcome instanceof Outcome.Done) {
       lastStep.accept(() -> end(outcome, beganAt));
+    } else if (outcome.equals(OLD_LEVEL) && isVoter()) {
+      replica.lead(takeover -> events.loop().post(() -> tookOver(takeover, beganAt)));
     } else {
       end(outcome, beganAt);
+    }
+  }
+
+  private boolean isVoter() {
+    return replica.members().voters().replicas().contains(replica.self());
+  }
+
+  /** A takeover can fail for a moment, for example until the peers have admitted the acceptor. */
+  private void tookOver(TakeoverOutcome takeover, long beganAt) {
+    if (takeover instanceof TakeoverOutcome.Done) {
+      confirm(beganAt);
+    } else {
+      end(OLD_LEVEL, beganAt);
+      var unused = events.loop().after(TAKEOVER_RETRY, this::tryAgain);
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
@@ -251,6 +252,10 @@ public final class SynodCommands {
     }
     if (!replica.status().comparison().diverged().isEmpty()) {
       call.answer(Outcomes.notDone(Outcome.NotDone.of(Outcome.Cause.DIVERGED)));
+      return;
+    }
+    if (replica.level() > 0 && replica.level() < Level.OLDEST_SPOKEN) {
+      call.answer(Outcomes.notDone(Outcome.NotDone.of(Outcome.Cause.OLD_LEVEL)));
       return;
     }
     call.answer(new Reply.Deferred(() -> readStale(call)));

@@ -86,6 +86,10 @@ public sealed interface Outcome {
         Code.BUSY,
         "this replica is still catching up; the command was not sent. Try another replica"),
     LOADING(Code.BUSY, "this replica is loading a newer state; try again, or ask another replica"),
+    OLD_LEVEL(
+        Code.BUSY,
+        "the log is still at a level that this version does not serve, until a voter of this"
+            + " version has led: upgrade a voter, or ask another replica"),
     SCRIPT_DROPPED(Code.BUSY, "the script takes long and its client has left; nothing has changed"),
     STOPPING(Code.BUSY, "this replica is stopping; the command was not sent. Try another"),
     /** The launcher and the console of version 0.1.0 compare this sentence. */

@@ -41,7 +41,7 @@ class RecordedLogsTest {
       Files.exists(RecordedLog.fileOf(Level.NEWEST)) ? Level.NEWEST : Release.last().level();
 
   static List<Integer> levels() {
-    return IntStream.rangeClosed(Level.OLDEST_SPOKEN, NEWEST_RECORDED)
+    return IntStream.rangeClosed(Level.MEMBERS, NEWEST_RECORDED)
         .filter(Level::isKnown)
         .boxed()
         .toList();

@@ -130,7 +130,9 @@ public enum Knob {
    */
   ORDEAL(0),
 
-  /** 1: the first process of each replica is of a version that knows only the first level. */
+  /**
+   * 1: the first process of each replica keeps the log at a level that this version does not serve.
+   */
   UPGRADE(0),
 
   /**

@@ -20,8 +20,10 @@ import synod.tools.sim.script.WorldSettings;
  */
 public final class Versions implements Observer {
   private static final Levels BEFORE = new Levels(Level.NEWEST - 1, Level.NEWEST - 1);
-  private static final Levels THIS = new Levels(Level.NEWEST - 1, Level.NEWEST);
-  private static final Levels WITHOUT_LEVELS = new Levels(Level.FIRST, Level.FIRST);
+
+  /** The version before, if its own upgrade was never finished. */
+  private static final Levels UNFINISHED =
+      new Levels(Level.OLDEST_SPOKEN - 1, Level.OLDEST_SPOKEN - 1);
 
   private final WorldSettings settings;
   private final SplittableRandom random;
@@ -45,9 +47,9 @@ public final class Versions implements Observer {
     }
     if (settings.is(Knob.MIXED)) {
       boolean isOld = !isRaised && (!hasBegun || random.nextInt(3) == 0);
-      return isOld ? BEFORE : THIS;
+      return isOld ? BEFORE : Levels.SPOKEN;
     }
-    return starts == 0 && settings.is(Knob.UPGRADE) ? WITHOUT_LEVELS : Levels.SPOKEN;
+    return starts == 0 && settings.is(Knob.UPGRADE) ? UNFINISHED : Levels.SPOKEN;
   }
 
   /** All faults are over, and the operator upgrades the rest. */
