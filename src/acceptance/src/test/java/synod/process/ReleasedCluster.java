@@ -36,7 +36,7 @@ public final class ReleasedCluster {
     return run;
   }
 
-  /** Five replicas of commit d908e0a, with their configuration. */
+  /** Five replicas of commit d908e0a, with their members. */
   public void unpackD908e0a() throws IOException, InterruptedException {
     Tools.need("mvn", "maven");
     Tools.need("xz", "xz-utils");
@@ -45,15 +45,7 @@ public final class ReleasedCluster {
       execute(
           0, List.of("tar", "-xJf", RELEASED.resolve(archive).toString(), "-C", run.toString()));
     }
-    String configuration = Files.readString(RELEASED.resolve("d908e0a-synod.conf"));
-    for (int id = 1; id <= 5; id++) {
-      configuration =
-          configuration
-              .replace("= 255" + id + ",", "= " + ports.get(id - 1) + ",")
-              .replace("= 256" + id + ",", "= " + ports.get(id + 4) + ",")
-              .replace("= 700" + id + " ", "= " + ports.get(id + 9) + " ");
-    }
-    Files.writeString(directory.resolve("synod.conf"), configuration);
+    configure(5);
   }
 
   /** A cluster of one replica, of commit 9c92186. */
@@ -74,7 +66,7 @@ public final class ReleasedCluster {
         String.format(
             Locale.ROOT,
             "cluster = faults%nreplicas = [{ id = 1, host = 127.0.0.1, artery-port = %d, link-port ="
-                + " %d, door-port = %d }]%n",
+                + " %d, client-port = %d }]%n",
             ports.get(0),
             ports.get(5),
             ports.get(10)));
@@ -87,7 +79,7 @@ public final class ReleasedCluster {
       text.append(
           String.format(
               Locale.ROOT,
-              "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, door-port = %d }%n",
+              "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port = %d }%n",
               id,
               ports.get(id - 1),
               ports.get(id + 4),

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import synod.base.UserText;
 
@@ -32,20 +30,9 @@ public final class BadSettings extends Exception {
     private final List<String> found = new ArrayList<>();
     private final Set<String> keys = new LinkedHashSet<>();
     private final List<String> warnings = new ArrayList<>();
-    private final Map<String, String> writtenNames = new TreeMap<>();
 
     Problems(Path file) {
       this.file = file;
-    }
-
-    /** Notes that the file has a key under a former name. Problems then use that name. */
-    void isWrittenAs(String key, String name) {
-      writtenNames.put(key, name);
-    }
-
-    /** The name of a key in the file. */
-    String written(String key) {
-      return writtenNames.getOrDefault(key, key);
     }
 
     void add(ConfigValue where, String key, String problem, String allowed) {
@@ -57,12 +44,7 @@ public final class BadSettings extends Exception {
       keys.add(key);
       String place = place(where);
       found.add(
-          (place.isEmpty() ? "" : place + ": ")
-              + written(key)
-              + " "
-              + problem
-              + "; allowed: "
-              + allowed);
+          (place.isEmpty() ? "" : place + ": ") + key + " " + problem + "; allowed: " + allowed);
     }
 
     /** A problem outside the file. */
@@ -72,7 +54,7 @@ public final class BadSettings extends Exception {
 
     /** The setting is valid, but probably not what was meant. */
     void warn(ConfigValue where, String key, String text) {
-      warnings.add(UserText.inLine(place(where.origin()) + ": " + written(key) + " " + text));
+      warnings.add(UserText.inLine(place(where.origin()) + ": " + key + " " + text));
     }
 
     /** The same outside the file. */

@@ -98,9 +98,8 @@ final class ConfigKeys {
   /** A password; empty if the key is missing. Neither its problems nor its effect show it. */
   Optional<Settings.Secret> secret(String key) {
     Optional<Settings.Secret> secret = Optional.empty();
-    String name = nameInFile(key, ConfigKeys::text, "");
-    if (config.hasPath(name)) {
-      ConfigValue found = config.getValue(name);
+    if (config.hasPath(key)) {
+      ConfigValue found = config.getValue(key);
       secret = text(found).map(Settings.Secret::new);
       if (secret.isEmpty()) {
         problems.add(found, prefix + key, "is no password", "any text, in quotes");
@@ -115,7 +114,7 @@ final class ConfigKeys {
   /** Where a key that was read has the value {@code null}; empty if it has another, or none. */
   Optional<ConfigValue> nullAt(String key) {
     ConfigValue value = config.root();
-    for (String name : ConfigUtil.splitPath(problems.written(prefix + key))) {
+    for (String name : ConfigUtil.splitPath(prefix + key)) {
       value = value instanceof ConfigObject object ? object.get(name) : null;
     }
     return Optional.ofNullable(value).filter(found -> found.valueType() == ConfigValueType.NULL);
@@ -181,15 +180,14 @@ final class ConfigKeys {
   void refuseUnknown(List<String> others) {
     for (Map.Entry<String, ConfigValue> entry : config.entrySet()) {
       String key = String.join(".", ConfigUtil.splitPath(entry.getKey()));
-      String current = RenamedKeys.current(key);
-      boolean known = effective.containsKey(prefix + current) || others.contains(key);
+      boolean known = effective.containsKey(prefix + key) || others.contains(key);
       if (!known && !problems.hasAbove(prefix + key)) {
         String line = freeText.source().line(entry.getValue().origin());
         problems.add(
             entry.getValue(),
             prefix + Redaction.key(key, line),
             "is no key",
-            "one of " + alternatives(current));
+            "one of " + alternatives(key));
       }
     }
   }
@@ -207,9 +205,8 @@ final class ConfigKeys {
 
   <T> T read(String key, T byDefault, Function<ConfigValue, Optional<T>> parse, String allowed) {
     T result = byDefault;
-    String name = nameInFile(key, parse, byDefault);
-    if (config.hasPathOrNull(name)) {
-      ConfigValue found = config.getIsNull(name) ? null : config.getValue(name);
+    if (config.hasPathOrNull(key)) {
+      ConfigValue found = config.getIsNull(key) ? null : config.getValue(key);
       Optional<T> parsed = found == null ? Optional.empty() : parse.apply(found);
       if (parsed.isEmpty()) {
         problems.add(
@@ -224,55 +221,8 @@ final class ConfigKeys {
     return result;
   }
 
-  /** The name under which a key is read: today's, or a former one that the file has. */
-  private <T> String nameInFile(String key, Function<ConfigValue, Optional<T>> parse, T byDefault) {
-    String name =
-        RenamedKeys.former(key)
-            .filter(config::hasPathOrNull)
-            .map(former -> config.hasPath(key) ? oneOf(key, former, parse, byDefault) : former)
-            .orElse(key);
-    problems.isWrittenAs(prefix + key, prefix + name);
-    return name;
-  }
-
-  /**
-   * Decides between two names of one key. Different values are a problem, unless one overrides the
-   * default: the shipped files of all versions state the defaults, and users include or extend
-   * them.
-   */
-  private <T> String oneOf(
-      String key, String former, Function<ConfigValue, Optional<T>> parse, T byDefault) {
-    if (config.getIsNull(former)) {
-      return former;
-    }
-    ConfigValue ofKey = config.getValue(key);
-    ConfigValue ofFormer = config.getValue(former);
-    Optional<T> value = parse.apply(ofKey);
-    Optional<T> formerValue = parse.apply(ofFormer);
-    if (value.isEmpty() || value.equals(formerValue)) {
-      return key;
-    }
-    Optional<T> standard = Optional.of(byDefault);
-    if (formerValue.isEmpty()
-        || (value.equals(standard) && RenamedKeys.mayOverride(ofFormer, ofKey))) {
-      return former;
-    }
-    boolean wasStandard = formerValue.equals(standard) || RenamedKeys.wasDefault(former, ofFormer);
-    if (!wasStandard || !RenamedKeys.mayOverride(ofKey, ofFormer)) {
-      String other = prefix + former + " at " + problems.place(ofFormer.origin());
-      problems.add(
-          ofKey,
-          prefix + key,
-          "differs from " + other + ", which is its former name",
-          "one of them");
-    }
-    return key;
-  }
-
   private boolean isGiven(String key, String allowed) {
-    boolean isGiven =
-        config.hasPathOrNull(key)
-            || RenamedKeys.former(key).filter(config::hasPathOrNull).isPresent();
+    boolean isGiven = config.hasPathOrNull(key);
     if (!isGiven) {
       problems.add(config.root(), prefix + key, "is missing", allowed);
       show(key, "");

@@ -18,12 +18,11 @@ record NullKeys(Set<String> known, FreeText text) {
   }
 
   private void warn(String key, ConfigValue value) {
-    String current = RenamedKeys.current(key);
     if (value instanceof ConfigObject inner) {
       warnWithin(key + ".", inner);
-    } else if (value.valueType() == ConfigValueType.NULL && !known.contains(current)) {
+    } else if (value.valueType() == ConfigValueType.NULL && !known.contains(key)) {
       String shown = Redaction.key(key, text.source().line(value.origin()));
-      text.problems().warn(value, shown, "= null " + effect(current));
+      text.problems().warn(value, shown, "= null " + effect(key));
     }
   }
 

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import synod.base.TextInput;
 import synod.config.Settings.ClientTls;
 import synod.config.Settings.Discovery;
@@ -41,16 +38,6 @@ import synod.paxos.proposer.ProposerSettings;
 /** Reads {@link Settings} from one file. It reads on after a problem, to report all at once. */
 final class SettingsReader {
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_-]{0,62}";
-
-  /**
-   * The settings of earlier versions, each with the reason why it has no effect. Their files stay
-   * valid, so nothing is ever deleted here.
-   */
-  private static final SortedMap<String, String> REMOVED =
-      new TreeMap<>(
-          Map.of(
-              "reads.lease", "a quorum confirms every read",
-              "reads.max-drift", "there is no lease for reads"));
 
   private final Path file;
   private final Config config;
@@ -101,7 +88,7 @@ final class SettingsReader {
             LiveSettings.read(keys),
             keys.effective(),
             warnings());
-    keys.refuseUnknown(Stream.concat(Stream.of("replicas"), REMOVED.keySet().stream()).toList());
+    keys.refuseUnknown(List.of("replicas"));
     new SettingsValidator(settings, problems, config).validate(use);
     problems.throwIfAny();
     return settings;
@@ -109,21 +96,9 @@ final class SettingsReader {
 
   private List<String> warnings() {
     Set<String> known = new TreeSet<>(keys.effective().keySet());
-    known.addAll(REMOVED.keySet());
     known.add("replicas");
     new NullKeys(known, freeText).warnWithin("", config.root());
-    Stream<String> removed =
-        REMOVED.entrySet().stream()
-            .filter(entry -> config.hasPathOrNull(entry.getKey()))
-            .map(
-                entry ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s: %s is ignored: %s. Delete the line",
-                        file,
-                        entry.getKey(),
-                        entry.getValue()));
-    return Stream.concat(removed, problems.warnings().stream()).toList();
+    return problems.warnings();
   }
 
   private List<Member> replicas() {

@@ -233,7 +233,7 @@ final class SettingsValidator {
           "= "
               + settings.effective().get(key)
               + " with "
-              + problems.written(other)
+              + other
               + " = "
               + settings.effective().get(other);
       problems.add(origin(key, other), key, found, allowed);
@@ -241,7 +241,7 @@ final class SettingsValidator {
   }
 
   private ConfigOrigin origin(String key, String other) {
-    String given = problems.written(config.hasPath(problems.written(key)) ? key : other);
+    String given = config.hasPath(key) ? key : other;
     return config.hasPath(given) ? config.getValue(given).origin() : config.origin();
   }
 

@@ -113,8 +113,7 @@ final class PasswordsInSettingsTest {
   @ValueSource(
       strings = {
         "clients { \"requirepass\": null }",
-        "door.requirepass = null",
-        "clients.requirepass = x, door.requirepass = null",
+        "clients.requirepass = x, clients.requirepass = null",
         "clients.requirepass = null, clients.requirepass = ${?NOT_SET}",
         "tls.certificates = null",
         "tls.clients = null",

@@ -1,6 +1,7 @@
 package synod.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -62,23 +63,19 @@ final class SettingsTest {
     assertEquals(text, Settings.parse("replicas = " + replicas, Map.of()).describe());
   }
 
-  /** Files of all versions stay valid, with the settings that have no effect any more. */
   @ParameterizedTest
-  @CsvSource({"d908e0a, 2", "9c92186, 0"})
-  void filesOfEarlierVersionsAreValid(String commit, int warnings) throws BadSettings {
-    Path file = Path.of("src/server/src/test/resources/released", commit + "-synod.conf");
+  @CsvSource({
+    "reads.lease = 300 ms, reads.lease, liveness.suspect",
+    "door.max-key = 1 KiB, door.max-key, clients.max-key",
+    "door.requirepass = s3cret, door.requirepass, clients.requirepass"
+  })
+  void aFormerNameIsRefusedAsUnknown(String line, String key, String suggested) {
+    String refusal =
+        assertThrows(BadSettings.class, () -> Settings.parse(THREE + line, Map.of())).getMessage();
 
-    Settings settings = Settings.load(file, Map.of());
-
-    assertEquals(5, settings.replicas().size());
-    assertEquals(warnings, settings.warnings().size(), settings.warnings()::toString);
-  }
-
-  @Test
-  void aRemovedSettingIsNamedWithItsReason() throws BadSettings {
-    assertEquals(
-        List.of("(text): reads.lease is ignored: a quorum confirms every read. Delete the line"),
-        Settings.parse(THREE + "reads.lease = 300 ms", Map.of()).warnings());
+    assertTrue(refusal.contains(key + " is no key; allowed: one of "), refusal);
+    assertTrue(refusal.contains(suggested), refusal);
+    assertFalse(refusal.contains("s3cret"), refusal);
   }
 
   @Test
