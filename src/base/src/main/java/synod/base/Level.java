@@ -82,9 +82,6 @@ public final class Level {
   /** Pings carry a checksum of the sender's state. */
   public static final int COMPARED_STATES = 8;
 
-  /** The commands of this level have never sent other notifications than those of Redis. */
-  public static final int REDIS_EVENTS = 8;
-
   /** Rare arguments and states get the replies of Redis too. */
   public static final int EDGE_CASES = 8;
 

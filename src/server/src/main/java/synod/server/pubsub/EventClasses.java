@@ -71,10 +71,8 @@ public record EventClasses(String letters) {
     return has('E');
   }
 
-  /** An event under its former name belongs to no class. */
   boolean include(Notification notification) {
-    char letter = classOf(notification.event());
-    return has(letter) && (notification.isStandard() || letter == 'n');
+    return has(classOf(notification.event()));
   }
 
   private boolean has(char letter) {
@@ -89,7 +87,7 @@ public record EventClasses(String letters) {
     return switch (event) {
       case "expired" -> 'x';
       case "evicted" -> 'e';
-      case "new" -> 'n';
+      case Notification.CREATED -> 'n';
       case "rpush", "rpop", "sortstore" -> 'l';
       default ->
           switch (event.charAt(0)) {

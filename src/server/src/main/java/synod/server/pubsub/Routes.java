@@ -73,7 +73,7 @@ final class Routes {
       if (classes.hasKeyeventChannels()) {
         all.add(new Route(join(KEY_EVENT + database, event), key, reach));
       }
-    } else if (!notification.isStandard() && classes.hasKeyeventChannels()) {
+    } else if (notification.event().equals(Notification.CREATED) && classes.hasKeyeventChannels()) {
       all.add(new Route(join(KEY_EVENT + database, event), key, Reach.NO_PATTERNS));
     }
     return all;

@@ -46,15 +46,15 @@ final class NotificationsTest extends SimulatedFixture {
       delimiter = '|',
       textBlock =
           """
-          set a 1      | rename a b           | rename  | rename b
-          set a 1      | rename a b           | del     | del a
-          set a 1 ex 9 | persist a            | expire  | expire a
-          rpush a x y  | lmove a b left right | lmove   | lmove b, lmove a
-          ping         | hmset a f 1          | hmset   | hmset a
+          set a 1      | rename a b           | rename  | ''
+          set a 1      | rename a b           | del     | ''
+          set a 1 ex 9 | persist a            | expire  | ''
+          rpush a x y  | lmove a b left right | lmove   | ''
+          ping         | hmset a f 1          | hset    | hset a
           rpush a x    | lpop a               | del     | del a
           set a 1      | set a 2; set b 2     | new     | new b
           """)
-  void aSubscriberOfAnotherNameGetsItOnce(
+  void aSubscriberOfOneEventGetsThoseOfRedisAndNew(
       String before, String requests, String channel, String events) {
     run(before);
 

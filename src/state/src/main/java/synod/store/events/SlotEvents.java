@@ -46,13 +46,13 @@ public record SlotEvents(
   /**
    * A keyspace notification.
    *
-   * @param isStandard Redis sends it with the setting {@code KEA}. The others go only to clients
-   *     that have subscribed to the channel of the event by its name
    * @param messagesBefore the number of the slot's messages that were published before it
    */
-  public record Notification(
-      String event, int database, Bytes key, boolean isStandard, int messagesBefore)
-      implements Emitted {}
+  public record Notification(String event, int database, Bytes key, int messagesBefore)
+      implements Emitted {
+    /** The event for a new key. Redis does not send it with the setting {@code KEA}. */
+    public static final String CREATED = "new";
+  }
 
   /**
    * A blocked client of this replica found nothing in the key, because another client was faster.

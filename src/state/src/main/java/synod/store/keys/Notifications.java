@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import synod.base.Level;
 import synod.commands.Database;
 import synod.commands.HashFields;
 import synod.commands.usage.RedisCommand;
@@ -23,11 +22,6 @@ final class Notifications {
   private static final String DELETED = "del";
   private static final String EXPIRED = "expired";
 
-  /**
-   * The event for a new key. Redis sends it only on request, so pattern subscribers do not get it.
-   */
-  private static final String CREATED = "new";
-
   private final EventCollector events;
   private List<Notification> all = Collections.emptyList();
 
@@ -40,8 +34,6 @@ final class Notifications {
   /** What the current command has done to a key. */
   private static final class Change {
     private final boolean existed;
-    private final List<String> sent = new ArrayList<>(2);
-    private boolean isWritten;
     private boolean hasLostLastElement;
 
     Change(StagedKey key) {
@@ -72,7 +64,6 @@ final class Notifications {
   void willChange(StagedKey key) {
     if (isWanted) {
       Change change = changes.computeIfAbsent(key, Change::new);
-      change.isWritten = true;
       change.hasLostLastElement = false;
       if (key.header().isPresent() && !key.exists()) {
         change.hasLostLastElement = key.hasExpiredFields();
@@ -95,16 +86,15 @@ final class Notifications {
   }
 
   private void send(StagedKey key, String event, Change change) {
-    change.sent.add(event);
-    add(key, event, true);
+    add(key, event);
     if (change.hasLostLastElement) {
       change.hasLostLastElement = false;
       send(key, DELETED, change);
     }
   }
 
-  private void add(StagedKey key, String event, boolean isStandard) {
-    all.add(new Notification(event, key.database(), key.name(), isStandard, events.publications()));
+  private void add(StagedKey key, String event) {
+    all.add(new Notification(event, key.database(), key.name(), events.publications()));
   }
 
   // ---------------------------------------------------------------- after a command
@@ -120,10 +110,7 @@ final class Notifications {
     changes.forEach(
         (key, change) -> {
           if (!change.existed && key.exists()) {
-            add(key, CREATED, false);
-          }
-          if (command.level() < Level.REDIS_EVENTS) {
-            sendFormerName(key, event, change);
+            add(key, Notification.CREATED);
           }
         });
     forgetCommand();
@@ -134,17 +121,6 @@ final class Notifications {
       send(key, event, change);
     } else if (change.existed) {
       send(key, DELETED, change);
-    }
-  }
-
-  /**
-   * Also sends the event that version 0.1 sent for each changed key, so that its subscribers keep
-   * working.
-   */
-  private void sendFormerName(StagedKey key, String event, Change change) {
-    String former = key.exists() ? event : DELETED;
-    if (change.isWritten && (change.existed || key.exists()) && !change.sent.contains(former)) {
-      add(key, former, false);
     }
   }
 
