@@ -25,8 +25,6 @@ import synod.paxos.ReplicaId;
  *              [ANNOUNCE host client-port [SENTINEL port]]
  * </pre>
  *
- * {@code LEARNER} is the name of {@code NON-VOTING} in version 0.1.0.
- *
  * @param quorums empty unless given
  * @param epoch the epoch that the operator has seen and wants to change; empty for any
  */
@@ -42,7 +40,7 @@ record MemberArguments(
 
   private static final String DRY_RUN = "DRYRUN";
   private static final Set<String> KEYWORDS =
-      Set.of("NON-VOTING", "LEARNER", "VOTER", "PRIORITY", "ANNOUNCE", "QUORUMS", "EPOCH", DRY_RUN);
+      Set.of("NON-VOTING", "VOTER", "PRIORITY", "ANNOUNCE", "QUORUMS", "EPOCH", DRY_RUN);
 
   /** A member as the operator describes it. An empty field keeps its present value. */
   record Named(
@@ -114,7 +112,7 @@ record MemberArguments(
       Optional<Integer> priority = Optional.empty();
       Optional<Announced> announced = Optional.empty();
       while (true) {
-        if (skip("NON-VOTING") || skip("LEARNER")) {
+        if (skip("NON-VOTING")) {
           votes = Optional.of(false);
         } else if (skip("VOTER")) {
           votes = Optional.of(true);

@@ -50,10 +50,9 @@ import synod.paxos.ReplicaId;
  *   bottleneck     disk                         and the other {@link FigureFields}
  *   refused.4      it has the replicas 1 2 3, …  one field for each replica that it refuses
  *   role.proposer  idle restarts=0              one field for each role
- *   peer.2         host=127.0.0.1 door=7002 reachable=yes member=up client_port=7002
+ *   peer.2         host=127.0.0.1 reachable=yes member=up client_port=7002
  *                                               one field for each replica, in ring order; with
- *                                               token=blocked if its artery-port does not answer.
- *                                               door is the name of client_port in version 0.1.0
+ *                                               token=blocked if its artery-port does not answer
  * </pre>
  *
  * The states of roles and members are single words. Later versions may add fields between {@code
@@ -108,9 +107,8 @@ public final class StatusFields {
   private static String line(Status.Peer peer) {
     return String.format(
         Locale.ROOT,
-        "host=%s door=%d reachable=%s member=%s client_port=%d%s",
+        "host=%s reachable=%s member=%s client_port=%d%s",
         peer.host(),
-        peer.clientPort(),
         peer.reachable() ? "yes" : "no",
         peer.member(),
         peer.clientPort(),

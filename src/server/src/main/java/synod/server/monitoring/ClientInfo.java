@@ -57,12 +57,10 @@ public final class ClientInfo {
     return lines;
   }
 
-  /** Adds the memory of clients. The fields {@code door_*} are the names of version 0.1.0. */
+  /** Adds the memory of clients. */
   Map<String, Object> withMemory(Map<String, Object> lines) {
     lines.put("clients_memory", memory.used());
     lines.put("clients_maxmemory", memory.size());
-    lines.put("door_memory", memory.used());
-    lines.put("door_maxmemory", memory.size());
     lines.put("accounts_size", memory.size());
     for (Account each : Account.values()) {
       lines.put(

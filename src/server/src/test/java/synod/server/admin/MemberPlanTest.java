@@ -111,7 +111,7 @@ public final class MemberPlanTest {
       value = {
         "ADD 4 10.0.0.4 2551 2561 7001 | 1 2 3 4, quorums 3 and 3",
         "add 4 10.0.0.4 2551 2561 7001 5 10.0.0.5 2551 2561 7001 | 1 2 3 4 5, quorums 3 and 3",
-        "ADD 4 10.0.0.4 2551 2561 7001 LEARNER | 1 2 3 (4), quorums 2 and 2",
+        "ADD 4 10.0.0.4 2551 2561 7001 NON-VOTING | 1 2 3 (4), quorums 2 and 2",
         "ADD 4 10.0.0.4 2551 2561 7001 non-voting | 1 2 3 (4), quorums 2 and 2",
         "SET 3 NON-VOTING 2 1 | (3) 2 1, quorums 2 and 2",
         "ADD 4 10.0.0.4 2551 2561 7001 PRIORITY 3 QUORUMS 3 2 | 1 2 3 4, quorums 3 and 2",
@@ -120,7 +120,7 @@ public final class MemberPlanTest {
         "REPLACE 2 3 | 1 2 3, quorums 2 and 2",
         "MOVE 2 10.0.1.2 1 2 3 | 1 2 3, quorums 2 and 2",
         "SET 1 3 4 10.0.0.4 2551 2561 7001 | 1 3 4, quorums 2 and 2",
-        "SET 3 LEARNER 2 1 | (3) 2 1, quorums 2 and 2",
+        "SET 3 NON-VOTING 2 1 | (3) 2 1, quorums 2 and 2",
         "QUORUMS 3 1 | 1 2 3, quorums 3 and 1",
       })
   void makesTheNextEpoch(String line, String members) {
@@ -163,7 +163,7 @@ public final class MemberPlanTest {
             + " one may fail, and a write waits for three disks instead of two",
         "3 | REPLACE 3 | voters 1 2 3 as before: one may fail, and a write waits for two disks;"
             + " replica 3 goes on with the disk that it has now; an older one never votes again",
-        "3 | ADD 4 10.0.0.4 1 2 3 LEARNER | voters 1 2 3 as before: one may fail, and a write waits"
+        "3 | ADD 4 10.0.0.4 1 2 3 NON-VOTING | voters 1 2 3 as before: one may fail, and a write waits"
             + " for two disks; replica 4 is a non-voting member: it serves clients, and no write waits for it",
         "3 | MOVE 3 b 1 2 3 | voters 1 2 3 as before: one may fail, and a write waits for two"
             + " disks; replica 3 moves to b, ports 1 2 3",
@@ -197,7 +197,7 @@ public final class MemberPlanTest {
         "REPLACE 7 ; ERR replica 7 is no member. The members are 1 2 3",
         "MOVE 7 a 1 2 3 ; ERR replica 7 is no member. The members are 1 2 3",
         "REMOVE 2 2 ; ERR replica 2 is named twice",
-        "REMOVE 2 LEARNER ; ERR SYNOD MEMBER REMOVE takes ids only",
+        "REMOVE 2 NON-VOTING ; ERR SYNOD MEMBER REMOVE takes ids only",
         "REMOVE ; ERR SYNOD MEMBER REMOVE names at least one replica",
         "BOIL 2 ; ERR SYNOD MEMBER takes ADD, REMOVE, REPLACE, MOVE or SET, not 'BOIL'",
         "ADD 2 a 1 2 3 ; ERR replica 2 is a member already: REPLACE 2 takes its new disk, MOVE 2"
@@ -221,7 +221,7 @@ public final class MemberPlanTest {
         "ADD 4 a 1 2 2 ; ERR replica 4 cannot listen at a 2 for two things: give it three ports",
         "ADD 4 127.0.0.1 1 2 3 ; ERR replica 1 at 10.0.0.1 could not reach replica 4 at 127.0.0.1,"
             + " an address of that machine alone: give all members hosts that the others reach",
-        "SET 1 LEARNER ; ERR no replica would vote, and the store would stand still. Keep a voter in"
+        "SET 1 NON-VOTING ; ERR no replica would vote, and the store would stand still. Keep a voter in"
             + " the list",
         "REMOVE 1 2 3 ; ERR no replica would vote, and the store would stand still. Keep a voter in"
             + " the list",

@@ -96,7 +96,7 @@ public final class StatusParser {
     return new Status.Peer(
         id(id),
         part(line, "host"),
-        Integer.parseInt(part(line, line.contains(" client_port=") ? "client_port" : "door")),
+        Integer.parseInt(part(line, "client_port")),
         part(line, "reachable").equals("yes"),
         part(line, "member"),
         line.contains(TOKEN_BLOCKED));

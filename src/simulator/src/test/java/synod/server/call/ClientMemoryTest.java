@@ -42,20 +42,6 @@ final class ClientMemoryTest extends SimulatedFixture {
   }
 
   @Test
-  void infoKeepsTheFormerNamesOfItsFields() {
-    TestClient client = connect();
-    List<String> lines = client.call("INFO", "memory").reply().lines().toList();
-
-    assertEquals(
-        lines.stream().filter(line -> line.startsWith("clients_m")).toList(),
-        lines.stream()
-            .filter(line -> line.startsWith("door_"))
-            .map(line -> line.replace("door_", "clients_"))
-            .toList());
-    assertTrue(lines.stream().anyMatch(line -> line.startsWith("door_maxmemory:")));
-  }
-
-  @Test
   void chargesIncompleteRequestsAndReleasesThem() {
     TestClient other = connect();
     try (TestClient half = connect()) {

@@ -45,7 +45,7 @@ final class MemberIds {
 
   private static int valuesAfter(String argument) {
     return switch (argument.toLowerCase(Locale.ROOT)) {
-      case "voter", "non-voting", "learner", "dryrun" -> 0;
+      case "voter", "non-voting", "dryrun" -> 0;
       case "priority", "sentinel", "epoch" -> 1;
       case "announce", "quorums" -> 2;
       default -> isId(argument) ? 0 : PORTS;

@@ -250,7 +250,7 @@ final class ClusterStatusTest {
 
   @Test
   void saysWhereTheTokenDoesNotPass() throws IOException {
-    String blocked = "host=h door=2 reachable=yes member=absent token=blocked";
+    String blocked = "host=h client_port=2 reachable=yes member=absent token=blocked";
     try (FakeReplica one = new FakeReplica(arguments -> status(1, 1, "peer.2", blocked));
         FakeReplica two = new FakeReplica(arguments -> status(2, 1))) {
       assertEquals(
@@ -346,11 +346,11 @@ final class ClusterStatusTest {
         "role.elector",
         "following restarts=0",
         "peer.1",
-        "host=h door=1 reachable=yes member=up",
+        "host=h client_port=1 reachable=yes member=up",
         "peer.2",
-        "host=h door=2 reachable=yes member=up",
+        "host=h client_port=2 reachable=yes member=up",
         "peer.3",
-        "host=h door=3 reachable=no member=absent");
+        "host=h client_port=3 reachable=no member=absent");
   }
 
   @Test

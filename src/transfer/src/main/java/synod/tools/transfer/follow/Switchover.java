@@ -44,10 +44,6 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
       long keys = Long.parseLong(target.state().note(UnverifiedKeys.COMPARED));
       screen.print("compared", keys, "compared: " + keys);
     }
-    if (screen.isJson()) {
-      // Scripts for version 0.2.0 read this field. That version compared after the switch.
-      screen.print("changed", 0, "changed in Synod since the switch: 0");
-    }
     long copied = comparison.copiedAgain();
     screen.print("copied_again", copied, "copied again: " + copied);
     long different = unverified.failed().size() + (long) comparison.otherLibraries().size();
