@@ -77,9 +77,6 @@ public final class Lock {
    * <p>The wait continues during an outage, and while the store is full. It fails only if the
    * client is closed, or for a mistake such as a wrong password, a missing permission or a key of
    * another type.
-   *
-   * <p>A cluster below level 10 has no queues. There all waiters retry when the lock becomes free,
-   * and any of them gets it.
    */
   public CompletableFuture<HeldLock> acquire() {
     return LockFuture.acquire(context, terms);

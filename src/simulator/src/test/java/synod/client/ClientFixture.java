@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Reply.Array;
 import synod.commands.Reply.Bulk;
 import synod.server.SimulatedFixture;
@@ -18,7 +17,6 @@ import synod.store.log.Command.CallLimits;
 import synod.tools.sim.machine.ClientMachine;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
-import synod.tools.sim.world.SimulatedReplica;
 
 /**
  * The whole Java client on a simulated machine, and three simulated replicas. {@code join()} lets
@@ -49,17 +47,6 @@ abstract class ClientFixture extends SimulatedFixture {
     local = newMachine();
     refuse(request -> false, "");
     client = local.newClient(clientSettings());
-  }
-
-  /** The log is at the last level without queues, and the replicas know the newest one. */
-  void startWithoutQueues() {
-    startAtLevel(Level.LOCK_QUEUES - 1);
-    world.versions().endMixture();
-    world.replicas().forEach(one -> one.kill("it is upgraded"));
-    world.replicas().forEach(SimulatedReplica::start);
-    replica = machine.process().orElseThrow().service();
-    lead(1);
-    pass(1_000);
   }
 
   @AfterEach

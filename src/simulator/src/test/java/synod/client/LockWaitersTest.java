@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.paxos.Epoch;
-import synod.store.log.Command;
 
 /** The client waits for a lock, in its queue and at level 9, which has no queues. */
 @SuppressWarnings("FutureReturnValueIgnored") // a callback handles every outcome
@@ -139,68 +138,5 @@ final class LockWaitersTest extends ClientFixture {
     first.cancel(false);
 
     assertEquals(List.of("the next one has it: true"), events);
-  }
-
-  @Test
-  void aWaiterJoinsTheQueueWhenTheLevelHasRisen() {
-    startWithoutQueues();
-    give(TIME_TO_LIVE.toMillis());
-    CompletableFuture<HeldLock> result = client.lock("l", TIME_TO_LIVE).acquire();
-    for (int second = 0; second < 40; second++) {
-      if (second == 20) {
-        raiseLevel();
-      }
-      give(TIME_TO_LIVE.toMillis());
-      pass(1_000);
-    }
-    assertEquals(1, store().lockWaiters());
-
-    write("del", "l");
-    pass(50);
-
-    assertTrue(result.getNow(null).isHeld());
-  }
-
-  @Test
-  void findsTheQueuesOfAStoreWhoseLevelHasRisen() {
-    startWithoutQueues();
-    acquired().release();
-    int attempts = attempts();
-    acquired().release();
-    assertEquals(attempts + 1, attempts());
-
-    raiseLevel();
-    pass(10_000);
-    waiting();
-
-    assertEquals(1, store().lockWaiters());
-  }
-
-  @Test
-  void withoutQueuesAsksForATakenLockOnceInItsTimeHoweverOftenItWasHandedOver() {
-    startWithoutQueues();
-    long time = TIME_TO_LIVE.toMillis();
-    give(time);
-    CompletableFuture<HeldLock> result = client.lock("l", TIME_TO_LIVE).acquire();
-    for (int i = 0; i < 20; i++) {
-      pass(100);
-      onLoop(
-          () -> {
-            replica.write(Command.Call.of("del", "l"), done -> {});
-            replica.write(Command.Call.of("set", "l", "next", "px", "6000"), done -> {});
-          });
-    }
-    pass(100);
-    int before = attempts();
-    assertTrue(before > 20);
-
-    for (int i = 0; i < 30; i++) {
-      give(time);
-      pass(1_000);
-    }
-
-    assertFalse(result.isDone());
-    // Each ten seconds it also looks for a queue, and then begins with two questions.
-    assertTrue(attempts() - before <= 6 + 3 * 2, () -> attempts() - before + " attempts");
   }
 }

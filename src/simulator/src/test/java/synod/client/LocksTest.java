@@ -12,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks on a simulated machine, whose clocks can stand still. */
 final class LocksTest extends ClientFixture {
@@ -93,12 +91,8 @@ final class LocksTest extends ClientFixture {
     assertEquals(List.of(), keys());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aLockThatArrivesAtTheMomentOfTheCancellationIsReleased(boolean hasQueues) {
-    if (!hasQueues) {
-      startWithoutQueues();
-    }
+  @Test
+  void aLockThatArrivesAtTheMomentOfTheCancellationIsReleased() {
     CompletableFuture<Optional<HeldLock>> attempt = client.lock("l", TIME_TO_LIVE).tryAcquire();
     CompletableFuture<HeldLock> acquisition = client.lock("m", TIME_TO_LIVE).acquire();
     pass(300);

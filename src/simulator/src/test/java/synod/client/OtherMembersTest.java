@@ -86,8 +86,8 @@ final class OtherMembersTest extends ClientFixture {
   }
 
   @Test
-  void eachConnectionAsksOldReplicasOnce() {
-    refuse("SYNOD MEMBERS"::equals, "ERR unknown subcommand");
+  void eachConnectionAsksOnceIfTheUserMayNotAsk() {
+    refuse("SYNOD MEMBERS"::equals, "NOPERM this user may not run 'synod|members'");
     HeldLock held = acquired();
     pass(60_000);
 

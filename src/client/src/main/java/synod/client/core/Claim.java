@@ -122,11 +122,6 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     }
   }
 
-  final void stopAskingWhenFree() {
-    subscription.ifPresent(Subscription::close);
-    subscription = Optional.empty();
-  }
-
   /** A wait without a deadline outlasts every outage, and a full store. */
   final void retryUnlessPermanent(LockTerms lock, Outcome failure) {
     if (failure.isPermanent()) {
@@ -162,7 +157,8 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     isOver = true;
     timeout.stop();
     next.stop();
-    stopAskingWhenFree();
+    subscription.ifPresent(Subscription::close);
+    subscription = Optional.empty();
     core.locks.claims.remove(this);
   }
 }

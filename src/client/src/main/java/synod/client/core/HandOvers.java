@@ -18,16 +18,12 @@ final class HandOvers {
 
   private final Link link;
   private final Timers timers;
-  private final Watches watches;
   private final Map<String, Waiters> byLock = new LinkedHashMap<>();
 
   /**
    * Waiters whose watches end with the next tick. A write to the socket would delay their locks.
    */
   private final List<Waiter> toUnwatch = new ArrayList<>();
-
-  /** False if the present replica is older than version 0.5. There, a waiter watches the key. */
-  private boolean knowsOwners = true;
 
   /** The waiters of one lock that watch on the present connection, or will on the next one. */
   private final class Waiters {
@@ -44,7 +40,6 @@ final class HandOvers {
   private static final class Waiter {
     private final QueuedClaim claim;
     private final long version;
-    private Optional<Subscription> ofKey = Optional.empty();
     private boolean isConfirmed;
     private boolean isRemoved;
 
@@ -62,10 +57,9 @@ final class HandOvers {
     }
   }
 
-  HandOvers(Link link, Timers timers, Watches watches) {
+  HandOvers(Link link, Timers timers) {
     this.link = link;
     this.timers = timers;
-    this.watches = watches;
   }
 
   /** A replica has just confirmed the entry of this claim, at this version. */
@@ -83,20 +77,9 @@ final class HandOvers {
   }
 
   private void request(Waiter waiter) {
-    if (knowsOwners) {
-      List<byte[]> words = waiter.words("WATCH");
-      words.addAll(Request.words("FROM", waiter.version));
-      link.send(words, reply -> answered(waiter, reply));
-    } else {
-      var target = Subscription.Target.ofKey(waiter.lock(), waiter.version);
-      waiter.ofKey = Optional.of(watches.subscribe(target, event -> askAfterGap(waiter, event)));
-    }
-  }
-
-  private static void askAfterGap(Waiter waiter, WatchEvent event) {
-    if (event instanceof WatchEvent.Lost) {
-      waiter.claim.askAgain();
-    }
+    List<byte[]> words = waiter.words("WATCH");
+    words.addAll(Request.words("FROM", waiter.version));
+    link.send(words, reply -> answered(waiter, reply));
   }
 
   private void answered(Waiter waiter, Object reply) {
@@ -112,9 +95,6 @@ final class HandOvers {
     if (failure.is("TOOOLD")) {
       link.send(waiter.words("WATCH"), reply -> answered(waiter, reply));
       waiter.claim.askAgain();
-    } else if (failure.is("ERR")) {
-      knowsOwners = false;
-      request(waiter);
     } else if (!failure.isPermanent()) {
       remove(waiter.claim);
     }
@@ -131,11 +111,10 @@ final class HandOvers {
       waiters.free.stop();
       byLock.remove(waiter.lock());
     }
-    waiter.ofKey.ifPresent(Subscription::close);
     unwatchIfRemoved(waiter);
   }
 
-  /** An old replica would ignore the owner, and end the application's watch of the key. */
+  /** A watch that is not confirmed yet ends after its confirmation. */
   private void unwatchIfRemoved(Waiter waiter) {
     if (waiter.isRemoved && waiter.isConfirmed && link.isReady()) {
       toUnwatch.add(waiter);
@@ -165,7 +144,6 @@ final class HandOvers {
 
   /** Each waiter asks the next replica, and watches again after its answer. */
   void disconnected() {
-    knowsOwners = true;
     toUnwatch.clear();
     for (Waiters waiters : List.copyOf(byLock.values())) {
       waiters.askAgain();

@@ -47,7 +47,7 @@ final class Link {
   private boolean isReady;
   private boolean isAtFormerMember;
 
-  /** False for an old replica, and for a user without the right. */
+  /** False for a user without the right. */
   private boolean tellsMembers;
 
   /** Since then the replica owes a reply, and has sent none. */

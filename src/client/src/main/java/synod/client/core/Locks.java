@@ -9,16 +9,12 @@ import java.util.random.RandomGenerator;
 
 /** The locks that a client holds or asks for. */
 public final class Locks {
-  /** The level of a cluster can rise while its clients stay connected. */
-  private static final long UPGRADE_CHECK = 10 * Timers.SECOND;
-
   final Set<Ownership> held = new LinkedHashSet<>();
   final Set<Claim> claims = new LinkedHashSet<>();
 
   private final ClientCore core;
   private final long clientId;
   private long lastOwner;
-  private long lacksQueuesUntil;
   private boolean isClosed;
 
   Locks(ClientCore core, RandomGenerator random) {
@@ -70,15 +66,6 @@ public final class Locks {
                 core.timers.after(2 * Requests.RETRY, () -> undo(owner, until));
               }
             }));
-  }
-
-  /** False for a while after the store was found below level 10. */
-  boolean mayHaveQueues() {
-    return core.timers.now() >= lacksQueuesUntil;
-  }
-
-  void foundNoQueues() {
-    lacksQueuesUntil = core.timers.now() + UPGRADE_CHECK;
   }
 
   void timeHasLeapt() {

@@ -13,8 +13,6 @@ import java.util.Optional;
  *   <li>The token is the version of the first change after that request which names this owner. If
  *       a later request may have made that change, a reply has to tell the token.
  * </ol>
- *
- * <p>A store below level 10 has no queues. There the claim asks whenever the lock becomes free.
  */
 final class QueuedClaim extends Claim {
   /** The fields of the reply to an owner that does not get the lock. */
@@ -48,29 +46,9 @@ final class QueuedClaim extends Claim {
     setInStore(Optional.of(owner));
     entry = Optional.empty();
     List<byte[]> words = lock.words("LOCK", owner.name());
-    if (hasJoined || core.locks.mayHaveQueues()) {
-      words.addAll(Request.words("WAIT"));
-      Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
-      send(lock, kind, words, this::answeredWithQueue);
-    } else {
-      send(lock, Request.Kind.COMMAND, words, this::answered);
-    }
-  }
-
-  /** An old store has only the general error for the option, so a request without it decides. */
-  private void answeredWithQueue(Outcome outcome) {
-    if (!hasJoined && outcome instanceof Outcome.Refused no && no.failure().is("ERR")) {
-      send(lock, Request.Kind.COMMAND, lock.words("LOCK", owner.name()), this::probed);
-    } else {
-      answered(outcome);
-    }
-  }
-
-  private void probed(Outcome outcome) {
-    if (outcome instanceof Outcome.Done) {
-      core.locks.foundNoQueues();
-    }
-    answered(outcome);
+    words.addAll(Request.words("WAIT"));
+    Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
+    send(lock, kind, words, this::answered);
   }
 
   private void answered(Outcome outcome) {
@@ -84,30 +62,15 @@ final class QueuedClaim extends Claim {
   }
 
   private void waitAfter(List<?> fields, long sentAt) {
-    long remainingMs = (Long) fields.get(REMAINING_MS);
-    if (remainingMs < 0) {
+    if ((Long) fields.get(REMAINING_MS) < 0) {
       core.warn("The client waits for the lock " + lock.name() + ", but that key never expires");
     }
-    if (fields.size() > VERSION) {
-      waitInQueue(new Entry(sentAt, (Long) fields.get(VERSION)));
-    } else {
-      waitWithoutQueue(remainingMs);
-    }
-  }
-
-  private void waitInQueue(Entry confirmed) {
+    Entry confirmed = new Entry(sentAt, (Long) fields.get(VERSION));
     hasJoined = true;
     entry = Optional.of(confirmed);
-    stopAskingWhenFree();
     core.renewals.open();
     core.renewals.handOvers().watch(this, confirmed.version());
     waitFor(confirmed.sentAt() + lock.interval() - core.timers.elapsed());
-  }
-
-  private void waitWithoutQueue(long remainingMs) {
-    long remaining = remainingMs * Timers.MILLISECOND;
-    askWhenFree(Subscription.Target.ofKey(lock.name(), 0));
-    waitFor((remaining < 0 ? lock.timeToLive() : remaining) + EXPIRY_MARGIN);
   }
 
   // ---------------------------------------------------------------- the hand-over

@@ -26,7 +26,7 @@ final class Renewals implements Link.Listener {
   /** A connection, and the watches on it. */
   private record Route(Link link, Watches watches, HandOvers handOvers) {
     Route(Link link, Watches watches, Timers timers) {
-      this(link, watches, new HandOvers(link, timers, watches));
+      this(link, watches, new HandOvers(link, timers));
     }
   }
 

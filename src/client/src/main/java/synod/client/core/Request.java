@@ -16,9 +16,6 @@ public final class Request {
       Comparator.<Request>comparingInt(request -> request.kind.rank)
           .thenComparingLong(request -> request.id);
 
-  /** The answer of versions before 0.5 to {@code SYNOD CALL}. They do not look at its number. */
-  private static final String UNKNOWN_CALL = "ERR SYNOD DO is for commands that change the store";
-
   final Kind kind;
   final List<byte[]> words;
   final long bytes;
@@ -113,10 +110,6 @@ public final class Request {
   Outcome outcomeOf(Object reply, long notBefore) {
     if (!(reply instanceof Failure failure)) {
       return new Outcome.Done(reply, notBefore);
-    }
-    if (failure.text().equals(UNKNOWN_CALL)) {
-      String text = "ERR the replica is too old for call(), which needs version 0.5";
-      return copies > 1 ? new Outcome.Unknown(text) : new Outcome.Refused(new Failure(text));
     }
     // A denial of the carried command is in the log, and final.
     boolean mayNotAsk =

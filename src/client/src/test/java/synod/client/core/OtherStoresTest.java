@@ -2,7 +2,6 @@ package synod.client.core;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import synod.client.core.Replies.Failure;
 import synod.client.core.Replies.Push;
 
-/** Replicas that a simulated cluster lacks: of another cluster, old, or slow with each reply. */
+/** Replicas that a simulated cluster lacks: of another cluster, or slow with each reply. */
 final class OtherStoresTest implements Environment, Connection {
   private final List<String> sent = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
@@ -116,39 +115,6 @@ final class OtherStoresTest implements Environment, Connection {
 
     admit("ours");
     assertEquals(List.of("SYNOD SESSION OPEN"), sent);
-  }
-
-  @Test
-  void anOldReplicaCannotTellTheOutcomeOfARepeatedCall() {
-    admit("ours");
-    submit("SYNOD", "CALL", 2, "INCR", "n");
-    answer(1L);
-    fail(Fault.BROKEN);
-    admit("ours");
-    answer(2L);
-
-    answer(new Failure("ERR SYNOD DO is for commands that change the store"));
-
-    assertInstanceOf(Outcome.Unknown.class, events.get(0));
-  }
-
-  @Test
-  void aWaiterWatchesTheWholeKeyAtAnOldReplica() {
-    admit("ours");
-    LockTerms lock = new LockTerms("k", "", 9 * Timers.SECOND, 3 * Timers.SECOND, 0);
-    step(() -> core.locks().acquire(lock, new Grants()));
-    answer(1L);
-    byte[] owner = sent.get(1).replaceAll(".*(#\\S+).*", "$1").getBytes(UTF_8);
-    answer(List.of(new byte[0], 9_000L, 1L, 70L));
-    admit("ours");
-    sent.clear();
-
-    answer(new Failure("ERR SYNOD WATCH [PREFIX] key [FROM version]"));
-    confirmWatch(71);
-    answer(new Push(List.of("set".getBytes(UTF_8), "k".getBytes(UTF_8), 80L, owner)));
-
-    assertEquals(List.of("SYNOD WATCH k FROM 70", "SYNOD UNWATCH k"), sent);
-    assertEquals(List.of(80L), events);
   }
 
   /** For six seconds, each attempt gets the error. The reset of every second one overtakes it. */
