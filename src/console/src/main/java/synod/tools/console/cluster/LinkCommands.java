@@ -3,6 +3,7 @@ package synod.tools.console.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import synod.tools.console.remote.Address;
@@ -114,14 +115,36 @@ public record LinkCommands(ClusterClient client, Screen screen) {
   private void heal(List<String> arguments) throws ConsoleCommand.Failed {
     Set<Integer> silent = new TreeSet<>();
     if (arguments.isEmpty()) {
+      Map<Integer, RespReply> before = Poll.ask(client.replicas(), TIMEOUT_MS, "SYNOD", "STATUS");
       for (Address replica : client.replicas()) {
         tell(replica, silent, "SYNOD", "HEAL");
       }
+      printUndone(before);
       printHealed(silent, client.replicas().size(), "ok: no link is cut");
     } else {
       Link link = link(arguments);
       tellBothEnds("HEAL", link, silent);
       printHealed(silent, BOTH, "ok: " + link + " are connected");
+    }
+  }
+
+  /** Names the faults in the statuses by the commands that cause them. */
+  private void printUndone(Map<Integer, RespReply> statuses) {
+    Set<String> undone = new TreeSet<>();
+    statuses.forEach(
+        (id, reply) -> {
+          ReplicaFields status = new ReplicaFields(id, reply.fields());
+          if (!status.text("cut").isEmpty()) {
+            for (int peer : status.ids("cut")) {
+              undone.add("cut " + Math.min(id, peer) + " " + Math.max(id, peer));
+            }
+          }
+          if (status.number("sync_delay_ms") > 0) {
+            undone.add("slow " + id + " " + status.number("sync_delay_ms"));
+          }
+        });
+    if (!undone.isEmpty()) {
+      screen.print("undone: " + String.join(", ", undone));
     }
   }
 

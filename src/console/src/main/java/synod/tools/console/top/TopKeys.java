@@ -200,7 +200,7 @@ final class TopKeys implements AutoCloseable {
     execute(
         () -> {
           Poll.ask(replicas.get(), TIMEOUT_MS, "SYNOD", "HEAL");
-          return "all links of the replicas that answer are healed";
+          return "all links and disks of the replicas that answer are healed";
         });
   }
 

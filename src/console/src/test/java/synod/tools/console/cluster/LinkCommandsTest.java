@@ -68,6 +68,25 @@ final class LinkCommandsTest extends ConsoleFixture {
   }
 
   @Test
+  void healNamesEachCutAndEachDelayThatItHasUndone() throws IOException {
+    List<String> statuses =
+        List.of(
+            FakeReplica.items("cut", "2 3", "sync_delay_ms", "0"),
+            FakeReplica.items("cut", "1", "sync_delay_ms", "0"),
+            FakeReplica.items("cut", "", "sync_delay_ms", "200"));
+    for (String status : statuses) {
+      running.add(new FakeReplica(asked -> asked.contains("STATUS") ? status : "+OK\r\n"));
+    }
+    Commands console =
+        commands(running.get(0).address(1), running.get(1).address(2), running.get(2).address(3));
+
+    assertTrue(console.run("heal"), this::output);
+
+    assertEquals(
+        List.of("undone: cut 1 2, cut 1 3, slow 3 200", "ok: no link is cut"), outputLines());
+  }
+
+  @Test
   void slowsTheDiskOfTheLeaderByABoundedTime() throws IOException {
     Commands console = consoleWithRunning(5);
 
