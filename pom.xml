@@ -428,8 +428,6 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <configuration>
-              <!-- Only a jar that an earlier version has built reads these arguments. -->
-              <arguments><argument>exec</argument><argument>${console}</argument></arguments>
               <systemProperties>
                 <systemProperty><key>synod.maven-console</key><value>true</value></systemProperty>
               </systemProperties>

@@ -35,9 +35,8 @@ find_java() {
   [ "$version" -ge 17 ] || die "$java is Java $version; Synod needs 17 or newer: set JAVA_HOME"
 }
 
-# A jar of an earlier version has no launcher.
 is_there() {
-  [ -d "${jar%/*}/lib" ] && grep -q synod/tools/launcher/Main.class "$jar" 2>/dev/null
+  [ -d "${jar%/*}/lib" ] && [ -s "$jar" ]
 }
 
 is_new() {

@@ -274,15 +274,11 @@ class BackupTest {
   }
 
   @Test
-  void takesThePlaceOfAnEmptyDirectory() throws IOException {
+  void replacesNoDirectory() throws IOException {
     Files.createDirectories(backup);
-    List<Backups.Result> results = new ArrayList<>();
 
-    data.backups().backup(backup, results::add);
-    data.backups().await();
-
-    assertEquals(List.of(new Backups.Result.Done(state)), results);
-    assertEquals(state, BackupRestore.read(backup).state());
+    assertEquals(backup + " is there already: name a file that is not there yet", refusal(backup));
+    assertTrue(Files.isDirectory(backup));
   }
 
   @Test

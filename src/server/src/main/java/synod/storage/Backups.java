@@ -77,8 +77,7 @@ public final class Backups {
    * Makes a snapshot of the applied state, and copies it, for example to another disk. Makes no
    * directory for it: a disk that is not mounted would be mistaken for an empty one.
    *
-   * @param to the absolute path of a file that does not exist yet, or of an empty directory, which
-   *     the file replaces
+   * @param to the absolute path of a file that does not exist yet
    */
   public void backup(Path to, Consumer<Result> then) {
     state.runInBackground(
@@ -147,14 +146,9 @@ public final class Backups {
       return Optional.of(
           "there is no directory " + parent + ": mount its disk, or make the directory");
     }
-    return Files.exists(to) && !isEmptyDirectory(to)
+    return Files.exists(to)
         ? Optional.of(to + " is there already: name a file that is not there yet")
         : Optional.empty();
-  }
-
-  /** Earlier versions wrote a backup into a directory, so scripts create one first. */
-  private static boolean isEmptyDirectory(Path path) {
-    return Files.isDirectory(path) && DurableFiles.list(path).isEmpty();
   }
 
   /**
@@ -170,9 +164,6 @@ public final class Backups {
       Files.copy(snapshot, whole.out());
       new SnapshotFile(whole.sync(), SnapshotFile.parse(snapshot).orElseThrow().name())
           .verify(() -> false);
-      if (isEmptyDirectory(to)) {
-        Files.delete(to);
-      }
       whole.complete();
       lastBackup = Optional.of(Instant.now());
       return new Result.Done(summary);

@@ -10,7 +10,6 @@ import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.Quoting;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
 
@@ -157,14 +156,7 @@ final class DataCommands {
   }
 
   private void doOnce(List<String> arguments) throws ConsoleCommand.Failed {
-    // One argument is a command in quotes, as scripts of earlier versions have it.
-    List<String> command =
-        arguments.size() == 3
-            ? Quoting.CONSOLE.words(RawText.decode(arguments.get(2)))
-            : arguments.subList(2, arguments.size());
-    if (command.isEmpty()) {
-      throw new ConsoleCommand.Failed("which command? such as: do 1 1 incr a");
-    }
+    List<String> command = arguments.subList(2, arguments.size());
     // The session makes a repeated command harmless.
     RespReply reply =
         client.callRepeatable(

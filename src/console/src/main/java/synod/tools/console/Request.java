@@ -50,8 +50,7 @@ record Request(Words words, Optional<ConsoleCommand> own, boolean isLiteral) {
   /** Whether it deletes without the question that a terminal would ask. */
   boolean skipsQuestion() throws ConsoleCommand.Failed {
     if (words.is("do", "synod do")) {
-      String inner = words.keyword(words.is("do") ? 3 : 4).strip(); // "do" also takes it in quotes
-      return StoreCommands.FLUSHES.stream().anyMatch(inner::startsWith);
+      return StoreCommands.FLUSHES.contains(words.keyword(words.is("do") ? 3 : 4));
     }
     return own.isPresent()
         ? own.get().parse(words.arguments()).flag(Question.YES)

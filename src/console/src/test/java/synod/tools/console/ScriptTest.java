@@ -59,7 +59,7 @@ final class ScriptTest extends StoreFixture {
 
   @Test
   void norDoesASessionFlushAfterAFailure() throws IOException {
-    assertFalse(script("get", "do 1 1 flushall", "do 1 1 'FLUSHDB sync'", "synod do 1 1 flushdb"));
+    assertFalse(script("get", "do 1 1 flushall", "do 1 1 FLUSHDB sync", "synod do 1 1 flushdb"));
 
     assertEquals(3, output().lines().filter(line -> line.contains("is refused")).count());
   }

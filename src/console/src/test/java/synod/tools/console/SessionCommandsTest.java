@@ -34,8 +34,8 @@ class SessionCommandsTest extends ConsoleFixture {
               "session open",
               "session resume 7",
               "session close 7",
-              "do 7 1 'incr a'",
-              "do 7 2 'put a \"b c\"'",
+              "do 7 1 incr a",
+              "do 7 2 put a \"b c\"",
               "outcome 7 1",
               "outcome 7 2",
               "outcome 7 3",
@@ -61,7 +61,7 @@ class SessionCommandsTest extends ConsoleFixture {
   @Test
   void anUnknownOutcomeSaysHowToFindOut() throws IOException {
     try (FakeReplica replica = new FakeReplica(SessionCommandsTest::answer)) {
-      assertFalse(commands(replica.address(1)).run("do 7 3 'incr a'"));
+      assertFalse(commands(replica.address(1)).run("do 7 3 incr a"));
     }
 
     assertTrue(output().contains("the outcome is unknown: no answer in time"), output());
@@ -73,7 +73,7 @@ class SessionCommandsTest extends ConsoleFixture {
     try (FakeReplica breaks = new FakeReplica(arguments -> "");
         FakeReplica replica = new FakeReplica(SessionCommandsTest::answer)) {
       assertTrue(
-          commands(breaks.address(1), replica.address(2)).run("do 7 1 'incr a'"), this::output);
+          commands(breaks.address(1), replica.address(2)).run("do 7 1 incr a"), this::output);
     }
 
     assertEquals("5", output());

@@ -22,9 +22,6 @@ public final class WorldSettings {
   /** That of the user {@code default} in a world with {@link Knob#PASSWORD}. */
   public static final String PASSWORD = "secret";
 
-  /** Scripts of earlier versions may have it. Each leader now behaves as that of a server. */
-  private static final String FORMER_KNOB = "distant";
-
   private final long seed;
   private final Map<Knob, Long> knobs = new EnumMap<>(Knob.class);
 
@@ -47,9 +44,6 @@ public final class WorldSettings {
       }
       String name = word.substring(0, equals);
       long value = Long.parseLong(word.substring(equals + 1));
-      if (name.equals(FORMER_KNOB)) {
-        continue;
-      }
       settings =
           name.equals("seed") ? settings.withSeed(value) : settings.with(Knob.of(name), value);
     }
