@@ -107,16 +107,18 @@ record EventMark(Shape shape, String label) {
   private static EventMark ofElection(Fact.Happened event) {
     return switch (event.kind()) {
       case "BallotMade" -> new EventMark(Shape.DOT, "makes " + event.ballot());
-      case "Recovered" -> new EventMark(Shape.PHASE1, recovered(event));
+      case "Recovered" ->
+          new EventMark(
+              Shape.PHASE1, event.field("adopted") + " adopted, " + event.field("gaps") + " gaps");
       case "Retransmitted" -> new EventMark(Shape.DOT, "sends again");
       case "Suspected" -> new EventMark(Shape.DIAMOND, "suspects");
       case "TokenStarted" -> new EventMark(Shape.DIAMOND, "starts a token");
-      case "HopSkipped" -> new EventMark(Shape.DIAMOND, label("skips", event.field("skipped")));
+      case "HopSkipped" -> new EventMark(Shape.DIAMOND, "skips " + event.field("skipped"));
       case "RingClosed" -> new EventMark(Shape.DIAMOND, "ring closed");
-      case "Elected" -> new EventMark(Shape.DIAMOND, label("names replica", event.field("winner")));
+      case "Elected" -> new EventMark(Shape.DIAMOND, "names replica " + event.field("winner"));
       case "ElectionAborted" -> new EventMark(Shape.DIAMOND, "no winner");
       case "HandsOver" ->
-          new EventMark(Shape.FALLEN, label("hands over to replica", event.field("successor")));
+          new EventMark(Shape.FALLEN, "hands over to replica " + event.field("successor"));
       case "PeersAsked" -> new EventMark(Shape.DIAMOND, "asks all");
       default -> ofTwoPhaseCommit(event);
     };
@@ -132,16 +134,5 @@ record EventMark(Shape shape, String label) {
       case "Aborted" -> new EventMark(Shape.FALLEN, "aborted");
       default -> new EventMark(Shape.DOT, "");
     };
-  }
-
-  /** A replica of an earlier version sends no such values. */
-  private static String label(String words, String value) {
-    return value.isEmpty() ? words : words + " " + value;
-  }
-
-  private static String recovered(Fact.Happened event) {
-    return event.field("adopted").isEmpty()
-        ? "quorum of promises"
-        : event.field("adopted") + " adopted, " + event.field("gaps") + " gaps";
   }
 }

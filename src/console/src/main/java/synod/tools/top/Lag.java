@@ -30,15 +30,12 @@ record Lag(ReplicaStatus leader, ReplicaStatus follower) {
     return follower.roleState("learner").equals("receiving");
   }
 
-  /** Replicas of version 0.6.0 report no rates. */
   String text() {
     String behind = "by " + slots() + " slots";
     if (receivesSnapshot()) {
       return behind + ", and receives a snapshot";
     }
-    if (leader.field(RATE).isEmpty()
-        || follower.field(RATE).isEmpty()
-        || follower.isYoungerThan(MEASURED_MS)) {
+    if (follower.isYoungerThan(MEASURED_MS)) {
       return behind;
     }
     return String.format(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Three voters, of which the first leads. Like those of 0.6.0, they begin without figures. */
+/** Three voters, of which the first leads. They begin without figures. */
 class BottlenecksTest {
   private final Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
 
@@ -120,10 +120,8 @@ class BottlenecksTest {
   }
 
   @Test
-  void predictsNothingWithoutRatesOrDuringASnapshot() {
+  void predictsNothingAfterAStartOrDuringASnapshot() {
     reports(3, Map.of("applied", "400", "role.learner", "catching-up"));
-    assertSays("behind: replica 3: by 600 slots");
-
     reports(1, Map.of("slots_per_second", "50"));
     reports(3, Map.of("slots_per_second", "0", "uptime_ms", "900"));
     assertSays("behind: replica 3: by 600 slots");

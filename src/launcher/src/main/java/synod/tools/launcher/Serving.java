@@ -36,22 +36,11 @@ final class Serving {
       return switch (ErrorCode.of(line.substring(1))) {
         case NOTMEMBER -> Answer.LEARNS;
         case DIVERGED -> Answer.DIVERGED;
-        case BUSY -> Answer.NONE;
-        default -> askEarlierVersion(host, port);
+        default -> Answer.NONE;
       };
     } catch (IOException e) {
       return Answer.NONE;
     }
-  }
-
-  /** Version 0.1.0 refuses {@code WHY}. Only this fixed text tells that it is no member. */
-  private static Answer askEarlierVersion(String host, int port) throws IOException {
-    return switch (Ports.line(host, port, "SYNOD READY")) {
-      case YES -> Answer.SERVES;
-      case "-BUSY this replica is no member of the cluster and only learns: ask another one" ->
-          Answer.LEARNS;
-      default -> Answer.NONE;
-    };
   }
 
   /** In seconds with one decimal. */

@@ -13,33 +13,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ServingTest {
-  /** The last four rows are replicas of version 0.1.0, which refuse the first question. */
   @ParameterizedTest
   @CsvSource({
-    "+OK, -ERR, SERVES",
-    "-NOTMEMBER in any words, +OK, LEARNS",
-    "-DIVERGED in any words, +OK, DIVERGED",
-    "-BUSY in any words, +OK, NONE",
-    "-ERR syntax error, +OK, SERVES",
-    "-NOAUTH Authentication required., +OK, SERVES",
-    "-ERR syntax error, -BUSY no leader is known, NONE",
-    "-ERR syntax error,"
-        + " -BUSY this replica is no member of the cluster and only learns: ask another one, LEARNS"
+    "+OK, SERVES",
+    "-NOTMEMBER in any words, LEARNS",
+    "-DIVERGED in any words, DIVERGED",
+    "-BUSY in any words, NONE",
+    "-ERR syntax error, NONE"
   })
-  void decidesByTheCode(String withWhy, String plain, Serving.Answer expected) throws IOException {
+  void decidesByTheCode(String withWhy, Serving.Answer expected) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket port = new ServerSocket(0, 1, loopback)) {
-      new Thread(() -> answer(port, withWhy, plain)).start();
+      new Thread(() -> answer(port, withWhy)).start();
 
       assertEquals(expected, Serving.ask(loopback.getHostAddress(), port.getLocalPort()));
     }
   }
 
-  private static void answer(ServerSocket port, String withWhy, String plain) {
+  private static void answer(ServerSocket port, String withWhy) {
     while (!port.isClosed()) {
       try (Socket socket = port.accept()) {
         var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-        String reply = "SYNOD READY WHY".equals(in.readLine()) ? withWhy : plain;
+        String reply = "SYNOD READY WHY".equals(in.readLine()) ? withWhy : "-ERR";
         socket.getOutputStream().write((reply + "\r\n").getBytes(UTF_8));
       } catch (IOException closed) {
         return;

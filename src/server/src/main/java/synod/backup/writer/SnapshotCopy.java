@@ -19,7 +19,6 @@ import synod.backup.Permissions;
 import synod.backup.Receipt;
 import synod.backup.RestorePoint;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.storage.files.DurableFiles;
 import synod.store.SnapshotReader;
 import synod.store.encoding.MalformedException;
@@ -101,15 +100,12 @@ final class SnapshotCopy {
     if (to.isEmpty()) {
       BackupFiles.createHistory(folder);
       to = Optional.of(Permissions.createFile(draft));
-      if (from.state().level() >= Level.COMPRESSED_BACKUPS) {
-        gzip = Optional.of(new Compression.Gzip(Channels.newOutputStream(to.get())));
-      }
+      gzip = Optional.of(new Compression.Gzip(Channels.newOutputStream(to.get())));
     }
     for (int i = 0; i < SYNCS_PER_STEP; i++) {
-      boolean hasMore =
-          copySome(from.file(), gzip.isPresent() ? gzip.get() : Channels.newOutputStream(to.get()));
-      if (!hasMore && gzip.isPresent()) {
-        gzip.get().finish();
+      boolean hasMore = copySome(from.file(), gzip.orElseThrow());
+      if (!hasMore) {
+        gzip.orElseThrow().finish();
       }
       to.get().force(false);
       if (!hasMore) {
@@ -152,9 +148,7 @@ final class SnapshotCopy {
         BackupFiles.snapshot(folder, new RestorePoint(state.applied(), source.timeOf(state)));
     Files.move(draft, name, StandardCopyOption.ATOMIC_MOVE);
     FileSync.sync(folder);
-    if (gzip.isPresent()) {
-      new Receipt(name, to.orElseThrow().size()).write();
-    }
+    new Receipt(name, to.orElseThrow().size()).write();
   }
 
   /** Closes the files, and removes the draft if the copy is not done. */

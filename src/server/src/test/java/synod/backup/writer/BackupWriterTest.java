@@ -599,24 +599,17 @@ class BackupWriterTest {
   }
 
   @Test
-  void compressionAndReceiptsBeginWhenVersion020CanNoLongerReturn() throws IOException {
+  void compressesTheLogAndTheSnapshots() throws IOException {
     schedule = schedule(Duration.ofSeconds(4), LONG);
-    level = 8;
     BackedUpReplica machine = start(1, shared);
     write(1);
     put("a", new byte[100_000]);
     write(1);
-    long before = history(shared).bytes();
-    assertTrue(before > 100_000, before + " bytes");
-    assertEquals(FileKind.BACKUP, FileKind.of(files().snapshots().get(0).file()));
-    assertEquals(List.of(), files().receipts());
-
-    level = 9;
     put("b", new byte[100_000]);
     write(3);
 
     assertEquals(FileKind.GZIP, FileKind.of(files().snapshots().get(1).file()));
-    assertTrue(history(shared).bytes() < before + 5_000, history(shared).bytes() + " bytes");
+    assertTrue(history(shared).bytes() < 10_000, history(shared).bytes() + " bytes");
     assertEquals(Optional.of("shop"), history(shared).cluster());
     assertEquals(List.of("1-7"), ranges(shared));
     assertRestores(machine, shared);

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import synod.base.StoreException;
 import synod.client.ErrorCode;
 import synod.storage.DirectoryContent;
@@ -17,7 +16,6 @@ import synod.storage.snapshots.SnapshotFile;
 import synod.store.encoding.MalformedException;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
-import synod.tools.console.remote.MemberFields;
 import synod.tools.console.remote.MemberSurvey.Standing;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
@@ -35,8 +33,8 @@ import synod.tools.console.shell.Screen;
  *       that were acknowledged before the command.
  *   <li>Without such a replica it comes from the one with the most slots. The command then warns,
  *       and fails unless {@code use} has selected that replica.
- *   <li>The replica writes the file on its own machine only if the console cannot: the replica is
- *       of version 0.1, or the user lacks the right to read a backup or to write to the directory.
+ *   <li>The replica writes the file on its own machine only if the console cannot: the user lacks
+ *       the right to read a backup or to write to the directory.
  * </ul>
  */
 public final class BackupCommand {
@@ -72,7 +70,7 @@ public final class BackupCommand {
             "a backup is a file, not a directory: name the file, as in: backup "
                 + RawText.quote(name + "synod.bak"));
       }
-      run((replica, isNew) -> isNew ? download(replica, file) : writeThere(replica, file));
+      run(replica -> download(replica, file));
     }
   }
 
@@ -89,15 +87,12 @@ public final class BackupCommand {
     run(this::send);
   }
 
-  private Made send(Address replica, boolean isNew) throws ConsoleCommand.Failed {
+  private Made send(Address replica) throws ConsoleCommand.Failed {
     String place = "the standard output";
-    Optional<ReplicaFields> fields =
-        isNew ? fetch(replica, place, BackupCommand::pass) : Optional.empty();
+    Optional<ReplicaFields> fields = fetch(replica, place, BackupCommand::pass);
     if (fields.isEmpty()) {
       throw new ConsoleCommand.Failed(
-          replica
-              + " sends no backup: it is of version 0.1, or this user may not read one. Name a"
-              + " file on its machine");
+          replica + " sends no backup: this user may not read one. Name a file on its machine");
     }
     return new Made(fields.get(), place);
   }
@@ -145,18 +140,16 @@ public final class BackupCommand {
   }
 
   private interface Destination {
-    Made copyFrom(Address replica, boolean isOfLevelEight) throws ConsoleCommand.Failed;
+    Made copyFrom(Address replica) throws ConsoleCommand.Failed;
   }
 
   private void run(Destination destination) throws ConsoleCommand.Failed {
     client.replicas();
     Optional<Address> confirmed = firstConfirmed();
     Address replica = confirmed.isPresent() ? confirmed.get() : mostAdvanced();
-    boolean isNew = isOfLevelEight(replica);
-    Made made = destination.copyFrom(replica, isNew);
+    Made made = destination.copyFrom(replica);
     String summary = summary(made);
-    // A replica of version 0.1 confirms nothing itself.
-    if (isNew ? !made.fields().has("warning") : confirmed.isPresent()) {
+    if (!made.fields().has("warning")) {
       screen.print("ok: " + summary);
       return;
     }
@@ -207,21 +200,16 @@ public final class BackupCommand {
         candidates().stream()
             .filter(replica -> statuses.containsKey(replica.id()))
             .max(Comparator.comparingLong(replica -> applied(statuses, replica.id())));
-    return best.isPresent() ? best.get() : client.firstReachable();
+    if (best.isEmpty()) {
+      Address silent = client.firstReachable();
+      throw new ConsoleCommand.Failed(silent + " gave no answer: " + Poll.reasonForSilence(silent));
+    }
+    return best.get();
   }
 
   private static long applied(Map<Integer, RespReply> statuses, int id) {
     return new ReplicaFields(id, statuses.getOrDefault(id, new RespReply.Nil()).fields())
         .number("applied");
-  }
-
-  private boolean isOfLevelEight(Address replica) throws ConsoleCommand.Failed {
-    RespReply members = ask(replica, "MEMBERS");
-    if (members instanceof RespReply.Nil) {
-      throw new ConsoleCommand.Failed(
-          replica + " gave no answer: " + Poll.reasonForSilence(replica));
-    }
-    return MemberFields.isOfLevelEight(new ReplicaFields(replica.id(), members.fields()));
   }
 
   private static RespReply ask(Address replica, String subcommand) {
@@ -283,7 +271,7 @@ public final class BackupCommand {
       throw new ConsoleCommand.Failed(
           "there is no directory " + directory + ": mount its disk, or make the directory");
     }
-    if (Files.exists(file) && !isEmptyDirectory(file)) {
+    if (Files.exists(file)) {
       throw new ConsoleCommand.Failed(
           file + " is there already: name a file that is not there yet");
     }
@@ -293,23 +281,11 @@ public final class BackupCommand {
     }
   }
 
-  /** Earlier versions wrote a backup into a directory, so scripts create one first. */
-  private static boolean isEmptyDirectory(Path path) {
-    try (Stream<Path> files = Files.list(path)) {
-      return files.findAny().isEmpty();
-    } catch (IOException noDirectory) {
-      return false;
-    }
-  }
-
   private static void save(RespConnection connection, ReplicaFields offer, Path file)
       throws IOException {
     try (WholeFile whole = new WholeFile(file)) {
       copy(connection, offer, whole.out()::write);
       verify(whole.sync());
-      if (isEmptyDirectory(file)) {
-        Files.delete(file);
-      }
       whole.complete();
     }
   }

@@ -52,7 +52,7 @@ final class CostsCommand {
           ReplicaFields.joined(replicas));
     }
 
-    /** A replica quotes a key that needs it. Those of version 0.1.0 do not. */
+    /** A replica quotes a key that needs it. */
     private String rawName() {
       String raw = RawText.encode(name);
       try {

@@ -10,7 +10,6 @@ import synod.client.ErrorCode;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.FieldLine;
-import synod.tools.console.remote.MemberFields;
 import synod.tools.console.remote.Poll;
 import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespConnection;
@@ -142,7 +141,7 @@ final class EpochChange {
   private List<String> withEpoch(ReplicaFields members) {
     List<String> guarded = new ArrayList<>(request);
     boolean isTyped = request.stream().anyMatch(EPOCH::equalsIgnoreCase);
-    if (MemberFields.isOfLevelEight(members) && !isTyped) {
+    if (members.has("epoch") && !isTyped) {
       long epoch = Math.max(0, Math.max(members.number("epoch"), client.epoch()));
       guarded.addAll(List.of(EPOCH, String.valueOf(epoch)));
     }
@@ -157,7 +156,6 @@ final class EpochChange {
     client.forgetMembers();
     Await await = new Await(timeout, PAUSE_MS);
     RespReply first = sendWhileUnready(replica, arguments, await);
-    // Version 0.1.0 takes no epoch, and says ERR also if the change may still come.
     if (first.is(ErrorCode.ERR) && arguments.contains(EPOCH) && await.pause()) {
       RespReply second = sendWhileUnready(replica, arguments, await);
       return second.is(ErrorCode.ERR) ? first : second;

@@ -118,7 +118,7 @@ final class LeaderExplanation {
             leader.text("led.ballot"),
             leader.time("last.led.at")));
     lines.addAll(LeadershipOrigin.lines(leader, answers));
-    lines.addAll(LeadershipOrigin.phase1(leader, answers));
+    lines.addAll(LeadershipOrigin.phase1(leader));
     lines.addAll(LeadershipOrigin.staysSlow(leader));
     List<Integer> followers =
         answers.stream()

@@ -109,11 +109,8 @@ final class LeadershipOrigin {
     return lines;
   }
 
-  /**
-   * The promises for the present ballot. A leader of version 0.4.0 does not report its quorum. Then
-   * the acceptors tell their promises, which an accept may have raised after phase 1.
-   */
-  static List<String> phase1(ReplicaFields leader, List<ReplicaFields> answers) {
+  /** The promises for the present ballot. Empty if the leader has forgotten them. */
+  static List<String> phase1(ReplicaFields leader) {
     String ballot = leader.text("led.ballot");
     if (leader.has("recovered.by") && leader.text("recovered.ballot").equals(ballot)) {
       return List.of(
@@ -130,20 +127,7 @@ final class LeadershipOrigin {
               count(leader.number("recovered.adopted"), "accepted value"),
               count(leader.number("recovered.gaps"), "gap")));
     }
-    List<Integer> promised =
-        answers.stream()
-            .filter(answer -> answer.text("acceptor").equals("voting"))
-            .filter(answer -> answer.has("promised") && answer.text("promised").equals(ballot))
-            .map(ReplicaFields::id)
-            .toList();
-    return promised.isEmpty()
-        ? List.of()
-        : List.of(
-            String.format(
-                Locale.ROOT,
-                "  phase 1   %s promised ballot %s, in phase 1 or since",
-                ReplicaFields.replicas(promised),
-                ballot));
+    return List.of();
   }
 
   private static String count(long number, String noun) {

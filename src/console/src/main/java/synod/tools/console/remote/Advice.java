@@ -78,8 +78,7 @@ public final class Advice {
     return failure.code().equals(Optional.of(ErrorCode.ERR))
         ? new ConsoleCommand.Failed(
             failure.getMessage()
-                + " (clients.databases sets the number of databases, 16 by default;"
-                + " during an upgrade from 0.1.0, only database 0 exists)",
+                + " (clients.databases sets the number of databases, 16 by default)",
             ErrorCode.ERR)
         : failure;
   }

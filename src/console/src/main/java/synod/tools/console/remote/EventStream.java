@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
-import synod.client.ErrorCode;
 import synod.diagnostics.EventLine;
 import synod.diagnostics.Fact;
 
@@ -53,11 +52,7 @@ public final class EventStream implements AutoCloseable {
 
   /** The connection stays open, so that this is told once. */
   private static Fact.Happened refused(RespReply.Failure failure) {
-    return event(
-        "Refused",
-        failure.is(ErrorCode.ERR)
-            ? "runs an earlier version: its own console shows its events"
-            : "shows no events to this client: " + Advice.on(failure));
+    return event("Refused", "shows no events to this client: " + Advice.on(failure));
   }
 
   private static Fact.Happened event(String kind, String text) {

@@ -51,11 +51,6 @@ public final class MemberFields {
         .anyMatch(one -> one.text("leads").equals("yes") && one.text("reached").equals("yes"));
   }
 
-  /** Whether the replica takes {@code EPOCH} in a change, and lets a client read a backup. */
-  public static boolean isOfLevelEight(ReplicaFields answer) {
-    return answer.has("newest_level");
-  }
-
   public static List<String> memberNames(ReplicaFields answer) {
     return answer.fields().keySet().stream().filter(name -> name.startsWith(MEMBER)).toList();
   }

@@ -133,8 +133,6 @@ public final class MemberSurvey {
   public enum Standing {
     /** It is a member in the latest epoch, and reaches a leader. */
     SERVING,
-    /** The same with version 0.1, which checks no address, and sends no backup to a client. */
-    SERVING_OLD,
     /** It is a member in the latest epoch. */
     LEADERLESS,
     /** It is a member in the latest epoch, and serves no further client but operators. */
@@ -161,9 +159,6 @@ public final class MemberSurvey {
     if (answer.has("clients")) {
       return Standing.FULL;
     }
-    if (!MemberFields.reachesLeader(answer)) {
-      return Standing.LEADERLESS;
-    }
-    return MemberFields.isOfLevelEight(answer) ? Standing.SERVING : Standing.SERVING_OLD;
+    return MemberFields.reachesLeader(answer) ? Standing.SERVING : Standing.LEADERLESS;
   }
 }

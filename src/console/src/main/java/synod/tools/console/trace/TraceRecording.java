@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import synod.client.ErrorCode;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.diagnostics.TraceFormat;
@@ -102,12 +101,8 @@ final class TraceRecording implements AutoCloseable {
     }
   }
 
-  /** A replica of an earlier version sends events without their fields. */
   private static void startTrace(RespConnection connection) throws IOException {
     RespReply reply = connection.call(List.of("SYNOD", "TRACE", "FIELDS"));
-    if (reply.is(ErrorCode.ERR)) {
-      reply = connection.call(List.of("SYNOD", "TRACE"));
-    }
     if (reply instanceof RespReply.Failure failure) {
       throw new IOException(failure.message());
     }

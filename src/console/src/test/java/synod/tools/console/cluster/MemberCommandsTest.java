@@ -91,7 +91,9 @@ final class MemberCommandsTest extends ConsoleFixture {
       assertEquals(List.of("one may fail", "ok: this is in force", "one may fail"), outputLines());
       assertEquals(
           List.of(
-              "SYNOD MEMBER remove 3 DRYRUN", "SYNOD MEMBER remove 3", "SYNOD QUORUMS 3 1 DRYRUN"),
+              "SYNOD MEMBER remove 3 EPOCH 0 DRYRUN",
+              "SYNOD MEMBER remove 3 EPOCH 0",
+              "SYNOD QUORUMS 3 1 EPOCH 0 DRYRUN"),
           replica.requests().stream().map(arguments -> String.join(" ", arguments)).toList());
     }
   }
@@ -181,7 +183,7 @@ final class MemberCommandsTest extends ConsoleFixture {
         new FakeReplica(
             arguments -> {
               if (arguments.get(1).equals("MEMBERS")) {
-                return items("epoch", "" + epoch.get(), "newest_level", "8");
+                return items("epoch", "" + epoch.get());
               }
               epoch.incrementAndGet();
               return items("one may fail");
@@ -233,21 +235,16 @@ final class MemberCommandsTest extends ConsoleFixture {
     }
   }
 
-  /** The old replica would say OK to both, and neither raise the level nor try the address. */
+  /** The old replica would say OK, and not raise the level. */
   @Test
-  void duringAnUpgradeAnOldReplicaDecidesNothing() throws IOException {
-    String leads = "reached=yes leads=yes";
-    String ofOld = items("epoch", "0", "member.1", leads, "member.2", "-");
-    String ofNew = items("epoch", "0", "member.1", leads, "member.2", "-", "newest_level", "8");
+  void anOldReplicaIsNotAskedToFinishAnUpgrade() throws IOException {
+    String members = items("epoch", "0", "member.1", "reached=yes leads=yes", "member.2", "-");
     try (FakeReplica old =
             new FakeReplica(
-                arguments -> arguments.contains("MEMBERS") ? ofOld : items("version", "7"));
+                arguments -> arguments.contains("MEMBERS") ? members : items("version", "13"));
         FakeReplica next =
-            new FakeReplica(arguments -> arguments.contains("MEMBERS") ? ofNew : items())) {
-      Commands commands = commands(old.address(1), next.address(2));
-
-      assertFalse(commands.run("upgrade finish"));
-      assertTrue(commands.run("member add 4 h 1 2 3"), this::output);
+            new FakeReplica(arguments -> arguments.contains("MEMBERS") ? members : items())) {
+      assertFalse(commands(old.address(1), next.address(2)).run("upgrade finish"));
 
       assertEquals(
           "error: replica 1 runs an older version: upgrade it first", outputLines().get(0));

@@ -133,24 +133,11 @@ class LeadershipOriginTest {
             "led.ballot=4.1 recovered.ballot=4.1 recovered.by=1,3 recovered.from=8"
                 + " recovered.adopted=1 recovered.gaps=2");
 
-    List<String> lines = LeadershipOrigin.phase1(leader, List.of(leader));
+    List<String> lines = LeadershipOrigin.phase1(leader);
 
     assertTrue(lines.get(0).endsWith("replicas 1 3 promised ballot 4.1, which made a quorum"));
     assertEquals(
         "from slot 8 on, it adopted 1 accepted value and filled 2 gaps with no-ops",
         lines.get(1).strip());
-  }
-
-  @Test
-  void takesThePromisesFromTheAcceptorsIfTheLeaderIsOfAnEarlierVersion() {
-    List<ReplicaFields> all =
-        List.of(
-            fields(1, "acceptor=voting promised=4.1 led.ballot=4.1"),
-            fields(2, "acceptor=voting promised=3.2"),
-            fields(3, "acceptor=voting promised=4.1"));
-
-    assertEquals(
-        List.of("  phase 1   replicas 1 3 promised ballot 4.1, in phase 1 or since"),
-        LeadershipOrigin.phase1(all.get(0), all));
   }
 }

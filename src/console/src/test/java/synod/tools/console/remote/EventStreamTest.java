@@ -66,16 +66,15 @@ final class EventStreamTest {
   }
 
   @Test
-  void saysOnceThatAReplicaOfAnEarlierVersionSendsNoFields() throws Exception {
-    String refusal = "-ERR wrong number of arguments for 'synod|events' command\r\n";
+  void saysOnceThatAReplicaRefuses() throws Exception {
+    String refusal = "-NOPERM no right\r\n";
     try (FakeReplica replica = new FakeReplica(arguments -> refusal);
         EventStream stream =
             new EventStream(List.of(replica.address(1)), (id, event) -> events.add(event.text()))) {
       assertEquals(1, stream.connected());
       assertEquals(1, stream.ended().getCount());
     }
-    assertEquals(
-        List.of("runs an earlier version: its own console shows its events"), List.copyOf(events));
+    assertEquals(List.of("shows no events to this client: NOPERM no right"), List.copyOf(events));
   }
 
   /** The system accepts connections for a paused process too. */

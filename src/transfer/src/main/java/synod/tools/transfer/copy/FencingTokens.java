@@ -50,9 +50,10 @@ final class FencingTokens {
             .orElseThrow(
                 () ->
                     new ConsoleCommand.Failed(
-                        "the user of "
-                            + source.name()
-                            + " needs +info, so that its fencing tokens can be carried forward"));
+                        source.name()
+                            + " does not tell its fencing tokens, so they cannot be carried"
+                            + " forward: its user needs +info, and its version must be 0.4.0 or"
+                            + " later"));
     if (fence < given + LEAD) {
       fence = bound(store).orElse(0);
     }
@@ -93,19 +94,10 @@ final class FencingTokens {
         : failure.message();
   }
 
-  /** Empty if {@code INFO} is refused. Versions up to 0.3.0 tell only their slot. */
+  /** Empty if {@code INFO} is refused. */
   private static OptionalLong bound(CommandSender synod) throws ConsoleCommand.Failed {
-    OptionalLong bound = field(synod, "replication", "fencing_token_bound");
-    return bound.isPresent()
-        ? bound
-        : field(synod, "paxos", "applied").stream()
-            .map(slot -> StoredValue.versionBefore(slot + 1))
-            .findAny();
-  }
-
-  private static OptionalLong field(CommandSender synod, String section, String name)
-      throws ConsoleCommand.Failed {
-    String value = ImportSource.fieldsOfInfo(synod.callOne("INFO", section)).get(name);
+    String value =
+        ImportSource.fieldsOfInfo(synod.callOne("INFO", "replication")).get("fencing_token_bound");
     return value == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
   }
 }

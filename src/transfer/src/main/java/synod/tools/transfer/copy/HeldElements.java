@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import synod.base.Bytes;
-import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeySelection;
 import synod.tools.console.remote.RespReply;
@@ -34,20 +33,17 @@ final class HeldElements {
 
   private HeldElements() {}
 
-  /** A store below level 10 holds none. */
   static HeldElements read(CommandSender store, KeySelection selected)
       throws ConsoleCommand.Failed {
     HeldElements held = new HeldElements();
-    RespReply page = store.callOne("SYNOD", "HELD");
-    if (!page.is(ErrorCode.ERR)) {
-      while (!page.array().isEmpty()) {
-        List<RespReply> pop = List.of();
-        for (RespReply entry : page.array()) {
-          pop = entry.array();
-          held.add(pop, selected);
-        }
-        page = store.callSure("SYNOD", "HELD", number(pop.get(0)) + "", number(pop.get(1)) + "");
+    RespReply page = store.callSure("SYNOD", "HELD");
+    while (!page.array().isEmpty()) {
+      List<RespReply> pop = List.of();
+      for (RespReply entry : page.array()) {
+        pop = entry.array();
+        held.add(pop, selected);
       }
+      page = store.callSure("SYNOD", "HELD", number(pop.get(0)) + "", number(pop.get(1)) + "");
     }
     return held;
   }

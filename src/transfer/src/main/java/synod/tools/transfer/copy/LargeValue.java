@@ -12,7 +12,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.transfer.values.HashPieces;
 import synod.tools.transfer.values.KeyReader;
-import synod.tools.transfer.values.StreamWrites;
 
 /**
  * Gathers a value in the store under another name, so that nobody sees a part of it. Its commands
@@ -21,10 +20,6 @@ import synod.tools.transfer.values.StreamWrites;
 final class LargeValue implements ValueInParts {
   /** An unfinished value of an import that was interrupted expires after this time. */
   private static final String LIFETIME_MS = String.valueOf(TimeUnit.DAYS.toMillis(1));
-
-  /** As a store below level 8 refuses such a hash when it is small. */
-  private static final RespReply.Failure FIELDS_EXPIRE =
-      new RespReply.Failure(RefusalCode.UNKNOWN_KIND.error("fields that expire").text());
 
   private final Destination to;
   private final CommandSender store;
@@ -38,7 +33,6 @@ final class LargeValue implements ValueInParts {
 
   private final ScriptBatch batch;
   private Optional<RespReply.Failure> failure = Optional.empty();
-  private Optional<Boolean> canRelease = Optional.empty();
   private long count;
   private boolean hasFieldTimes;
 
@@ -72,33 +66,14 @@ final class LargeValue implements ValueInParts {
   @Override
   public void add(List<String> command) throws ConsoleCommand.Failed {
     if (command.get(0).equals(HashPieces.EXPIRE)) {
-      checkFieldTimes();
+      hasFieldTimes = true;
       batch.accept(command);
-    } else if (command.get(0).equals(StreamWrites.RELEASE)) {
-      batch.accept(canRelease() ? command : StreamWrites.withoutRelease(command));
     } else if (key.type().equals("stream")) {
       batch.accept(command);
     } else {
       batch.flush();
       gather(command);
     }
-  }
-
-  /** Below level 9 the store refuses the command before it looks for the group. */
-  private boolean canRelease() throws ConsoleCommand.Failed {
-    if (canRelease.isEmpty()) {
-      RespReply reply =
-          store.callOne(StreamWrites.RELEASE, unfinished, "", "FAIL", "IDS", "1", "0-0");
-      canRelease = Optional.of(!reply.is(ErrorCode.ERR));
-    }
-    return canRelease.get();
-  }
-
-  private void checkFieldTimes() throws ConsoleCommand.Failed {
-    if (!hasFieldTimes && failure.isEmpty() && !HashPieces.hasTimes(store, unfinished)) {
-      failure = Optional.of(FIELDS_EXPIRE);
-    }
-    hasFieldTimes = true;
   }
 
   private void gather(List<String> command) throws ConsoleCommand.Failed {

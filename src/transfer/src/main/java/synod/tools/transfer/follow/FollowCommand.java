@@ -83,11 +83,6 @@ public final class FollowCommand {
       throws ConsoleCommand.Failed {
     try (StoreWriter reader = new StoreWriter(client);
         StoreWriter writer = new StoreWriter(client)) {
-      if (!ImportState.areKnown(reader)) {
-        throw new ConsoleCommand.Failed(
-            "--follow needs level 9 of the log: type 'upgrade finish' once all replicas run this"
-                + " version. An unfinished import continues after that");
-      }
       Preflight.checkFollowing(reader);
       DatabaseMapping scope = DatabaseMapping.of(source.onlyDatabase(), client.database(), reader);
       Optional<OldImport> old = OldImport.covering(reader, scope.home());
@@ -191,8 +186,7 @@ public final class FollowCommand {
   /** Needs no source, which may be lost. */
   private void abandon() throws ConsoleCommand.Failed {
     try (StoreWriter store = new StoreWriter(client)) {
-      Optional<ImportState> state =
-          ImportState.areKnown(store) ? selected(store) : Optional.empty();
+      Optional<ImportState> state = selected(store);
       Optional<OldImport> old = OldImport.covering(store, client.database());
       if (state.isEmpty() && old.isEmpty()) {
         throw new ConsoleCommand.Failed(

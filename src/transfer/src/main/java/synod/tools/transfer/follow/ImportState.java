@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
@@ -32,11 +31,6 @@ record ImportState(
 
   /** It is there if other clients could write, because version 0.2.0 has begun the import. */
   static final String SHARED = ABOUT + "shared";
-
-  /** Whether the level of the store has imports. */
-  static boolean areKnown(CommandSender store) throws ConsoleCommand.Failed {
-    return !store.callOne("SYNOD", "IMPORTS").is(ErrorCode.ERR);
-  }
 
   /** With the notes whose names have this prefix. */
   static List<ImportState> all(CommandSender store, String prefix) throws ConsoleCommand.Failed {

@@ -12,7 +12,7 @@ import synod.tools.console.shell.ConsoleCommand;
 public final class FunctionLibraries {
   private FunctionLibraries() {}
 
-  /** The texts by their names. A server before Redis 7 or below level 8 has none. */
+  /** The texts by their names. A server before Redis 7 has none. */
   public static Map<String, String> read(CommandSender server) throws ConsoleCommand.Failed {
     Map<String, String> texts = new TreeMap<>();
     RespReply all = server.callOne("FUNCTION", "LIST");
@@ -47,7 +47,7 @@ public final class FunctionLibraries {
     return List.of("FUNCTION", "LOAD", "REPLACE", text);
   }
 
-  /** A user that was made for an earlier version of this tool may lack the right. */
+  /** Whether the user lacks the right to read them. */
   public static boolean isDenied(CommandSender server) throws ConsoleCommand.Failed {
     RespReply none = server.callOne("FUNCTION", "LIST", "LIBRARYNAME", "");
     return none.is(ErrorCode.NOPERM);

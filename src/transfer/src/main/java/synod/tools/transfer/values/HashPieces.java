@@ -31,7 +31,7 @@ public final class HashPieces {
   }
 
   /** Whether fields can expire at this server. */
-  public static boolean hasTimes(CommandSender server, String key) throws ConsoleCommand.Failed {
+  private static boolean hasTimes(CommandSender server, String key) throws ConsoleCommand.Failed {
     RespReply reply = server.callOne("HPTTL", key, "FIELDS", "1", "");
     return !reply.is(ErrorCode.ERR);
   }

@@ -31,7 +31,7 @@ import synod.tools.console.shell.ConsoleCommand;
  * id, which only {@code XSETID} makes possible, are left out.
  */
 public final class StreamWrites {
-  /** Only Redis 8.8 and level 9 have this command. */
+  /** Redis has this command since version 8.8. */
   public static final String RELEASE = "XNACK";
 
   private final String key;

@@ -256,26 +256,6 @@ final class KeyCopierTest extends TransferFixture {
   }
 
   @Test
-  void aStoreBelowLevel8TakesNoLargeHashWithFieldsThatExpire() throws ConsoleCommand.Failed {
-    Server source =
-        withLargeHash()
-            .with("PEXPIRETIME h", NEVER)
-            .with("HPEXPIRETIME h FIELDS 1 f", items(new RespReply.Whole(2_000_000)));
-    Server store = store();
-    KeyCopier copier = copier(source, store);
-
-    copier.copy(List.of("h"));
-    assertEquals(
-        Map.of("fields that expire", new ImportTally.Refused(1, List.of("h"))),
-        copier.tally().refused());
-    assertTrue(store.writes().stream().noneMatch(write -> write.startsWith("RENAME")));
-
-    source.with("HPEXPIRETIME h FIELDS 1 f", items(NEVER));
-    copier.copy(List.of("h"));
-    assertEquals(1, copier.tally().copied());
-  }
-
-  @Test
   void aFieldWhoseTimeIsUnknownIsNotCopiedAsOneThatStays(@TempDir Path directory)
       throws IOException, ConsoleCommand.Failed {
     Server source = withLargeHash().with("PEXPIRETIME h", NEVER).with("HPTTL", items(NEVER));
