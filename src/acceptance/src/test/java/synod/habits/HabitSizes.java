@@ -55,14 +55,15 @@ public final class HabitSizes {
   }
 
   /**
-   * The default of a setting, from the page of limits. A habit may stay below what Valkey takes
-   * only if that page names the case and this setting.
+   * The default of a setting, from the page of settings. A habit may stay below what Valkey takes
+   * only if the page of limits names the case and this setting.
    */
   static int limit(String setting) throws IOException {
-    String page = Files.readString(Path.of("docs/reference/limits.md"));
-    Matcher row =
-        Pattern.compile("\\| (\\d+)( MiB)? \\| `" + Pattern.quote(setting) + "` \\|").matcher(page);
-    if (!row.find()) {
+    String limits = Files.readString(Path.of("docs/reference/limits.md"));
+    String settings = Files.readString(Path.of("docs/reference/settings.md"));
+    String cell = "| `" + setting + "` |";
+    Matcher row = Pattern.compile(Pattern.quote(cell) + " (\\d+)( MiB)? \\|").matcher(settings);
+    if (!limits.contains(cell) || !row.find()) {
       throw new AssertionError("the page of limits does not name " + setting);
     }
     return Integer.parseInt(row.group(1)) << (row.group(2) == null ? 0 : 20);

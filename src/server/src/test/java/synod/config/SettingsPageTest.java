@@ -22,8 +22,8 @@ final class SettingsPageTest {
   /** A row of four cells that begins with a key, its default and its range. */
   private static final String SETTING = "\\| `([a-z][^`]*)` \\|([^|]*)\\|([^|]*)\\|[^|]*\\|";
 
-  /** A row of four cells with a limit and its key in the middle. */
-  private static final String LIMIT = "\\|[^|]*\\|([^|]*)\\| `([a-z][^`]*)` \\|[^|]*\\|";
+  /** A row of three cells with a key as the limit in the middle. */
+  private static final String LIMIT = "\\|[^|]*\\| `([a-z][a-z.-]*)` \\|[^|]*\\|";
 
   @Test
   void listsEveryKeyOnce() throws IOException, BadSettings {
@@ -61,9 +61,9 @@ final class SettingsPageTest {
   }
 
   @Test
-  void theLimitsAreTheDefaultsOfTheirSettings() throws IOException, BadSettings {
+  void theLimitsNameSettings() throws IOException, BadSettings {
     for (MatchResult row : rows("limits.md", LIMIT)) {
-      assertDefault(row.group(2), row.group(1).strip());
+      assertTrue(with("cluster", "synod").effective().containsKey(row.group(1)), row.group(1));
     }
   }
 
