@@ -26,7 +26,6 @@ class OperatorPagesTest {
           Map.entry("helm ", "needs Kubernetes; ChartTest renders the chart"),
           Map.entry("kubectl logs ", "needs Kubernetes"),
           Map.entry("kubectl delete pvc", "needs Kubernetes"),
-          Map.entry("kubectl delete statefulset ", "needs Kubernetes"),
           Map.entry("kubectl drain", "needs Kubernetes"),
           Map.entry("kubectl scale ", "needs Kubernetes"),
           Map.entry("kubectl port-forward", "needs Kubernetes"),
