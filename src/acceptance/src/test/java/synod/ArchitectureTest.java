@@ -49,6 +49,7 @@ import synod.paxos.proposer.Proposer;
 import synod.replica.api.Replica;
 import synod.ring.Elector;
 import synod.store.KvStateMachine;
+import synod.system.TextLines;
 
 /** The arrows of the house, and what pure means. */
 @Tag("slow")
@@ -390,7 +391,8 @@ class ArchitectureTest {
                         "synod.tools.svg..",
                         "synod.base..",
                         "synod.diagnostics..",
-                        "synod.client..")))
+                        "synod.client.."))
+                .and(DescribedPredicate.not(belongToAnyOf(TextLines.class))))
         .check(CLASSES);
   }
 

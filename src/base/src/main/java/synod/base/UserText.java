@@ -118,6 +118,14 @@ public final class UserText {
     };
   }
 
+  /**
+   * A value from a file or the environment, without what editors and secret stores put around it: a
+   * byte order mark, and the ends of lines.
+   */
+  public static String withoutLineEnd(String value) {
+    return value.replaceAll("^\ufeff|[\\r\\n]+\\z", "");
+  }
+
   /** The text of these bytes; empty if they are not UTF-8. */
   public static Optional<String> decode(Bytes bytes) {
     try {

@@ -14,6 +14,11 @@ import synod.fixtures.Awkward;
 
 final class UserTextTest {
   @Test
+  void aValueLosesOnlyItsMarkAndItsLineEnds() {
+    assertEquals(" a\nb ", UserText.withoutLineEnd("\ufeff a\nb \r\n\n"));
+  }
+
+  @Test
   void everyResultIsOneHarmlessLine() {
     for (Bytes name : Awkward.names()) {
       for (String text :

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import synod.base.TextInput;
+import synod.base.UserText;
 
 /**
  * Reads the keys of one configuration object. Each key has a default and a range. An invalid value
@@ -86,7 +86,7 @@ final class ConfigKeys {
 
   /** A control character is a mistake: "C:\temp" has a tab. */
   private static Optional<Path> path(String written) {
-    String text = TextInput.withoutLineEnd(written);
+    String text = UserText.withoutLineEnd(written);
     try {
       boolean isPlain = !text.isBlank() && text.chars().noneMatch(Character::isISOControl);
       return isPlain ? Optional.of(Path.of(text)) : Optional.empty();
@@ -123,7 +123,7 @@ final class ConfigKeys {
   /** A text as it is. A number is none: 007 would have lost its zeros. */
   private static Optional<String> text(ConfigValue value) {
     return value.unwrapped() instanceof String text
-        ? Optional.of(TextInput.withoutLineEnd(text)).filter(s -> !s.isEmpty())
+        ? Optional.of(UserText.withoutLineEnd(text)).filter(s -> !s.isEmpty())
         : Optional.empty();
   }
 

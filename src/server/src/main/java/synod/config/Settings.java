@@ -13,7 +13,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import synod.base.Level;
-import synod.base.TextInput;
 import synod.base.UserText;
 import synod.paxos.Epoch;
 import synod.paxos.Members;
@@ -376,7 +375,7 @@ public record Settings(
       throws BadSettings {
     Path chosen =
         Optional.ofNullable(environment.get(CONF))
-            .map(TextInput::withoutLineEnd)
+            .map(UserText::withoutLineEnd)
             .map(Path::of)
             .orElse(file);
     try {

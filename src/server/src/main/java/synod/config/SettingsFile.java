@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import synod.base.TextInput;
+import synod.base.UserText;
 
 /** The file that a replica has started with, to be read again while it runs. */
 public final class SettingsFile {
@@ -32,7 +32,7 @@ public final class SettingsFile {
   private SettingsFile(Path path, Map<String, String> environment) throws BadSettings {
     this.path =
         Optional.ofNullable(environment.get(Settings.CONF))
-            .map(TextInput::withoutLineEnd)
+            .map(UserText::withoutLineEnd)
             .map(Path::of)
             .orElse(path);
     this.link =

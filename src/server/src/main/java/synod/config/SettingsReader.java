@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import synod.base.TextInput;
+import synod.base.UserText;
 import synod.config.Settings.ClientTls;
 import synod.config.Settings.Discovery;
 import synod.config.Settings.Gateway;
@@ -347,7 +347,7 @@ final class SettingsReader {
   private Optional<String> environment(String name) {
     Optional<String> value =
         Optional.ofNullable(environment.get(name))
-            .map(TextInput::withoutLineEnd)
+            .map(UserText::withoutLineEnd)
             .filter(text -> !text.isEmpty());
     if (value.filter(FreeText::isNotDecoded).isPresent()) {
       problems.add(

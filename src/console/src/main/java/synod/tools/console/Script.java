@@ -3,7 +3,8 @@ package synod.tools.console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import synod.tools.console.shell.ConsoleCommand;
+import java.util.Optional;
+import synod.system.TextLines;
 import synod.tools.console.shell.Screen;
 
 /** Runs the lines of the standard input or of {@code exec}. */
@@ -27,14 +28,17 @@ final class Script {
 
   /** Runs the lines up to {@code exit}. Returns false if one of them fails. */
   boolean run(InputStream in) throws IOException {
-    ScriptInput input = new ScriptInput(in);
+    TextLines text = new TextLines(in);
+    long done = 0;
     try {
-      List<String> lines = input.next();
-      while (!lines.isEmpty() && runSome(lines, commands::run)) {
-        lines = input.next();
+      for (Optional<String> line = text.next();
+          line.isPresent() && runSome(List.of(line.get()), commands::run);
+          line = text.next()) {
+        done++;
       }
-    } catch (ConsoleCommand.Failed e) {
-      fail(e.getMessage());
+    } catch (TextLines.NotText e) {
+      String rest = done == 0 ? "No line has run" : "No line after line " + done + " has run";
+      fail(e.getMessage() + ", and write a byte as \\xHH. " + rest);
     }
     return finish();
   }

@@ -3,7 +3,6 @@ package synod.tools.certificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,10 +17,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import synod.base.TextInput;
 import synod.system.FilePermissions;
 import synod.system.PrivateFiles;
+import synod.system.TextLines;
 
 /**
  * A certificate authority of its own for one cluster. Its key stays in {@code authority.p12}, which
@@ -77,7 +77,7 @@ public final class Authority {
   /** During a change of the authority, {@code ca.pem} has a second one. That must stay. */
   private void addToTrusted() throws IOException, GeneralSecurityException {
     Path file = directory.resolve("ca.pem");
-    String others = Files.exists(file) ? text(Files.readAllBytes(file)) : "";
+    String others = Files.exists(file) ? text(file) : "";
     byte[] own = keys().getCertificate(OWN).getEncoded();
     if (!others.replaceAll("\\s", "").contains(Base64.getEncoder().encodeToString(own))) {
       write("ca.pem", pem("CERTIFICATE", own) + others);
@@ -174,7 +174,11 @@ public final class Authority {
     Files.move(fresh, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private static String text(byte[] file) throws IOException {
-    return TextInput.decoder(file).decode(ByteBuffer.wrap(file)).toString().replace("\uFEFF", "");
+  private static String text(Path file) throws IOException {
+    try {
+      return TextLines.of(file).stream().map(line -> line + "\n").collect(Collectors.joining());
+    } catch (TextLines.NotText e) {
+      throw new IOException(file + ": " + e.getMessage(), e);
+    }
   }
 }

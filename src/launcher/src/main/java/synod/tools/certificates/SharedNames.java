@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import synod.base.TextInput;
 import synod.config.BadSettings;
 import synod.config.HostAddress;
+import synod.system.TextLines;
 
 /**
  * Names that lead clients to any replica, such as that of a load balancer. The directory of the
@@ -70,11 +70,11 @@ final class SharedNames {
       return List.of();
     }
     try {
-      return TextInput.lines(Files.readAllBytes(file)).stream()
+      return TextLines.of(file).stream()
           .map(String::strip)
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
           .toList();
-    } catch (TextInput.NotText e) {
+    } catch (TextLines.NotText e) {
       throw new BadSettings(List.of(file + ": " + e.getMessage()));
     }
   }

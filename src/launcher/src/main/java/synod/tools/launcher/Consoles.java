@@ -6,8 +6,10 @@ import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import java.util.function.Predicate;
 import synod.base.UserText;
 import synod.system.OperatingSystem;
 import synod.system.Terminal;
+import synod.system.TextLines;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleSession;
 import synod.tools.console.cluster.ClusterStatus;
@@ -66,6 +69,7 @@ record Consoles(Installation installation, ConsoleTarget target) {
     if (!file.equals(RawText.STANDARD_STREAM)) {
       try {
         System.setIn(new FileInputStream(file));
+        requireText(Path.of(file));
       } catch (FileNotFoundException e) {
         throw new Refused(
             Refused.WRONG_USE,
@@ -74,6 +78,20 @@ record Consoles(Installation installation, ConsoleTarget target) {
     }
     boolean isInteractive = options.operands().isEmpty() && Terminal.isComplete();
     return session(options).run(isInteractive ? "console" : "script", List.of());
+  }
+
+  /** A file in another encoding must not run in part. A pipe can be read only once. */
+  static void requireText(Path script) throws Refused, IOException {
+    if (Files.isRegularFile(script)) {
+      try (InputStream in = Files.newInputStream(script)) {
+        TextLines text = new TextLines(in);
+        while (text.next().isPresent()) {
+          // Reading is the check.
+        }
+      } catch (TextLines.NotText e) {
+        throw new Refused(Refused.FAILED, script + ": " + e.getMessage() + ". No line has run");
+      }
+    }
   }
 
   private int exec(Options options) throws Refused, IOException {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import synod.base.TextInput;
 import synod.base.UserText;
 import synod.config.BadSettings;
 import synod.config.Settings;
@@ -52,7 +51,7 @@ record Installation(
     Path home = directory.endsWith(TARGET) ? directory.resolveSibling("") : directory;
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.replaceAll(
-        (name, value) -> name.startsWith("SYNOD_") ? TextInput.withoutLineEnd(value) : value);
+        (name, value) -> name.startsWith("SYNOD_") ? UserText.withoutLineEnd(value) : value);
     Path name = file(environment, Settings.CONF, usualConfiguration(home, Files::isReadable));
     Path configuration = real(name);
     Path run = real(file(environment, "SYNOD_RUN", home.resolve("run")));

@@ -2,10 +2,8 @@ package synod.tools.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
+import java.io.InputStream;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import synod.base.TextInput;
 import synod.base.UserText;
+import synod.system.TextLines;
 
 /**
  * Reads and writes histories as text, with one operation on each line, in any order:
@@ -68,29 +66,22 @@ public final class HistoryFile {
   /** Reads all operations except those that certainly had no effect. */
   public static List<Operation> read(Path file, Model<?> model) throws IOException, BadHistory {
     List<Operation> operations = new ArrayList<>();
-    try (BufferedReader in = open(file)) {
-      int number = 1;
-      for (String read = in.readLine(); read != null; read = in.readLine()) {
-        try {
-          String line = TextInput.checked(read, number).strip();
-          if (!line.isEmpty() && !line.startsWith("#")) {
-            parse(number, line, model).ifPresent(operations::add);
-          }
-        } catch (IllegalArgumentException | TextInput.NotText e) {
-          throw new BadHistory(file, number, String.valueOf(e.getMessage()));
+    int number = 1;
+    try (InputStream in = Files.newInputStream(file)) {
+      TextLines text = new TextLines(in);
+      for (Optional<String> read = text.next(); read.isPresent(); read = text.next()) {
+        String line = read.get().strip();
+        if (!line.isEmpty() && !line.startsWith("#")) {
+          parse(number, line, model).ifPresent(operations::add);
         }
         number++;
       }
+    } catch (IllegalArgumentException e) {
+      throw new BadHistory(file, number, String.valueOf(e.getMessage()));
+    } catch (TextLines.NotText e) {
+      throw new BadHistory(file, number, "in this line or a later one, " + e.getMessage());
     }
     return operations;
-  }
-
-  private static BufferedReader open(Path file) throws IOException {
-    PushbackInputStream in =
-        new PushbackInputStream(Files.newInputStream(file), TextInput.START_BYTES);
-    byte[] start = in.readNBytes(TextInput.START_BYTES);
-    in.unread(start);
-    return new BufferedReader(new InputStreamReader(in, TextInput.decoder(start)));
   }
 
   private static Optional<Operation> parse(int id, String line, Model<?> model) {

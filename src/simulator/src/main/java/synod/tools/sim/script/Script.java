@@ -1,15 +1,14 @@
 package synod.tools.sim.script;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import synod.base.TextInput;
 import synod.base.UserText;
+import synod.system.TextLines;
 
 /**
  * A run as text: the world, the actions, and how long the first phase lasts.
@@ -122,14 +121,14 @@ public record Script(WorldSettings settings, List<Action> actions, long ms) {
   public static Script read(Path file) {
     try {
       return parse(
-          TextInput.lines(Files.readAllBytes(file)).stream()
+          TextLines.of(file).stream()
               .map(String::strip)
               .takeWhile(line -> !line.equals("----"))
               .filter(line -> !line.isBlank() && !line.startsWith("#"))
               .toList());
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException("there is no file " + file, e);
-    } catch (IOException | TextInput.NotText e) {
+    } catch (IOException e) {
       throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
     }
   }

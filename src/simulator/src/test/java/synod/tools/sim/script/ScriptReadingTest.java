@@ -37,6 +37,6 @@ final class ScriptReadingTest {
 
     Exception refusal = assertThrows(IllegalArgumentException.class, () -> read(latin1));
 
-    assertTrue(String.valueOf(refusal.getMessage()).contains("line 2 has a letter in another"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("is not in UTF-8"));
   }
 }

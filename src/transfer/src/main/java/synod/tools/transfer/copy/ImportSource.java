@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import synod.base.TextInput;
+import synod.base.UserText;
 import synod.client.Access;
 import synod.client.Endpoint;
 import synod.client.ErrorCode;
@@ -91,7 +91,7 @@ public final class ImportSource implements CommandSender, AutoCloseable {
   }
 
   private static String variable(Map<String, String> environment, String name) {
-    return TextInput.withoutLineEnd(environment.getOrDefault(name, ""));
+    return UserText.withoutLineEnd(environment.getOrDefault(name, ""));
   }
 
   private void begin() throws ConsoleCommand.Failed {
