@@ -149,7 +149,11 @@ final class ConfigKeys {
     Function<ConfigValue, Optional<Duration>> parse =
         value ->
             Quantities.duration(value).filter(d -> d.compareTo(low) >= 0 && d.compareTo(high) <= 0);
-    return read(key, Quantities.duration(byDefault), parse, "a time from " + least + " to " + most);
+    return read(
+        key,
+        Quantities.duration(byDefault),
+        parse,
+        "a time from " + least + " to " + most + Quantities.UNITS);
   }
 
   long size(String key, String byDefault, String least, String most) {
@@ -158,7 +162,11 @@ final class ConfigKeys {
     Function<ConfigValue, Optional<Long>> parse =
         value -> Quantities.size(value).filter(n -> n >= low && n <= high);
     long size =
-        read(key, Quantities.size(byDefault), parse, "a size from " + least + " to " + most);
+        read(
+            key,
+            Quantities.size(byDefault),
+            parse,
+            "a size from " + least + " to " + most + Quantities.UNITS);
     show(key, Quantities.show(size));
     return size;
   }
@@ -171,7 +179,8 @@ final class ConfigKeys {
             Quantities.word(value).filter("none"::equalsIgnoreCase).isPresent()
                 ? Optional.of(OptionalLong.empty())
                 : Quantities.size(value).filter(n -> n >= low).map(OptionalLong::of);
-    OptionalLong size = read(key, OptionalLong.empty(), parse, "none, or a size from " + least);
+    OptionalLong size =
+        read(key, OptionalLong.empty(), parse, "none, or a size from " + least + Quantities.UNITS);
     show(key, size.isPresent() ? Quantities.show(size.getAsLong()) : "none");
     return size;
   }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param text the configuration, if it comes from no file
  */
 record ConfigSource(Path file, String text) {
-  /** The byte order mark of UTF-16, as two letters that are no UTF-8. */
-  private static final int MARK = 2;
+  /** HOCON ends a comment only at LF, so it would skip what follows a CR. */
+  private static final Pattern LONE_CR = Pattern.compile("\\r\\h*\\S");
 
   /** An include may leave out the extension of its file. */
   private static final List<String> EXTENSIONS = List.of("", ".conf", ".json");
@@ -36,8 +37,7 @@ record ConfigSource(Path file, String text) {
    * Reads a file in UTF-8. A comment may be in another encoding.
    *
    * @throws BadSettings if there is no such file
-   * @throws NoText if it or a file that it includes is in UTF-16, or has the line ends of an old
-   *     Mac
+   * @throws ConfigException for {@link #refusal}
    */
   static Config parse(Path file) throws BadSettings {
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
@@ -51,8 +51,30 @@ record ConfigSource(Path file, String text) {
         ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(new Includes(null)));
   }
 
+  /** Says where the parser has failed. Its own message may quote a password. */
+  BadSettings refusal(ConfigException failure) {
+    String place =
+        Optional.ofNullable(failure.origin())
+            .map(new BadSettings.Problems(file)::place)
+            .orElse(file.toString());
+    String problem;
+    if (failure instanceof NoText) {
+      problem = String.valueOf(failure.getMessage());
+    } else if (failure instanceof ConfigException.IO) {
+      problem = place + ": cannot read " + Redaction.value(failure.origin().description());
+    } else if (failure instanceof ConfigException.UnresolvedSubstitution) {
+      problem = place + ": a ${...} has no value in the file or the environment";
+    } else {
+      problem =
+          place
+              + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a"
+              + " text with special characters in \"\"";
+    }
+    return new BadSettings(List.of(problem));
+  }
+
   /** HOCON would read other settings than the file seems to have, or none. */
-  static final class NoText extends ConfigException {
+  private static final class NoText extends ConfigException {
     private static final long serialVersionUID = 1;
 
     private NoText(String message) {
@@ -63,14 +85,10 @@ record ConfigSource(Path file, String text) {
   private static void check(Path file) {
     // A pipe can be read only once.
     String content = Files.isRegularFile(file) ? read(file) : "";
-    int zero = content.indexOf('\0');
-    if (zero >= 0) {
-      // In UTF-16 a letter has a byte 0, and a byte order mark may come first.
-      boolean isUtf16 = zero <= MARK + 1;
-      throw new NoText(
-          file + (isUtf16 ? " is in UTF-16: save it in UTF-8" : " holds a byte 0: it is no text"));
+    if (content.indexOf('\0') >= 0) {
+      throw new NoText(file + " is in UTF-16, or is no text: save it in UTF-8");
     }
-    if (content.indexOf('\r') >= 0 && content.indexOf('\n') < 0) {
+    if (LONE_CR.matcher(content).find()) {
       throw new NoText(file + " ends its lines with CR alone: save it with LF, or with CR LF");
     }
   }

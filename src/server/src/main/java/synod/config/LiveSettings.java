@@ -130,7 +130,7 @@ public record LiveSettings(
                     () ->
                         Optional.of(Memory.AUTO)
                             .filter(auto -> auto.toString().equals(value.unwrapped()))),
-        "auto, a size, or a whole number from 1 % to " + Memory.MAX);
+        "auto, a size, or a whole number from 1 % to " + Memory.MAX + Quantities.UNITS);
   }
 
   private static Duration threshold(ConfigKeys keys) {
@@ -139,7 +139,7 @@ public record LiveSettings(
             SLOWER_THAN,
             Duration.ofMillis(100),
             LiveSettings::parseThreshold,
-            "off, or a time from 0 ms to 1 h");
+            "off, or a time from 0 ms to 1 h" + Quantities.UNITS);
     keys.show(SLOWER_THAN, text(threshold));
     return threshold;
   }
@@ -153,7 +153,7 @@ public record LiveSettings(
                 "auto".equals(value.unwrapped())
                     ? Optional.of(Optional.empty())
                     : Optional.of(parseThreshold(value)).filter(Optional::isPresent),
-            "auto, off, or a time from 0 ms to 1 h");
+            "auto, off, or a time from 0 ms to 1 h" + Quantities.UNITS);
     keys.show(LATENCY, own.map(LiveSettings::text).orElse("auto"));
     return own;
   }

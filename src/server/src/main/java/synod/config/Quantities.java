@@ -1,49 +1,45 @@
 package synod.config;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Numbers, switches, times and sizes, as people write them. A text counts as much as a number,
- * since the environment has only texts: {@code client-port = ${PORT}}.
+ * Numbers, switches, times and sizes. A text counts as much as a number, since the environment has
+ * only texts: {@code client-port = ${PORT}}.
  */
 final class Quantities {
-  /** A number without a unit is an error, since "100" is ambiguous. */
-  private static final Pattern WITH_UNIT = Pattern.compile("([0-9.]+) ?([A-Za-z]+)");
+  /** HOCON would read "100" as milliseconds or bytes, and "NaN s" as 0. */
+  private static final Pattern WITH_UNIT = Pattern.compile("[0-9.]+\\h*[A-Za-z]+");
 
-  private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}) ?%");
+  private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3})\\h*%");
 
-  /** All spaces of Unicode, since a web page or a word processor has others than a keyboard. */
-  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\x{FEFF}]+");
+  private static final List<String> SIZE_UNITS = List.of("B", "KiB", "MiB", "GiB");
 
-  /** Units that HOCON accepts only in these letter cases. */
-  private static final List<String> SIZE_UNITS =
-      List.of("B", "KiB", "MiB", "GiB", "TiB", "kB", "MB", "GB", "TB");
-
-  private static final Map<String, Boolean> SWITCH =
-      Map.of("true", true, "yes", true, "on", true, "false", false, "no", false, "off", false);
+  /** Ends the allowed values of a setting that has a unit. */
+  static final String UNITS = " (units are case-sensitive)";
 
   private Quantities() {}
 
-  /** The text of a value, with plain spaces and none around it. Empty for a list or an object. */
+  /** The text of a value, without spaces around it. Empty for a list or an object. */
   static Optional<String> word(ConfigValue value) {
     ConfigValueType type = value.valueType();
     return type == ConfigValueType.LIST || type == ConfigValueType.OBJECT
         ? Optional.empty()
-        : Optional.of(SPACES.matcher(String.valueOf(value.unwrapped())).replaceAll(" ").strip());
+        : Optional.of(String.valueOf(value.unwrapped()).strip());
   }
 
+  /** {@link Config#getInt} would read 1.5 as 1. */
   static Optional<Integer> whole(ConfigValue value) {
     try {
       return word(value).map(text -> new BigDecimal(text).intValueExact());
@@ -53,8 +49,7 @@ final class Quantities {
   }
 
   static Optional<Boolean> flag(ConfigValue value) {
-    return word(value)
-        .flatMap(text -> Optional.ofNullable(SWITCH.get(text.toLowerCase(Locale.ROOT))));
+    return parse(word(value), text -> asKey(text.toLowerCase(Locale.ROOT)).getBoolean("x"));
   }
 
   /** The number before a percent sign. */
@@ -66,35 +61,31 @@ final class Quantities {
   }
 
   static Optional<Duration> duration(ConfigValue value) {
-    return withUnit(value, unit -> unit.toLowerCase(Locale.ROOT), Quantities::duration);
+    return parse(word(value).filter(WITH_UNIT.asMatchPredicate()), Quantities::duration);
   }
 
   static Optional<Long> size(ConfigValue value) {
-    return withUnit(value, Quantities::sizeUnit, Quantities::size);
-  }
-
-  private static String sizeUnit(String written) {
-    return SIZE_UNITS.stream().filter(written::equalsIgnoreCase).findFirst().orElse(written);
-  }
-
-  private static <T> Optional<T> withUnit(
-      ConfigValue value, Function<String, String> unit, Function<String, T> parse) {
-    try {
-      return word(value)
-          .map(WITH_UNIT::matcher)
-          .filter(Matcher::matches)
-          .map(matcher -> parse.apply(matcher.group(1) + unit.apply(matcher.group(2))));
-    } catch (ConfigException e) {
-      return Optional.empty();
-    }
+    return parse(word(value).filter(WITH_UNIT.asMatchPredicate()), Quantities::size);
   }
 
   static Duration duration(String text) {
-    return ConfigFactory.parseMap(Map.of("x", text)).getDuration("x");
+    return asKey(text).getDuration("x");
   }
 
   static long size(String text) {
-    return ConfigFactory.parseMap(Map.of("x", text)).getBytes("x");
+    return asKey(text).getBytes("x");
+  }
+
+  private static Config asKey(String text) {
+    return ConfigValueFactory.fromAnyRef(text).atKey("x");
+  }
+
+  private static <T> Optional<T> parse(Optional<String> text, Function<String, T> parser) {
+    try {
+      return text.map(parser);
+    } catch (ConfigException e) {
+      return Optional.empty();
+    }
   }
 
   static String show(Duration duration) {

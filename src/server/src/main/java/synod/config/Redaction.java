@@ -13,7 +13,6 @@ final class Redaction {
 
   private static final String HIDDEN = "(hidden)";
 
-  private static final Pattern NAMES_A_SECRET = Pattern.compile(SECRET);
   private static final Pattern AFTER_ITS_NAME =
       Pattern.compile("(?s)(" + SECRET + ")\"?[\\s=:\\\\].*");
   private static final Pattern IN_A_URL = Pattern.compile("(?s)[^\"\\[{:]*:.*@");
@@ -21,10 +20,6 @@ final class Redaction {
       Pattern.compile("(?s)([^\\s=:]*?" + SECRET + "|[^\\s=:]*+)[\\s=:.].*");
 
   private Redaction() {}
-
-  static boolean namesASecret(String line) {
-    return NAMES_A_SECRET.matcher(line).find();
-  }
 
   /** A value, without what follows the name of a password and without the log-in of a URL. */
   static String value(String value) {

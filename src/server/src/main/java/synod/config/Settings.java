@@ -382,7 +382,7 @@ public record Settings(
       Config config = first.withFallback(ConfigSource.parse(chosen)).resolve();
       return new SettingsReader(new ConfigSource(chosen, ""), config, environment).settings(use);
     } catch (ConfigException e) {
-      throw new BadSettings(List.of(SyntaxError.describe(new ConfigSource(chosen, ""), e)));
+      throw new ConfigSource(chosen, "").refusal(e);
     }
   }
 
@@ -398,7 +398,7 @@ public record Settings(
       return new SettingsReader(new ConfigSource(text, hocon), config, environment)
           .settings(SettingsReader.Use.REPLICA);
     } catch (ConfigException e) {
-      throw new BadSettings(List.of(SyntaxError.describe(new ConfigSource(text, hocon), e)));
+      throw new ConfigSource(text, hocon).refusal(e);
     }
   }
 

@@ -78,24 +78,32 @@ final class PasswordsInSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "requirepass x;;cluster = a | :2: a key needs = and a value after it; write"
-            + " clients.requirepass = \"PASSWORD\"",
-        "cluster = a@b              | :2: a text with a character such as @",
-        "store.data = \"C:\\synod\" | :2: a backslash in \"\" is written \\\\",
-        "cluster = \"a;log {}       | :2: a \" or a ${ is not closed",
-        "log {;max-slots = 1        | :3: a { is not closed",
-        "log {} }                   | :2: there is one } too many",
-        "replicas = [;cluster = a   | :3: a list needs commas",
-        "listen.host = [fd01::1]    | :2: an IPv6 address",
-        "listen.host = [::1]        | :2: an IPv6 address",
-        "cluster = a:b              | :2: text follows a value",
-        "cluster =                  | :2: a value is missing",
-        "clients.rescue = ${NOT_SET} | :2: ${NOT_SET} has no value",
+        "requirepass x;;cluster = a | 4",
+        "cluster = a@b              | 2",
+        "store.data = \"C:\\synod\" | 2",
+        "cluster = \"a;log {}       | 2",
+        "log {;max-slots = 1        | 3",
+        "log {} }                   | 2",
+        "replicas = [;cluster = a   | 3",
+        "listen.host = [fd01::1]    | 2",
+        "listen.host = [::1]        | 2",
+        "cluster = a:b              | 2",
+        "cluster =                  | 2",
       })
-  void aSyntaxErrorHasItsLineAndItsCause(String lines, String expected) {
-    String refusal = refusal(lines.replace(';', '\n'));
+  void aSyntaxErrorHasItsLineAndNothingFromTheFile(String lines, int line) {
+    assertEquals(
+        "(text):"
+            + line
+            + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a text"
+            + " with special characters in \"\"",
+        refusal(lines.replace(';', '\n')));
+  }
 
-    assertTrue(refusal.startsWith("(text)" + expected), refusal);
+  @Test
+  void aVariableWithoutAValueHasItsLine() {
+    assertEquals(
+        "(text):2: a ${...} has no value in the file or the environment",
+        refusal("clients.rescue = ${NOT_SET}"));
   }
 
   @Test
@@ -178,6 +186,18 @@ final class PasswordsInSettingsTest {
     assertRefused(file, secret + " is in UTF-16");
     Files.writeString(secret, text.replace('\n', '\r'));
     assertRefused(file, secret + " ends its lines with CR alone");
+    Files.writeString(secret, text.replaceFirst("\n", "\r"));
+    assertRefused(file, secret + " ends its lines with CR alone");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"none.conf\"", "\"none\"", "file(\"none.conf\")"})
+  void aMissingFileThatIsRequiredIsNamed(String include) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("synod.conf"), ONE + "include required(" + include + ")");
+
+    assertRefused(file, file + ": cannot read none");
   }
 
   private static void assertRefused(Path file, String start) {

@@ -47,16 +47,44 @@ final class WrittenSettingsTest {
         "tls.clients = Mutual            | Mutual",
         "clients.max-memory = 64\u00a0MiB   | 64 MiB",
         "clients.max-memory = 64\u202fMiB   | 64 MiB",
-        "clients.max-memory = \" 64 mib \"  | 64 MiB",
+        "clients.max-memory = \" 64 MiB \"  | 64 MiB",
         "clients.max-memory = 64 MB         | 62500 KiB",
+        "clients.max-memory = 64MB          | 62500 KiB",
+        "clients.max-memory = 64MiB         | 64 MiB",
+        "clients.max-memory = 64m           | 64 MiB",
+        "clients.max-memory = 64M           | 64 MiB",
+        "clients.max-memory = 1.5 GiB       | 1536 MiB",
+        "clients.idle-timeout = 2 m         | 120 s",
+        "clients.idle-timeout = 0.5s        | 500 ms",
+        "insecure = False                | false",
         "store.max-memory = 50\u00a0%    | 50 %",
-        "liveness.tick = 20\u2009MS      | 20 ms",
+        "liveness.tick = 20\u2009ms      | 20 ms",
         "cluster = \"shop \"             | shop",
       })
   void aValueHasSeveralForms(String line, String effect) throws BadSettings {
     String key = line.substring(0, line.indexOf(' '));
 
     assertEquals(effect, with(line).effective().get(key));
+  }
+
+  /** To Redis, 64mb is 64 MiB. HOCON would read a bare number as bytes or milliseconds. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "clients.max-memory = 64mb",
+        "clients.max-memory = 64 mib",
+        "clients.max-memory = 67108864",
+        "store.max-memory = 1gb",
+        "backup.max-bytes = 1gb",
+        "liveness.tick = 20 MS",
+        "clients.idle-timeout = 300",
+        "clients.idle-timeout = NaN s",
+      })
+  void aUnitIsNotGuessed(String line) {
+    String refusal = refusal(line);
+
+    assertTrue(refusal.startsWith("(text):2: " + line.split(" ", -1)[0]), refusal);
+    assertTrue(refusal.endsWith("(units are case-sensitive)"), refusal);
   }
 
   /** Prints the settings that a file gives in the environment of its process. */
@@ -223,10 +251,10 @@ final class WrittenSettingsTest {
   @Test
   void anotherEncodingIsNamed() throws IOException {
     for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
-      assertRefused(file(ONE, charset), " is in UTF-16: save it in UTF-8");
+      assertRefused(file(ONE, charset), " is in UTF-16, or is no text: save it in UTF-8");
     }
     assertRefused(
-        file(ONE.replace('\n', '\r'), StandardCharsets.UTF_8),
+        file(("# the shop\n" + ONE).replace('\n', '\r'), StandardCharsets.UTF_8),
         " ends its lines with CR alone: save it with LF, or with CR LF");
     assertRefused(
         file(ONE + "clients.requirepass = Z\u00fcrich\n", StandardCharsets.ISO_8859_1),
