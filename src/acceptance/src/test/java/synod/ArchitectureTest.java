@@ -469,7 +469,6 @@ class ArchitectureTest {
           sun[.]misc                                 ; HangupSignal
           "sh",                                      ; Background Signals
           allProcesses|"cmdline"|"ps",               ; ProcessTable
-          "(ss|lsof)",                               ; PortOwner
           System[.]console|"synod[.](input|width)"   ; Terminal
           """)
   void eachDifferenceBetweenSystemsHasItsOwner(String use, @Nullable String owners)

@@ -2,32 +2,18 @@ package synod.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Shell;
 import synod.fixtures.Tools;
 
-/** The substitutes for {@code ss} and {@code setsid}, which macOS lacks. */
+/** The substitute for {@code setsid}, which macOS lacks. */
 @Tag("full")
 class WithoutLinuxToolsTest {
-  @Test
-  void lsofNamesTheOwnerOfAPort() throws IOException {
-    Tools.need("lsof", "lsof");
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      assertEquals(
-          Optional.of("java (pid " + ProcessHandle.current().pid() + ")"),
-          PortOwner.askLsof(socket.getLocalPort()));
-    }
-  }
-
   @Test
   void perlDetachesAProgram(@TempDir Path bin) throws Exception {
     Tools.need("perl", "perl-base");

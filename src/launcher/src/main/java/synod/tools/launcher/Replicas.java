@@ -18,7 +18,6 @@ import synod.config.Settings.Member;
 import synod.paxos.ReplicaId;
 import synod.replica.platform.EarlierCluster;
 import synod.storage.DirectoryContent;
-import synod.system.PortOwner;
 import synod.system.ProcessTable;
 import synod.system.Signals;
 import synod.tools.console.shell.Await;
@@ -158,11 +157,10 @@ final class Replicas {
             Refused.FAILED,
             String.format(
                 Locale.ROOT,
-                "replica %s cannot start: port %s is taken by %s; end that, or change the ports in"
-                    + " %s",
+                "replica %s cannot start: port %s is taken by another process; end that, or change"
+                    + " the ports in %s",
                 member.id(),
                 port,
-                PortOwner.find(port),
                 installation.configuration()));
       }
     }
@@ -308,10 +306,9 @@ final class Replicas {
           Refused.FAILED,
           String.format(
               Locale.ROOT,
-              "the ports of replica %s belong to %s, which 'start' has not started in %s. Send it"
-                  + " SIGTERM, or set the SYNOD_RUN with which it was started",
+              "the ports of replica %s belong to a process that 'start' has not started in %s."
+                  + " Send it SIGTERM, or set the SYNOD_RUN with which it was started",
               member.id(),
-              PortOwner.find(at.clientPort()),
               installation.run()));
     }
   }
