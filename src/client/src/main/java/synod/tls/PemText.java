@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 
 /**
  * The content of a PEM file (RFC 7468): certificates and keys in any order, with any text between
- * them. The file may have been saved with a byte order mark, in UTF-16, with the line ends of any
- * system, or with {@code \n} for each of them, as JSON has it.
+ * them. {@link CertificateFactory} gets only the blocks, since it fails on a key or a byte order
+ * mark.
  */
 final class PemText {
   private static final Pattern CERTIFICATE =
@@ -42,17 +42,11 @@ final class PemText {
   private static final byte[] VERSION_0 = {2, 1, 0};
 
   private final Path file;
-  private final byte[] bytes;
   private final String text;
 
-  private PemText(Path file, byte[] bytes) {
+  private PemText(Path file, String text) {
     this.file = file;
-    this.bytes = bytes;
-    this.text =
-        new String(bytes, StandardCharsets.ISO_8859_1)
-            .replace("\0", "")
-            .replace("\\r", "")
-            .replace("\\n", "\n");
+    this.text = text;
   }
 
   /**
@@ -62,7 +56,7 @@ final class PemText {
    */
   static PemText read(Path file) {
     try {
-      return new PemText(file, Files.readAllBytes(file));
+      return new PemText(file, Files.readString(file, StandardCharsets.ISO_8859_1));
     } catch (NoSuchFileException e) {
       throw new CertificateFileException(file, "does not exist");
     } catch (FileSystemException e) {
@@ -79,19 +73,32 @@ final class PemText {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
       List<Certificate> found = new ArrayList<>();
       for (MatchResult block : CERTIFICATE.matcher(text).results().toList()) {
-        byte[] encoded = Base64.getMimeDecoder().decode(block.group(2));
+        byte[] encoded = decode(block);
         found.add(factory.generateCertificate(new ByteArrayInputStream(encoded)));
       }
-      if (found.isEmpty()) { // it may be in another format that the factory reads: DER or PKCS #7
-        found.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
-      }
       if (found.isEmpty()) {
-        throw new CertificateFileException(file, "holds no certificate in the PEM format");
+        throw holdsNo("certificate");
       }
       return found.stream().map(X509Certificate.class::cast).toList();
     } catch (CertificateException | IllegalArgumentException e) {
       throw new CertificateFileException(file, "is no certificate: " + e.getMessage());
     }
+  }
+
+  /** The decoder would skip the backslash of {@code \n}, and take the letter for data. */
+  private byte[] decode(MatchResult block) {
+    if (block.group(2).contains("\\")) {
+      throw new CertificateFileException(file, "has \\n as text: write line ends in its place");
+    }
+    return Base64.getMimeDecoder().decode(block.group(2));
+  }
+
+  private CertificateFileException holdsNo(String kind) {
+    return new CertificateFileException(
+        file,
+        "holds no "
+            + kind
+            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16 or DER");
   }
 
   boolean hasKey() {
@@ -102,15 +109,14 @@ final class PemText {
   PrivateKey key(PublicKey publicKey) throws GeneralSecurityException {
     Matcher pem = KEY.matcher(text);
     if (!pem.find()) {
-      throw new CertificateFileException(
-          file,
-          text.contains("ENCRYPTED")
-              ? "is protected by a password: 'openssl pkcs8 -topk8 -nocrypt' removes it"
-              : "holds no private key in the PEM format");
+      throw text.contains("ENCRYPTED")
+          ? new CertificateFileException(
+              file, "is protected by a password: 'openssl pkcs8 -topk8 -nocrypt' removes it")
+          : holdsNo("private key");
     }
     String algorithm = publicKey.getAlgorithm();
     try {
-      byte[] encoded = Base64.getMimeDecoder().decode(pem.group(2));
+      byte[] encoded = decode(pem);
       boolean isPkcs8 = pem.group(1).equals("PRIVATE KEY");
       return KeyFactory.getInstance(algorithm)
           .generatePrivate(new PKCS8EncodedKeySpec(isPkcs8 ? encoded : pkcs8(encoded, publicKey)));

@@ -167,7 +167,7 @@ class PemFilesTest {
   void textIsNoCertificate(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("ca.pem"), "hello\n");
 
-    assertRefused(file, "is no certificate", PemFiles.ofClient(directory));
+    assertRefused(file, "holds no certificate", PemFiles.ofClient(directory));
   }
 
   // ---------------------------------------------------------------- as others make them
@@ -216,20 +216,16 @@ class PemFilesTest {
 
   private enum Form {
     BYTE_ORDER_MARK,
-    UTF_16,
     LINE_ENDS_OF_WINDOWS,
     LINE_ENDS_OF_OLD_MACS,
-    LINE_ENDS_OF_JSON,
     INDENTED,
     WITH_TEXT;
 
     byte[] write(String pem) {
       return switch (this) {
         case BYTE_ORDER_MARK -> ("\ufeff" + pem).getBytes(UTF_8);
-        case UTF_16 -> ("\ufeff" + pem).getBytes(UTF_16LE);
         case LINE_ENDS_OF_WINDOWS -> pem.replace("\n", "\r\n").getBytes(UTF_8);
         case LINE_ENDS_OF_OLD_MACS -> pem.replace("\n", "\r").getBytes(UTF_8);
-        case LINE_ENDS_OF_JSON -> pem.replace("\n", "\\n").getBytes(UTF_8);
         case INDENTED -> pem.replaceAll("(?m)^", "\t  ").getBytes(UTF_8);
         case WITH_TEXT -> ("Bag Attributes\n  friendlyName: Z\u00fcrich\n" + pem).getBytes(UTF_8);
       };
@@ -245,6 +241,30 @@ class PemFilesTest {
     }
 
     PemFiles.ofReplica(directory, 1).load();
+    for (String name : List.of("ca.pem", "replica-1.pem")) {
+      assertEquals(
+          PemText.read(made.resolve(name)).certificates(),
+          PemText.read(directory.resolve(name)).certificates());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ca.pem, certificate", "replica-1.pem, certificate", "replica-1.key, private key"})
+  void anotherFormIsNamed(String name, String kind, @TempDir Path directory) throws IOException {
+    Path file = copyOfReplica1(directory).resolve(name);
+    PemFiles files = PemFiles.ofReplica(directory, 1);
+    String pem = Files.readString(file);
+    String notPem =
+        "holds no "
+            + kind
+            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16 or DER";
+
+    Files.writeString(file, "\ufeff" + pem, UTF_16LE);
+    assertRefused(file, notPem, files);
+    Files.write(file, Base64.getMimeDecoder().decode(pem.split("-----", -1)[2]));
+    assertRefused(file, notPem, files);
+    Files.writeString(file, pem.replace("\n", "\\n"));
+    assertRefused(file, "has \\n as text", files);
   }
 
   /** {@code openssl ecparam -genkey} and {@code openssl genrsa -traditional} write them. */
