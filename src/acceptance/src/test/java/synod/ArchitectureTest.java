@@ -551,7 +551,9 @@ class ArchitectureTest {
     onlyIn(
         List.of("synod", "synod.replica..", "synod.config", "synod.akka", "synod.lease"),
         "com.typesafe.config..");
-    onlyIn(List.of("synod.replica.remote", "synod.tools.sim.world"), "com.fasterxml..");
+    onlyIn(
+        List.of("synod.replica.remote", "synod.tools.sim.world", "synod.tools.console.shell"),
+        "com.fasterxml..");
     onlyIn(
         List.of("synod.server", "synod.server.net", "synod.transport", "synod.tools.sim.net"),
         "io.netty..");

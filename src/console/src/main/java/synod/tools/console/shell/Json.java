@@ -1,5 +1,14 @@
 package synod.tools.console.shell;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter.NopIndenter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.core.util.Separators.Spacing;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,45 +19,63 @@ import java.util.stream.Collectors;
 import synod.base.UserText;
 
 /**
- * Writes JSON (RFC 8259) on one line. Jackson would take longer to load than most commands need to
- * run.
+ * Writes JSON on one line. An {@code ObjectMapper} would take longer to load than most commands
+ * need to run.
  */
 final class Json {
+  private static final JsonFactory FACTORY = new JsonFactory();
+
+  private static final Separators BLANKS =
+      Separators.createDefaultInstance()
+          .withObjectFieldValueSpacing(Spacing.AFTER)
+          .withObjectEntrySpacing(Spacing.AFTER)
+          .withArrayValueSpacing(Spacing.AFTER)
+          .withObjectEmptySeparator("")
+          .withArrayEmptySeparator("");
+
   private Json() {}
 
   /** Writes a map, list, number, boolean, text or {@link Optional}; an empty one becomes null. */
   static String write(Object value) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = FACTORY.createGenerator(text)) {
+      json.setPrettyPrinter(
+          new DefaultPrettyPrinter(BLANKS)
+              .withObjectIndenter(NopIndenter.instance)
+              .withArrayIndenter(NopIndenter.instance));
+      write(json, value);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString().chars().mapToObj(Json::harmless).collect(Collectors.joining());
+  }
+
+  private static void write(JsonGenerator json, Object value) throws IOException {
     if (value instanceof Map<?, ?> map) {
-      return map.entrySet().stream()
-          .map(member -> quote(String.valueOf(member.getKey())) + ": " + write(member.getValue()))
-          .collect(Collectors.joining(", ", "{", "}"));
+      json.writeStartObject();
+      for (Map.Entry<?, ?> member : map.entrySet()) {
+        json.writeFieldName(String.valueOf(member.getKey()));
+        write(json, member.getValue());
+      }
+      json.writeEndObject();
+    } else if (value instanceof List<?> list) {
+      json.writeStartArray();
+      for (Object element : list) {
+        write(json, element);
+      }
+      json.writeEndArray();
+    } else if (value instanceof Optional<?> optional && optional.isPresent()) {
+      write(json, optional.get());
+    } else if (value instanceof Optional<?>) {
+      json.writeNull();
+    } else {
+      json.writeObject(value instanceof Number || value instanceof Boolean ? value : "" + value);
     }
-    if (value instanceof List<?> list) {
-      return list.stream().map(Json::write).collect(Collectors.joining(", ", "[", "]"));
-    }
-    if (value instanceof Optional<?> optional) {
-      return optional.isPresent() ? write(optional.get()) : "null";
-    }
-    boolean unquoted = value instanceof Number || value instanceof Boolean;
-    return unquoted ? value.toString() : quote(value.toString());
   }
 
-  private static String quote(String text) {
-    StringBuilder json = new StringBuilder("\"");
-    text.chars().forEach(c -> json.append(escape((char) c)));
-    return json.append('"').toString();
-  }
-
-  private static String escape(char c) {
-    return switch (c) {
-      case '"' -> "\\\"";
-      case '\\' -> "\\\\";
-      case '\n' -> "\\n";
-      case '\r' -> "\\r";
-      case '\t' -> "\\t";
-      default ->
-          UserText.isHidden(c) ? String.format(Locale.ROOT, "\\u%04x", (int) c) : String.valueOf(c);
-    };
+  /** JSON allows characters in a text that could steer a terminal. */
+  private static String harmless(int c) {
+    return UserText.isHidden(c) ? String.format(Locale.ROOT, "\\u%04x", c) : Character.toString(c);
   }
 
   /**

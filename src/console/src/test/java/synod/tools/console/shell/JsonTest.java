@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import synod.tools.console.Commands;
 import synod.tools.console.ConsoleFixture;
@@ -124,5 +127,19 @@ final class JsonTest {
     String read = new ObjectMapper().readTree(Json.write(List.of(all.toString()))).get(0).asText();
 
     assertEquals(all.toString(), read);
+  }
+
+  @Test
+  void keepsLettersAndEscapesWhatCouldSteerATerminal() {
+    assertEquals(
+        "[\"Grüße\\u007f\\u202e\", [], {}, true, null, \"PT1S\"]",
+        Json.write(
+            List.of(
+                "Grüße\u007f\u202e",
+                List.of(),
+                Map.of(),
+                Optional.of(true),
+                Optional.empty(),
+                Duration.ofSeconds(1))));
   }
 }
