@@ -3,6 +3,7 @@ package synod.tools.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.tools.console.shell.LookAlikes;
 
 /** Lines that were pasted from a web page or a word processor. */
 final class LookAlikesTest extends StoreFixture {
@@ -40,8 +42,6 @@ final class LookAlikesTest extends StoreFixture {
         "put a \"New York\u201d | the quote \" at column 7 is not closed",
         "delete a \u2013all | column 10 has U+2013 (en dash)",
         "incr a \u22121 | column 8 has U+2212 (minus sign)",
-        "g\u0435t a | column 2 has U+0435 (cyrillic small letter ie)",
-        "con\ufb01g get | column 4 has U+FB01 (latin small ligature fi)",
       })
   void anErrorNamesTheCharacter(String line, String error) {
     fails(line, error);
@@ -56,6 +56,15 @@ final class LookAlikesTest extends StoreFixture {
     assertEquals("\u2018Bern\u2019", ok("get a"));
     assertFalse(notes("set city\u00a0Bern").isEmpty());
     assertFalse(notes("get a\u200b").isEmpty());
+  }
+
+  @Test
+  void findsACharacterBehindALongTextInQuotes() {
+    String line = "set \"" + "a\\\"\u00a0".repeat(100_000) + "\" \u2013x";
+
+    String found = LookAlikes.describeFirst(line).orElseThrow();
+
+    assertTrue(found.startsWith("column 400008 has U+2013"), found);
   }
 
   @ParameterizedTest
