@@ -100,16 +100,11 @@ final class StoreCommandsTest extends StoreFixture {
       assertTrue(ok("help redis " + name).startsWith(name + " "), name);
     }
     for (String line :
-        List.of(
-            "flushall --help",
-            "shutdown -h",
-            "del k --help",
-            "hset h -h",
-            "multi -h",
-            "client kill -h")) {
+        List.of("flushall --help", "del k --help", "hset h -h", "multi -h", "client kill -h")) {
       assertTrue(ok(line).startsWith(line.substring(0, 4)), line);
     }
     ok("redis flushall -h", "redis --help");
+    fails("shutdown -h", "there is no command 'shutdown'");
 
     assertEquals("--help\n1\nnone", ok("get k", "count", "redis type --help"));
   }
@@ -141,18 +136,12 @@ final class StoreCommandsTest extends StoreFixture {
     fails("exists a --prefix", "'redis exists ...'");
     fails("config unknown", "'redis config ...'");
     fails("redis put a 1", "leave out 'redis'");
-    fails("endpoint health", "'status'");
-    fails("lease grant 60", "'expire KEY SECONDS'");
-    fails("lock x", "'synod lock");
-    fails("get k --prefix", "'keys PREFIX'");
-    fails("del k --prefix", "'delete PREFIX --all'");
-    fails("watch k --prefix", "'synod watch");
-    fails("del k --prev-kv", "'getdel KEY'");
-    fails("get k -w json", "--json");
-    fails("get k --rev=1", "'version KEY'");
-    fails("get a z", "'mget KEY...'");
-    fails("3 incr k", "redis-cli can repeat");
-    fails("snapshot save f", "'backup FILE'");
+    fails("endpoint health", "there is no command 'endpoint'");
+    fails("3 incr k", "there is no command '3'");
+    fails("get k --prefix", "usage: get KEY");
+    fails("del k --prefix", "'del' has no options; 'redis del ...'");
+    fails("unlink k --prev-kv", "'unlink' has no options");
+    fails("watch k --prefix", "'watch' has no options");
     fails("stop", "'./run-cluster.sh stop' in a shell");
     fails("logs 1", "'./run-cluster.sh logs 1' in a shell");
 

@@ -43,8 +43,8 @@ record CommandLine(String command, List<String> arguments, Options options) {
     try {
       return parseInOrder(withCommandFirst(typed), program);
     } catch (WrongUse refused) {
-      throw ForeignOptions.advice(typed)
-          .or(() -> lookAlike(typed).map(found -> refused.getMessage() + ". Note: " + found))
+      throw lookAlike(typed)
+          .map(found -> refused.getMessage() + ". Note: " + found)
           .map(WrongUse::new)
           .orElse(refused);
     }
@@ -140,7 +140,7 @@ record CommandLine(String command, List<String> arguments, Options options) {
     if (UNLISTED.contains(command) || commands().contains(command)) {
       return;
     }
-    String shown = Endpoint.hidePasswords(command);
+    String shown = Endpoint.hidePasswords(command).replaceFirst("^(-[^=]*)=.*", "$1");
     String hint =
         Typos.closest(command, commands()).map(one -> " (did you mean '" + one + "'?)").orElse("");
     throw new WrongUse(
@@ -148,8 +148,14 @@ record CommandLine(String command, List<String> arguments, Options options) {
             + (" for the console or the store, type: " + program + asExec(words)));
   }
 
-  /** Rewrites {@code get a -p 7001} as {@code -p 7001 exec 'get a'}. */
+  /**
+   * Rewrites {@code get a -p 7001} as {@code -p 7001 exec 'get a'}. A line with another option is
+   * not repeated: that of {@code redis-cli} may be {@code -a PASSWORD}.
+   */
   private static String asExec(List<String> words) {
+    if (words.stream().anyMatch(word -> word.matches("(?s)-\\D.*") && !namesTarget(word))) {
+      return " exec 'COMMAND'";
+    }
     StringBuilder target = new StringBuilder();
     List<String> command = new ArrayList<>();
     String before = "";

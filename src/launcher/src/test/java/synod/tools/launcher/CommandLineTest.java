@@ -1,6 +1,7 @@
 package synod.tools.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.tools.console.shell.Options.WrongUse;
 
 final class CommandLineTest {
@@ -52,8 +54,8 @@ final class CommandLineTest {
           stauts,                   did you mean 'status'
           get a,                    synod exec 'get a'
           -p 1 set a 1,             synod -p 1 exec 'set a 1'
-          --endpoints=a:1 get a,    --url HOST:PORT exec
-          -p 1 --scan,              exec 'keys PATTERN'
+          --endpoints=a:1 get a,    there is no command '--endpoints'
+          -p 1 --scan,              there is no option '--scan'
           exec help flushall,       quote its words
           exec flushdb 3,           quote its words
           exec del user:1,          quote its words
@@ -67,11 +69,28 @@ final class CommandLineTest {
           status -h db --jsno,      did you mean '--json'
           import a:1 --finish,      also needs --follow
           recover --to --dry-run,   --to needs a value
-          exec -a secret ping,      SYNOD_PASSWORD
+          exec -a secret ping,      there is no option '-a'
           """)
   void aRefusalNamesWhatWorks(String typed, String advice) {
     String message = assertThrows(WrongUse.class, () -> parse(typed)).getMessage();
 
     assertTrue(message.contains(advice), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-a hunter2 get k",
+        "get k -a hunter2",
+        "-p 1 --pass hunter2 get k",
+        "--password=hunter2 get k",
+        "--user root:hunter2 get k",
+        "exec -a hunter2 ping",
+        "status --password=hunter2"
+      })
+  void aRefusalRepeatsNoPasswordOfAnotherTool(String typed) {
+    String message = assertThrows(WrongUse.class, () -> parse(typed)).getMessage();
+
+    assertFalse(message.contains("hunter2"), message);
   }
 }

@@ -48,10 +48,7 @@ final class HelpTableTest {
     for (String code : List.of("console", "offline", "transfer", "launcher", "simulator")) {
       try (Stream<Path> files = Files.walk(Path.of("src", code, "src/main"))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
-          if (!file.endsWith("ForeignOptions.java")
-              && !file.endsWith("Hints.java")) { // other tools' flags
-            read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
-          }
+          read.addAll(found("(?<=\")--[a-z][a-z-]*(?=\")", file));
         }
       }
     }
