@@ -205,12 +205,6 @@ public final class Level {
   /** A trim with {@code ~} waits until a run of entries is due. */
   public static final int TRIMMED_RUNS = 13;
 
-  /**
-   * A replica that knows this level has flow control on its links. That changes no slot, so it does
-   * not wait for the level of the log.
-   */
-  public static final int FLOW_CONTROL = 13;
-
   /** No wall clock shortens a lock or the place of a waiter, so a sole voter counts downtime. */
   public static final int LOCKS_IN_DOWNTIME = 14;
 

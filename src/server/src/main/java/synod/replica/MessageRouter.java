@@ -72,7 +72,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     this.trace = trace;
     this.gauges = parts.gauges();
     this.longSlots = new LongSlots(loop::nowMs);
-    this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliverAsPeer);
+    this.flow = new PeerFlow(parts, longSlots, this::sendUnlessCut, this::deliver);
   }
 
   /**
@@ -143,8 +143,6 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
       wakeTicker.run();
       trace.sentByAkka(envelope);
       sendToElector(envelope);
-    } else if (flow.intercepts(envelope)) {
-      loop.run(() -> flow.send(envelope));
     } else {
       sendToPeer(envelope);
     }
@@ -275,11 +273,6 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   /** Gives a message to a role of this replica, without the checks of {@link #send}. */
   void deliver(Envelope<?> envelope) {
     roles.deliver(envelope.message(), trace.sentLocally(envelope));
-  }
-
-  /** A role {@link #ignores} a message in a peer's name that lacks the cluster and the epoch. */
-  private void deliverAsPeer(Envelope<?> envelope) {
-    deliver(envelope.of(checks.clusterId(), gate.mark()));
   }
 
   @Override

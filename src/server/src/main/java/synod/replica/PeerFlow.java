@@ -1,12 +1,8 @@
 package synod.replica;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import synod.base.Rules;
 import synod.paxos.Ballot;
-import synod.paxos.Batch;
 import synod.paxos.Envelope;
 import synod.paxos.JournalView;
 import synod.paxos.Message;
@@ -14,8 +10,6 @@ import synod.paxos.Network;
 import synod.paxos.ReplicaId;
 import synod.paxos.flow.Link;
 import synod.paxos.flow.LinkView;
-import synod.paxos.flow.OldPeer;
-import synod.replica.hosting.Payload;
 import synod.replica.peers.LongSlots;
 import synod.replica.platform.Links;
 import synod.transport.Clock;
@@ -36,7 +30,6 @@ final class PeerFlow implements LinkView {
   private final Network peers;
   private final Network roles;
   private final Map<ReplicaId, Long> lastPiece = new TreeMap<>();
-  private final Map<ReplicaId, OldPeer> oldPeers = new ConcurrentHashMap<>();
   private Links links = Links.NONE;
   private long partialSyncs;
 
@@ -113,55 +106,12 @@ final class PeerFlow implements LinkView {
     }
   }
 
-  // ---------------------------------------------------------------- old peers
-
-  /**
-   * Returns whether a message to a peer has to go through {@link #send}. Any thread may call it. A
-   * promise takes that detour only for an old peer, because later answers of the acceptor would
-   * overtake it.
-   */
-  boolean intercepts(Envelope<?> envelope) {
-    Message message = envelope.message();
-    return concerns(message)
-        && (!(message instanceof Message.Promise) || oldPeers.containsKey(envelope.to()));
-  }
-
-  private static boolean concerns(Message message) {
-    return message instanceof Message.Question || Batch.isLarge(Payload.of(message));
-  }
-
-  /** Sends a message, unless an {@link OldPeer} answers it or drops it. */
-  void send(Envelope<?> envelope) {
-    OldPeer old = oldPeer(envelope.to()).orElse(null);
-    Message message = envelope.message();
-    long now = clock.nowMs();
-    if (old == null) {
-      peers.send(envelope);
-    } else if (message instanceof Message.Question question) {
-      old.answer(question, now)
-          .ifPresent(answer -> roles.send(new Envelope<>(envelope.to(), self, answer)));
-    } else if (!old.isEarlyCopy(message, now)) {
-      busy.excuse(old.carries(message, Payload.of(message), now));
-      if (message instanceof Message.Accept accept
-          && Rules.of(accept.batch().level()).takesLargeCommands()) {
-        peers.send(envelope.with(LongSlots.NOTICE));
-      }
-      peers.send(envelope);
-    }
-  }
-
   void received(Envelope<?> envelope) {
     Message message = envelope.message();
     if (message instanceof Message.Prepare prepare) {
       asks(prepare.ballot());
     } else if (message instanceof Message.AskVotes ask) {
       asks(ask.ballot());
-    }
-    if (message instanceof Message.Fetch
-        || message instanceof Message.Prepare
-        || concerns(message)) {
-      oldPeer(envelope.from())
-          .ifPresent(old -> busy.excuse(old.carries(message, Payload.of(message), clock.nowMs())));
     }
   }
 
@@ -170,12 +120,5 @@ final class PeerFlow implements LinkView {
       asking = ballot;
       askedAt = clock.nowMs();
     }
-  }
-
-  private Optional<OldPeer> oldPeer(ReplicaId peer) {
-    return links
-        .linkTo(peer)
-        .filter(Link::isToOldPeer)
-        .map(link -> oldPeers.computeIfAbsent(peer, id -> new OldPeer()));
   }
 }

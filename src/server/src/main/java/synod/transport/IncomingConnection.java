@@ -20,7 +20,6 @@ import synod.heap.HeapPlan;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
-import synod.paxos.flow.OldPeer;
 import synod.system.LinkKey;
 import synod.transport.Handshake.Challenge;
 import synod.transport.Handshake.Transcript;
@@ -259,8 +258,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     if (refused || System.nanoTime() - lastHeard > timeout) {
       channel.close();
     } else if (announced.isPresent()) {
-      boolean isOld = OldPeer.hasLevel(announced.get().levels().newest());
-      channel.writeAndFlush(isOld ? channel.alloc().buffer(Integer.BYTES).writeInt(0) : echo());
+      channel.writeAndFlush(echo());
     }
   }
 

@@ -385,7 +385,7 @@ final class OutgoingConnection {
 
   /**
    * Receives echoes, which are also the signs of life, a challenge, or the greeting of a peer that
-   * refuses. An old peer sends empty frames in place of echoes.
+   * refuses.
    */
   private final class ReplyHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
@@ -399,16 +399,13 @@ final class OutgoingConnection {
       }
       long now = Clock.MACHINE.nowMs();
       Optional<Signal> echo = Signal.in(frame);
-      if (greeting != null && (echo.isPresent() || !frame.isReadable())) {
+      if (greeting != null && echo.isPresent()) {
         begin(Standing.OLD, Optional.empty());
       }
       if (echo.isPresent()) {
         long position = echo.get().valueAs(Signal.Kind.ECHO);
         accepted();
         link().ifPresent(link -> link.echoed(position, now));
-      } else if (!frame.isReadable()) {
-        accepted();
-        link().ifPresent(link -> link.answeredByOldPeer(now));
       } else {
         attempts = QUICK_ATTEMPTS;
         refused(frame);

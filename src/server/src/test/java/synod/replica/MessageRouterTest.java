@@ -105,24 +105,6 @@ class MessageRouterTest {
     assertEquals(List.of(elect, alarm), delivered);
   }
 
-  /** Otherwise nothing is ever sent again to a replica of 0.6.0, and it is never asked to vote. */
-  @Test
-  void theRolesAdmitTheAnswerThatStandsInForAnOldPeer() {
-    List<RoleInput<?>> delivered = new CopyOnWriteArrayList<>();
-    router.connect(
-        linksToOldPeers(),
-        new Roles(delivered::add, delivered::add, delivered::add, delivered::add, delivered::add),
-        () -> {});
-    Ballot ballot = new Ballot(1, ONE);
-
-    router.send(new Envelope<>(ONE, TWO, new Message.AskVotes(ballot, 5, 5, 0)));
-
-    awaitUntil("the answer has arrived", () -> !delivered.isEmpty());
-    Envelope<?> answer = (Envelope<?>) delivered.get(0);
-    assertEquals(new Message.Missing(ballot, 0, List.of(5L)), answer.message());
-    assertFalse(router.ignores(answer));
-  }
-
   /** The acceptor sends from its own thread, while the event loop is busy. */
   @Test
   void noLaterAnswerOvertakesALargePromise() {
@@ -144,12 +126,6 @@ class MessageRouterTest {
 
     awaitUntil("both have left", () -> sent.size() == 2);
     assertEquals(ballot, ((Message.Promise) sent.get(0)).ballot());
-  }
-
-  private static Links linksToOldPeers() {
-    Link link = new Link(position -> {}, 1 << 20);
-    link.answeredByOldPeer(0);
-    return linksOf(link, new CopyOnWriteArrayList<>());
   }
 
   private static Links linksOf(Link link, List<Message> sent) {

@@ -109,15 +109,6 @@ class LinkBuffersTest extends NetworkFixture {
   }
 
   @Test
-  void anOldPeerGetsTheMessagesThatHaveWaited() {
-    writer.send(LARGE, 0);
-    writer.link().answeredByOldPeer(0);
-    assertEquals(1, recorder.sent.size());
-
-    closeAndCheck();
-  }
-
-  @Test
   void thePiecesMakeNoValidMessage() {
     byte[] garbage = "?".repeat(1_000).getBytes(US_ASCII);
     arrive(RawPeer.join(RawPeer.piece(garbage, 0, 500), RawPeer.piece(garbage, 500, 1_000)));

@@ -32,8 +32,6 @@ import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 import synod.base.Bytes;
-import synod.base.Level;
-import synod.base.Levels;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
@@ -43,7 +41,6 @@ import synod.replica.remote.WireCodec;
 class PiecesTest extends NetworkFixture {
   private static final Message LARGE = submit(300_000);
   private static final Message PING = new Message.Ping(7);
-  private static final byte[] OLD_SIGN_OF_LIFE = frame(new byte[0]);
 
   private final Recorder atOne = new Recorder();
 
@@ -116,7 +113,7 @@ class PiecesTest extends NetworkFixture {
   }
 
   @Test
-  void anOldReceiverGetsWholeMessagesAndNoneThatItDoesNotKnow() throws Exception {
+  void payloadsAndQuestionsWaitUntilTheGreetingIsAnswered() throws Exception {
     Message question = new Message.AskReceipt(1);
     try (ServerSocket port = listen()) {
       TcpNetwork one = open(1, atOne);
@@ -124,14 +121,10 @@ class PiecesTest extends NetworkFixture {
         List.of(LARGE, question, PING).forEach(message -> one.send(toTwo(message)));
         assertArrayEquals(frameOf(PING), two.read(), "the others wait for the greeting's answer");
 
-        two.write(OLD_SIGN_OF_LIFE);
-        assertArrayEquals(frameOf(LARGE), two.read());
-        loops.get(0).run(one::mark);
-        List.of(question, LARGE, PING).forEach(message -> one.send(toTwo(message)));
-
-        assertArrayEquals(frameOf(LARGE), two.read());
-        assertArrayEquals(frameOf(PING), two.read());
-        assertEquals(List.of(toTwo(question), toTwo(question)), List.copyOf(atOne.lost));
+        two.write(signal(ECHO, 0));
+        ByteArrayOutputStream pieces = new ByteArrayOutputStream();
+        readTheRest(two, pieces);
+        assertArrayEquals(frameOf(LARGE), pieces.toByteArray());
       }
     }
   }
@@ -185,7 +178,7 @@ class PiecesTest extends NetworkFixture {
   void theReceiverEchoesEachMarkAndTakesMessagesBetweenPieces() throws Exception {
     open(1, atOne);
     byte[] large = frameOf(LARGE);
-    try (RawPeer two = connect(Levels.SPOKEN)) {
+    try (RawPeer two = connect()) {
       assertArrayEquals(signal(ECHO, 0), two.read());
 
       // The first piece is as long as a signal.
@@ -200,29 +193,16 @@ class PiecesTest extends NetworkFixture {
     }
   }
 
-  /** It would take an echo for a refusal. */
-  @Test
-  void anOldSenderGetsEmptySignsOfLifeAndMaySendWholeMessages() throws Exception {
-    open(1, atOne);
-    try (RawPeer two = connect(new Levels(Level.FLOW_CONTROL - 2, Level.FLOW_CONTROL - 1))) {
-      assertArrayEquals(OLD_SIGN_OF_LIFE, two.read());
-
-      two.write(frameOf(LARGE));
-
-      assertEquals(toOne(LARGE), next(atOne.messages));
-    }
-  }
-
   @Test
   void theReceiverForgetsThePiecesOfAConnectionThatBreaks() throws Exception {
     open(1, atOne);
     byte[] large = frameOf(LARGE);
-    try (RawPeer two = connect(Levels.SPOKEN)) {
+    try (RawPeer two = connect()) {
       two.write(piece(large, 0, 1_000), Arrays.copyOf(piece(large, 1_000, 2_000), 500));
       assertFalse(next(atOne.pieces));
     }
 
-    try (RawPeer two = connect(Levels.SPOKEN)) {
+    try (RawPeer two = connect()) {
       two.write(piece(large, 0, 500), piece(large, 500, large.length), frameOf(PING));
 
       assertEquals(toOne(LARGE), next(atOne.messages));
@@ -243,9 +223,9 @@ class PiecesTest extends NetworkFixture {
             "an empty message", piece(new byte[0], 0, 0),
             "a missing piece", join(piece(small, 0, 40), piece(small, 60, small.length)));
 
-    try (RawPeer healthy = connect(Levels.SPOKEN)) {
+    try (RawPeer healthy = connect()) {
       for (Map.Entry<String, byte[]> input : invalid.entrySet()) {
-        try (RawPeer two = connect(Levels.SPOKEN)) {
+        try (RawPeer two = connect()) {
           two.write(input.getValue());
           assertTrue(two.isClosed(), input.getKey());
         }
@@ -280,10 +260,10 @@ class PiecesTest extends NetworkFixture {
   }
 
   /** Connects to replica 1, and greets it as a version with these levels. */
-  private RawPeer connect(Levels levels) throws IOException {
+  private RawPeer connect() throws IOException {
     RawPeer peer =
         new RawPeer(socketsOfTwo().createSocket(InetAddress.getLoopbackAddress(), ports.get(0)));
-    var two = new Greeting.Sender(TWO, "c", levels, 0, MEMBERS, PeerPort.address(ports.get(1)));
+    var two = sender(TWO, "c", 0, MEMBERS);
     peer.write(RawPeer.bytesOf(new Greeting(two, ONE, 7)));
     return peer;
   }

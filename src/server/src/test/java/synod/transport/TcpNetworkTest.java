@@ -180,7 +180,7 @@ class TcpNetworkTest extends NetworkFixture {
     try (ServerSocket two = new ServerSocket(ports.get(1), 8, InetAddress.getLoopbackAddress())) {
       for (int i = 0; i < 3; i++) {
         try (Socket connection = two.accept()) {
-          connection.getOutputStream().write(new byte[4]);
+          connection.getOutputStream().write(RawPeer.signal(RawPeer.ECHO, 0));
           assertTrue(connection.getInputStream().read() >= 0, "a greeting");
         }
       }

@@ -14,7 +14,7 @@ import synod.paxos.Message;
  * <pre>{@code
  * sender                                     receiver
  *    |-- greeting ------------------------------>|
- *    |<------------------------------- echo 0 ---|   it knows pieces and marks
+ *    |<------------------------------- echo 0 ---|   it admits the sender
  *    |-- piece, piece, mark 32768 -------------->|
  *    |-- a small message, between two pieces --->|
  *    |<--------------------------- echo 32768 ---|   the budget admits further pieces
@@ -55,7 +55,8 @@ public final class Link {
   /** The names of the answers that have not arrived yet, with the positions of their ends. */
   private final Map<Object, Long> answers = new LinkedHashMap<>();
 
-  private State state = State.GREETING;
+  /** Whether the receiver has answered the greeting. Until then, ordered messages wait. */
+  private boolean isOpen;
 
   // Positions in the bytes of the ordered messages: marked <= written <= queued.
   private long queued;
@@ -66,14 +67,6 @@ public final class Link {
   private int offset;
 
   private long movedAt;
-
-  private enum State {
-    /** The receiver has not answered the greeting yet. Ordered messages wait. */
-    GREETING,
-    OPEN,
-    /** The receiver is an {@link OldPeer}. Each message leaves at once, and whole. */
-    OLD
-  }
 
   /** An encoded message. The link writes all of its bytes, in order, or drops it. */
   public interface Frame {
@@ -100,9 +93,7 @@ public final class Link {
 
   public void send(Frame frame, long now) {
     Message message = frame.message();
-    if (state == State.OLD && !OldPeer.knows(message)) {
-      frame.drop();
-    } else if (state == State.OLD || mayOvertake(message)) {
+    if (!keepsOrder(message)) {
       frame.write(0, frame.size());
     } else if (queued - written >= maxQueue || !isFirstCopy(message, queued + frame.size())) {
       frame.drop();
@@ -111,11 +102,6 @@ public final class Link {
       queued += frame.size();
       writeQueued(now);
     }
-  }
-
-  /** Until the greeting is answered, the receiver may be an {@link OldPeer}. */
-  private boolean mayOvertake(Message message) {
-    return !keepsOrder(message) && (state == State.OPEN || OldPeer.knows(message));
   }
 
   /** A follower would take a {@code Chosen} that has overtaken its batch for the sign of a gap. */
@@ -138,7 +124,7 @@ public final class Link {
   }
 
   private void writeQueued(long now) {
-    while (state == State.OPEN && !queue.isEmpty()) {
+    while (isOpen && !queue.isEmpty()) {
       if (!budget.admits(now)) {
         mark();
         return;
@@ -176,23 +162,12 @@ public final class Link {
 
   /** Handles an echo: all bytes up to this position have arrived. */
   public void echoed(long position, long now) {
-    state = State.OPEN;
+    isOpen = true;
     if (budget.delivered(position, now) > 0) {
       movedAt = now;
       answers.values().removeIf(end -> end <= position);
     }
     writeQueued(now);
-  }
-
-  /** Handles the answer of an {@link OldPeer} to the greeting. */
-  public void answeredByOldPeer(long now) {
-    if (state == State.GREETING) {
-      state = State.OLD;
-      while (!queue.isEmpty()) {
-        send(queue.remove(), now);
-      }
-      queued = 0;
-    }
   }
 
   /** The bytes of the ordered messages that the receiver has confirmed. */
@@ -203,10 +178,6 @@ public final class Link {
   /** The bytes that wait here until the budget admits them. */
   public long queuedBytes() {
     return queued - written;
-  }
-
-  public boolean isToOldPeer() {
-    return state == State.OLD;
   }
 
   /**
@@ -220,9 +191,7 @@ public final class Link {
 
   /** Returns whether a payload of some size is on its way, and its bytes are moving. */
   public boolean isSending(long now) {
-    return state == State.OPEN
-        && queued - written + budget.inFlight() >= MIN_BUDGET
-        && now - movedAt < STALL_MS;
+    return isOpen && queued - written + budget.inFlight() >= MIN_BUDGET && now - movedAt < STALL_MS;
   }
 
   /** Drops the messages that wait, because the connection has ended. */

@@ -11,9 +11,6 @@
  *   <li>Each window is a {@link synod.paxos.flow.Budget}, which follows the measured rate.
  * </ol>
  *
- * <p>{@link synod.paxos.flow.OldPeer} has all that differs towards a replica of version 0.6.0 or
- * earlier.
- *
  * <p>No class here is thread-safe. The proposer, the learner and the links of a replica share its
  * event loop.
  *

@@ -168,20 +168,4 @@ class LinkTest {
 
     assertTrue(link.isSending(Link.STALL_MS));
   }
-
-  @Test
-  void anOldPeerGetsWholeMessagesAndNoneThatItCannotDecode() {
-    Message writing = new Message.Writing(BALLOT);
-    send(ACCEPT, LARGE);
-    List.of(QUESTION, writing, CONFIRM).forEach(message -> send(message, 10));
-
-    link.answeredByOldPeer(0);
-    send(ACCEPT, LARGE);
-    send(writing, 10);
-    link.mark();
-
-    assertEquals(List.of(CONFIRM, ACCEPT, ACCEPT), complete);
-    assertEquals(List.of(QUESTION, writing, writing), dropped);
-    assertEquals(0, mark);
-  }
 }

@@ -12,10 +12,7 @@ import synod.paxos.proposer.BusyReplicas;
  * and again, and is busy until another message arrives. Safe for use by several threads.
  */
 public final class LongSlots implements BusyReplicas {
-  /**
-   * The busy notice: a ping with a time that no elector sends. Replicas understand it from level 8
-   * on.
-   */
+  /** The busy notice: a ping with a time that no elector sends. */
   public static final Message.Ping NOTICE = new Message.Ping(Long.MIN_VALUE + 8);
 
   /** A notice expires after this time, because the peer's machine may have failed. */
@@ -36,7 +33,6 @@ public final class LongSlots implements BusyReplicas {
   private final LongSupplier clock;
   private final Map<ReplicaId, Long> busyUntil = new ConcurrentHashMap<>();
   private volatile boolean hasBegun;
-  private volatile long excusedUntil = Long.MIN_VALUE;
   private volatile long writesUntil = Long.MIN_VALUE;
   private long recoveryLeftMs;
   private long askedAt;
@@ -57,11 +53,6 @@ public final class LongSlots implements BusyReplicas {
   /** Starts a grace period for all replicas, because a long write blocks the local acceptor. */
   public void writes(long ms) {
     writesUntil = clock.getAsLong() + ms;
-  }
-
-  /** Starts a grace period for all replicas, because a large message blocks an old peer's link. */
-  public void excuse(long ms) {
-    excusedUntil = Math.max(excusedUntil, clock.getAsLong() + ms);
   }
 
   /**
@@ -97,12 +88,14 @@ public final class LongSlots implements BusyReplicas {
 
   @Override
   public boolean mayMissPongs(ReplicaId peer) {
-    return recovers() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
+    return hasJustBeenBusy() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
   }
 
   @Override
   public boolean isAnyInGracePeriod() {
-    return recovers() || isWriting() || busyUntil.keySet().stream().anyMatch(this::isInGracePeriod);
+    return hasJustBeenBusy()
+        || isWriting()
+        || busyUntil.keySet().stream().anyMatch(this::isInGracePeriod);
   }
 
   @Override
@@ -110,10 +103,6 @@ public final class LongSlots implements BusyReplicas {
     return hasJustBeenBusy()
         || (!busyUntil.isEmpty()
             && busyUntil.values().stream().anyMatch(until -> clock.getAsLong() < until));
-  }
-
-  private boolean recovers() {
-    return hasJustBeenBusy() || clock.getAsLong() < excusedUntil;
   }
 
   private synchronized boolean hasJustBeenBusy() {

@@ -33,8 +33,8 @@ final class LongSlotsTest {
   }
 
   @Test
-  void slotsAreHeldUpByABusyPeerOrReplicaButNotByALargeMessage() {
-    slots.excuse(60_000);
+  void slotsAreHeldUpByABusyPeerOrReplicaButNotByALongWrite() {
+    slots.writes(60_000);
     assertFalse(slots.holdUpSlots());
 
     slots.heard(PEER, LongSlots.NOTICE);

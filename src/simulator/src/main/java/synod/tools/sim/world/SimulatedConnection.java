@@ -2,7 +2,6 @@ package synod.tools.sim.world;
 
 import synod.paxos.Message;
 import synod.paxos.flow.Link;
-import synod.paxos.flow.OldPeer;
 import synod.tools.sim.script.Knob;
 import synod.transport.Packets;
 
@@ -37,12 +36,7 @@ final class SimulatedConnection {
         new TcpStream(world.timeline(), sender.machine().line(), receiver.machine().line());
     this.link = new Link(this::mark, world.settings().maxLinkQueue());
     this.uncutAt = world.timeline().now();
-    if (OldPeer.hasLevel(sender.machine().levels().newest())
-        || OldPeer.hasLevel(receiver.machine().levels().newest())) {
-      stream.write(SIGNAL_BYTES, () -> reply(() -> link.answeredByOldPeer(sender.loop().nowMs())));
-    } else {
-      mark(0);
-    }
+    mark(0);
   }
 
   Link link() {
