@@ -15,7 +15,6 @@ import synod.store.members.StoredCapacities;
 public final class Capacities {
   private final Supplier<Capacity> present;
   private final Supplier<StoredCapacities> stored;
-  private final long oldMaxCommand;
 
   /**
    * Together with {@code foundIn}, caches the last pair of own capacity and stored capacities that
@@ -25,12 +24,9 @@ public final class Capacities {
 
   private @Nullable StoredCapacities foundIn;
 
-  /** {@code oldMaxCommand} is the largest command that a replica of version 0.1 can receive. */
-  public Capacities(
-      Supplier<Capacity> present, Supplier<StoredCapacities> stored, long oldMaxCommand) {
+  public Capacities(Supplier<Capacity> present, Supplier<StoredCapacities> stored) {
     this.present = present;
     this.stored = stored;
-    this.oldMaxCommand = oldMaxCommand;
   }
 
   /** Returns the members' capacities as the local state records them. */
@@ -43,10 +39,8 @@ public final class Capacities {
   }
 
   /** Returns a refusal if a command of this size exceeds the limit of any member. */
-  Optional<NotDone> refusal(int bytes, int level) {
-    boolean isOld = level > 0 && level < Level.APPLIED_LIMITS;
-    long most =
-        Math.min(isOld ? oldMaxCommand : own().maxCommand(), stored.get().agreed().maxCommand());
+  Optional<NotDone> refusal(int bytes) {
+    long most = Math.min(own().maxCommand(), stored.get().agreed().maxCommand());
     return bytes <= most
         ? Optional.empty()
         : Optional.of(NotDone.of(Cause.LARGE_COMMAND, bytes, most));

@@ -199,7 +199,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       return;
     }
     int size = CommandCodec.size(command);
-    Optional<NotDone> tooLarge = capacities.refusal(size, view.level());
+    Optional<NotDone> tooLarge = capacities.refusal(size);
     if (tooLarge.isPresent()) {
       refuse(command, tooLarge.get(), then);
       return;

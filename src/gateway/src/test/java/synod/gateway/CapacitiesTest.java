@@ -14,7 +14,7 @@ class CapacitiesTest {
   private final GatewayFixture.Members members = new GatewayFixture.Members();
   private Capacity own = new Capacity(1_000, 2_000, 100);
   private StoredCapacities stored = StoredCapacities.NONE.with(SELF, own);
-  private final Capacities capacities = new Capacities(() -> own, () -> stored, 100);
+  private final Capacities capacities = new Capacities(() -> own, () -> stored);
 
   @Test
   void announcesAgainAfterItsCapacityOrTheStateHasChanged() {

@@ -35,7 +35,7 @@ class GatewayLimitsTest extends GatewayFixture {
           new Gateway.Settings(
               SESSION, 200, 10_000, new Gateway.Settings.Timing(RETRY, GIVE_UP), LIMITS),
           members,
-          new Capacities(() -> OWN, machine::capacities, OWN.maxCommand()),
+          new Capacities(() -> OWN, machine::capacities),
           host);
 
   private void begin(int level) {

@@ -16,7 +16,7 @@ final class TestHost implements Gateway.Host {
 
   /** For a replica that takes commands of any size, and announces nothing. */
   static Capacities unlimited() {
-    return new Capacities(() -> Capacity.UNLIMITED, () -> StoredCapacities.NONE, Long.MAX_VALUE);
+    return new Capacities(() -> Capacity.UNLIMITED, () -> StoredCapacities.NONE);
   }
 
   @Override

@@ -77,6 +77,6 @@ record ReplicaParts(
 
   /** Returns the size limits of this process, and those that the members have announced. */
   Capacities capacities() {
-    return new Capacities(capacity::get, storage().machine()::capacities, capacity.oldMaxCommand());
+    return new Capacities(capacity::get, storage().machine()::capacities);
   }
 }

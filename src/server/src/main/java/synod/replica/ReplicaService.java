@@ -47,7 +47,6 @@ import synod.replica.hosting.Roles;
 import synod.replica.platform.ReplicaStorage;
 import synod.replica.resources.DiskGuard;
 import synod.replica.resources.Growth;
-import synod.replica.resources.OldMemoryLimit;
 import synod.store.Audit;
 import synod.store.KvStateMachine;
 import synod.store.StoreReader;
@@ -84,7 +83,6 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final WriteBudget writes;
   private final IdleTicker ticker;
   private final DiskGuard space;
-  private final OldMemoryLimit oldLimit;
   private final ReplicaHealth health;
   private final StoreReader reader;
   private final StateVerifier verifier;
@@ -114,8 +112,6 @@ final class ReplicaService implements Replica, AutoCloseable {
     this.ticker = timers.ticker();
     this.health = health;
     this.space = health.guard();
-    this.oldLimit =
-        new OldMemoryLimit(parts.storage().machine(), () -> parts.capacities().own().maxMemory());
     this.reader = machine.reader(this::age);
     this.verifier =
         new StateVerifier(machine, parts.loop().worker("audit"), parts.platform().fatal());
@@ -165,7 +161,6 @@ final class ReplicaService implements Replica, AutoCloseable {
    */
   private Optional<NotDone> shortage(Command command) {
     Optional<NotDone> found = space.refusal(command);
-    found = found.isPresent() ? found : oldLimit.refusal(command);
     found = found.isPresent() ? found : health.largeWrites().refusal(command);
     boolean isExempt =
         found.isPresent()
@@ -254,7 +249,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public Command.SpacePressure pressure() {
-    return space.pressure().tighter(oldLimit.pressure());
+    return space.pressure();
   }
 
   @Override

@@ -64,7 +64,6 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     commands.add(PubSubCommands.subscriptionSpecs());
     commands.add(
         new SentinelPortCommands(replica, settings, sentinel, connections, events.loop()).specs());
-    RequestLimits limits = RequestLimits.of(settings.limits(), () -> 0);
     this.shared =
         new ConnectionHandler.Shared(
             settings,
@@ -76,7 +75,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             new Tracking(replica, accounts, events),
             events,
             stats,
-            () -> limits,
+            RequestLimits.of(settings.limits(), () -> 0),
             Runnable::run,
             clientPort.scheduler(),
             clientPort.overload(),

@@ -213,7 +213,7 @@ final class ServerParts implements AutoCloseable {
             tracking,
             events,
             stats,
-            store::requestLimits,
+            store.requestLimits(),
             loop.worker("slow-reads"),
             scheduler,
             overload,

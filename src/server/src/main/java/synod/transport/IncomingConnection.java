@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 import synod.base.Bytes;
 import synod.heap.HeapPlan;
 import synod.paxos.Envelope;
-import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.system.LinkKey;
 import synod.transport.Handshake.Challenge;
@@ -156,18 +155,8 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   private void deliver(ReplicaId from, ByteBuf frame) {
     FrameCodec.Frame decoded = network.frames().decode(frame);
-    requireAllowed(decoded.message());
     frames++;
     network.listener().received(envelope(from, decoded), connection, frames);
-  }
-
-  /** A gateway of version 0.1 sends commands of any size, which its own version cannot receive. */
-  private void requireAllowed(Message message) {
-    if (message instanceof Message.Submit submit
-        && submit.commands().size() > network.maxMessage() + MESSAGE_OVERHEAD / 2) {
-      throw new IllegalArgumentException(
-          "a command of " + submit.commands().size() + " bytes exceeds links.max-message");
-    }
   }
 
   private Envelope<?> envelope(ReplicaId from, FrameCodec.Frame frame) {

@@ -11,8 +11,10 @@ import synod.store.log.Command.Capacity;
  * log: the gateway announces each capacity that differs from the stored one. Thread-safe.
  */
 public final class OwnCapacity {
+  /** A command may have this size however small the heap is, within {@code links.max-message}. */
+  private static final long MIN_COMMAND_LIMIT = 8 << 20;
+
   private final long heap;
-  private final long oldMaxCommand;
   private final long maxCommand;
   private final Settings.Commands kept;
   private volatile Capacity capacity;
@@ -20,8 +22,8 @@ public final class OwnCapacity {
   public OwnCapacity(Settings settings, long heap) {
     this.heap = heap;
     long message = settings.links().maxMessage();
-    this.oldMaxCommand = Math.min(message, Math.max(8 << 20, settings.server().maxInFlight()));
-    this.maxCommand = Math.min(message, Math.max(oldMaxCommand, HeapPlan.largestRequest(heap)));
+    long least = Math.max(MIN_COMMAND_LIMIT, settings.server().maxInFlight());
+    this.maxCommand = Math.min(message, Math.max(least, HeapPlan.largestRequest(heap)));
     this.kept = settings.commands();
     this.capacity = with(settings.live());
   }
@@ -40,13 +42,6 @@ public final class OwnCapacity {
 
   public Capacity get() {
     return capacity;
-  }
-
-  /**
-   * Returns the largest command that version 0.1 receives: 8 MiB, unless its settings need more.
-   */
-  public long oldMaxCommand() {
-    return oldMaxCommand;
   }
 
   /** Applies reloaded settings, and returns whether the capacity has changed. */

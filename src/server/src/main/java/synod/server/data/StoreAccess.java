@@ -187,22 +187,15 @@ public final class StoreAccess {
     Client client = call.client();
     return new CallLimits(
         limits.maxKeyBytes(),
-        requestLimits(level).maxValue(),
+        requestLimits.maxValue(),
         replica.pressure(),
         isRead ? access.userOfRead(client, level) : access.userOfWrite(client, level),
         call.database(),
         Databases.DEFAULT_COUNT);
   }
 
-  /** The limits of a request that begins now. */
   public RequestLimits requestLimits() {
-    return requestLimits(replica.level());
-  }
-
-  private RequestLimits requestLimits(int level) {
-    return level == 0 || level >= Level.APPLIED_LIMITS
-        ? requestLimits
-        : RequestLimits.beforeUpgrade(limits);
+    return requestLimits;
   }
 
   private long heapScale() {

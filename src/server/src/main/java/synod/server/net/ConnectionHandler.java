@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -100,7 +99,7 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter
       Tracking tracking,
       StoreEvents events,
       ServerStats stats,
-      Supplier<RequestLimits> requestLimits,
+      RequestLimits requestLimits,
       Executor slowReads,
       ClientScheduler scheduler,
       Overload overload,

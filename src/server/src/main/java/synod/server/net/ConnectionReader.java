@@ -56,7 +56,7 @@ final class ConnectionReader {
     this.memory = connection.client().memory();
     this.reader =
         new RequestReader(
-            shared.requestLimits().get(),
+            shared.requestLimits(),
             memory,
             shared.events().loop(),
             shared.pipelines().writeBudget());
@@ -132,7 +132,6 @@ final class ConnectionReader {
   }
 
   private void append(ByteBuf bytes) {
-    reader.setLimits(shared.requestLimits().get());
     decoder.append(bytes);
     isFresh = true;
   }

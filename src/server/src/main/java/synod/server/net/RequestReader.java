@@ -44,7 +44,7 @@ final class RequestReader {
   private final ClientMemory memory;
   private final Clock clock;
   private final WriteBudget log;
-  private RequestLimits limits;
+  private final RequestLimits limits;
   private List<Bytes> arguments = new ArrayList<>();
   private int missingArguments;
   private int bytes;
@@ -69,10 +69,6 @@ final class RequestReader {
     this.clock = clock;
     this.limits = limits;
     this.memory = memory;
-  }
-
-  void setLimits(RequestLimits present) {
-    limits = present;
   }
 
   int unfinishedBytes() {
@@ -170,9 +166,7 @@ final class RequestReader {
 
   /** The payload of RESTORE holds many values, or one with a header. */
   private boolean isPayload() {
-    return arguments.size() == 3
-        && !limits.awaitsUpgrade()
-        && Arguments.lowerCase(arguments.get(0)).equals(RESTORE);
+    return arguments.size() == 3 && Arguments.lowerCase(arguments.get(0)).equals(RESTORE);
   }
 
   private void refuse(Optional<NotDone> reason) {

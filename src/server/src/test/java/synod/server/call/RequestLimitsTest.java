@@ -12,13 +12,6 @@ final class RequestLimitsTest {
   private static final int MIB = 1 << 20;
 
   @Test
-  void theLimitsOfTheVersionBeforeHoldUntilTheUpgradeIsFinished() {
-    RequestLimits old = RequestLimits.beforeUpgrade(ExampleSettings.DEFAULTS.limits());
-
-    assertEquals(new RequestLimits(MIB, 16_384, 4 * MIB, 4 * MIB, old.heap(), true), old);
-  }
-
-  @Test
   void aRequestTakesATenthOfTheSmallestHeapAtMost() {
     RequestLimits limits = RequestLimits.of(ExampleSettings.DEFAULTS.limits(), () -> 200 * MIB);
 

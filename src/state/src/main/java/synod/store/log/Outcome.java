@@ -109,15 +109,12 @@ public sealed interface Outcome {
             + " sent (links.max-message); nothing has changed"),
     /** Amounts: the bytes of the argument, and the limit. */
     LONG_ARGUMENT(Code.ERR, RefusalCode.LONG_ARGUMENT.format()),
-    LONG_ARGUMENT_BEFORE_UPGRADE(Code.ERR, RefusalCode.LONG_ARGUMENT.format(Cause.UPGRADE)),
     /** Amount: the limit in bytes. */
     LONG_REQUEST(Code.ERR, RefusalCode.LONG_REQUEST.format()),
-    LONG_REQUEST_BEFORE_UPGRADE(Code.ERR, RefusalCode.LONG_REQUEST.format(Cause.UPGRADE)),
     LONG_REQUEST_FOR_HEAP(
         Code.ERR, RefusalCode.LONG_REQUEST.format("a tenth of the smallest heap, -Xmx")),
     /** Amounts: the number of arguments, and the limit. */
     MANY_ARGUMENTS(Code.ERR, RefusalCode.MANY_ARGUMENTS.format()),
-    MANY_ARGUMENTS_BEFORE_UPGRADE(Code.ERR, RefusalCode.MANY_ARGUMENTS.format(Cause.UPGRADE)),
     RULED_OUT(Code.ERR, "a question about the outcome arrived before the command and ruled it out"),
     READ_SKIPPED(
         Code.BUSY, "this replica caught up past the place of this read in its pipeline; try again"),
@@ -127,8 +124,6 @@ public sealed interface Outcome {
     /** The part of {@link #DISK_SHORT} that the replica's log and status also show. */
     public static final String SPACE_LEFT =
         "only %d MiB are left for it, %d are needed for the log and the next snapshot";
-
-    private static final String UPGRADE = "until 'upgrade finish' in the console";
 
     private final Code code;
     private final String format;
