@@ -34,6 +34,11 @@ final class PeerCompatibility {
    */
   private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** Names the release whose level is {@link Level#OLDEST_SPOKEN}. */
+  private static final String OUTDATED =
+      "it runs a version before 0.7.0: stop all replicas once and start them with this version, or"
+          + " first upgrade all to 0.7.0";
+
   private final TransportSettings settings;
   private final Map<ReplicaId, Refusal> refusals = new TreeMap<>();
   private volatile Map<ReplicaId, String> published = Map.of();
@@ -119,6 +124,9 @@ final class PeerCompatibility {
               "it is of cluster '%s', this one of '%s'",
               sender.cluster(),
               self.cluster()));
+    }
+    if (sender.levels().newest() < self.levels().oldest()) {
+      return Optional.of(OUTDATED);
     }
     if (!sender.levels().overlap(self.levels())) {
       return Optional.of(
