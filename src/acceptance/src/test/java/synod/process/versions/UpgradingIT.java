@@ -2,6 +2,7 @@ package synod.process.versions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.server.monitoring.ReplicaInfo.SYNOD_VERSION;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,10 @@ class UpgradingIT {
     type("{{old-versions.md#from-commit-d908e0a: stop .. start}}");
     type("{{upgrading.md#upgrade: backup}}");
     type("{{upgrading.md#without-the-debian-package}}");
-    type("{{upgrading.md#upgrade: exec upgrade .. finish}}");
+    String versions = type("{{upgrading.md#upgrade: exec upgrade}}");
+    assertEquals(
+        5, versions.lines().filter(line -> line.endsWith(" " + SYNOD_VERSION)).count(), versions);
+    type("{{upgrading.md#upgrade: finish}}");
     assertServes(2, 207);
 
     type("{{old-versions.md#from-commit-d908e0a: stop #2 .. for id}}");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import synod.base.Level;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
@@ -16,6 +17,7 @@ import synod.tools.console.shell.TextTable;
 /** Shows which versions run, and ends an upgrade. */
 public final class UpgradeCommand {
   private static final int TIMEOUT_MS = 3000;
+  private static final Pattern VERSION = Pattern.compile("(?m)^synod_version:(\\S+)");
 
   private final ClusterClient client;
   private final Screen screen;
@@ -55,16 +57,25 @@ public final class UpgradeCommand {
 
   private void show() throws ConsoleCommand.Failed {
     Map<Integer, ReplicaFields> answers = levels();
-    TextTable table = new TextTable("id", "level of the log", "newest level of the version");
+    Map<Integer, RespReply> infos = client.askAll(TIMEOUT_MS, "INFO", "server");
+    TextTable table =
+        new TextTable("id", "level of the log", "newest level of the version", "version");
     for (Address replica : client.replicas()) {
       Optional<ReplicaFields> levels = Optional.ofNullable(answers.get(replica.id()));
       table.add(
           List.of(
               String.valueOf(replica.id()),
               levels.map(one -> one.text("log")).orElse("-"),
-              levels.map(one -> one.text("version")).orElse("no answer")));
+              levels.map(one -> one.text("version")).orElse("no answer"),
+              Optional.ofNullable(infos.get(replica.id()))
+                  .flatMap(UpgradeCommand::version)
+                  .orElse("-")));
     }
     screen.print(table);
+  }
+
+  private static Optional<String> version(RespReply info) {
+    return VERSION.matcher(info.raw()).results().map(line -> line.group(1)).findFirst();
   }
 
   /** Of the members that answer, by their ids. */
