@@ -41,6 +41,10 @@ final class Logs {
   /** The progress of a start, which a replica logs every five seconds. */
   private static final Pattern START = Pattern.compile("starts, and [a-z ]+: \\d+ % of \\d+ MiB");
 
+  /** A replica logs each of these once, and then many lines about the missing leader. */
+  private static final Pattern REFUSAL =
+      Pattern.compile("replica \\d+ is (refused: |accepted again)");
+
   private static final Pattern REPLICA = Pattern.compile("replica-(\\d+)\\.log");
   private static final long START_IS_OLD_MS = 15_000;
 
@@ -101,9 +105,22 @@ final class Logs {
       byte[] end = new byte[(int) (length - begin)];
       content.seek(begin);
       content.readFully(end);
-      List<String> lines = new String(end, UTF_8).lines().toList();
-      return lines.subList(Math.max(0, lines.size() - most), lines.size());
+      return last(new String(end, UTF_8).lines().toList(), most);
     }
+  }
+
+  /** The {@link #tail} of a log, after the last earlier lines about refused peers. */
+  static List<String> tailWithRefusals(Path file, long from, int most) throws IOException {
+    List<String> all = tail(file, from, Integer.MAX_VALUE);
+    List<String> earlier = all.subList(0, Math.max(0, all.size() - most));
+    List<String> lines =
+        new ArrayList<>(last(earlier.stream().filter(REFUSAL.asPredicate()).toList(), most));
+    lines.addAll(last(all, most));
+    return lines;
+  }
+
+  private static List<String> last(List<String> lines, int most) {
+    return lines.subList(Math.max(0, lines.size() - most), lines.size());
   }
 
   /**
@@ -124,8 +141,7 @@ final class Logs {
       }
     }
     events.sort(Comparator.comparing(event -> time(event.get(0)).orElseThrow()));
-    List<String> lines = events.stream().flatMap(List::stream).toList();
-    return lines.subList(Math.max(0, lines.size() - most), lines.size());
+    return last(events.stream().flatMap(List::stream).toList(), most);
   }
 
   /** The time of an entry as the text format has it; empty for a line below an entry. */

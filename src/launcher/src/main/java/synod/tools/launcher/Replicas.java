@@ -264,7 +264,7 @@ final class Replicas {
         installation.name(),
         id,
         startLimit.toSeconds());
-    Logs.tail(installation.log(id), log, LAST_WORDS).forEach(System.err::println);
+    Logs.tailWithRefusals(installation.log(id), log, LAST_WORDS).forEach(System.err::println);
   }
 
   private void tellLastWords(String id, long log) throws IOException {

@@ -68,4 +68,14 @@ class LogsTest {
     assertEquals(List.of("old", "new", "last"), Logs.tail(log, 100, 10));
     assertEquals(List.of(), Logs.tail(directory.resolve("none"), 0, 10));
   }
+
+  @Test
+  void aRefusedPeerIsShownHoweverManyLinesFollow(@TempDir Path directory) throws IOException {
+    String refusal = "replica 1 is refused: it runs a version before 0.7.0";
+    Path log = Files.write(directory.resolve("log"), List.of(refusal, ELECTED, LED));
+
+    assertEquals(List.of(refusal, LED), Logs.tailWithRefusals(log, 0, 1));
+    assertEquals(List.of(refusal, ELECTED, LED), Logs.tailWithRefusals(log, 0, 3));
+    assertEquals(List.of(LED), Logs.tailWithRefusals(log, refusal.length() + 1, 1));
+  }
 }
