@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
-import synod.base.Level;
-import synod.paxos.Epoch;
 
 /** The client waits for a lock, in its queue and at level 9, which has no queues. */
 @SuppressWarnings("FutureReturnValueIgnored") // a callback handles every outcome
@@ -27,13 +25,6 @@ final class LockWaitersTest extends ClientFixture {
   /** Another application has the lock for this time. */
   private void give(long ms) {
     write("set", "l", "other", "px", String.valueOf(ms));
-  }
-
-  /** The connections stay open. */
-  private void raiseLevel() {
-    Epoch now = machine.epoch();
-    machine.process().orElseThrow().change(now.next(Level.NEWEST, now.members(), now.quorums()));
-    await("the level rises", () -> machine.state().level() == Level.NEWEST);
   }
 
   /** Waits for a lock that another application has for an hour. */
