@@ -13,7 +13,6 @@ import java.util.function.Function;
 import synod.base.Invariant;
 import synod.base.StoreException;
 import synod.base.UserText;
-import synod.commands.Versions;
 import synod.paxos.ReplicaId;
 import synod.storage.DataDirectory;
 import synod.storage.DirectoryContent;
@@ -52,14 +51,9 @@ public final class BackupRestore {
   /** Two restores above one token have the same time. They differ by up to so many ms instead. */
   private static final int SPREAD_MS = 1 << 12;
 
-  /** For counted versions that nobody has seen: three days at the full pace. */
-  private static final long MARGIN = 1L << 39;
-
-  /** The same for versions that may follow from slots, as in {@link RestoreOffset#farAbove}. */
-  private static final long MARGIN_OF_SLOTS = 1L << 52;
-
   private final TrimmedBackup backup;
   private final Tables tables;
+  private final TokenLead lead;
 
   /** The counter as the backup has it. */
   private final VersionCounter counter;
@@ -137,6 +131,7 @@ public final class BackupRestore {
   private BackupRestore(TrimmedBackup backup) {
     this.backup = backup;
     this.tables = backup.tables();
+    this.lead = new TokenLead(tables);
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
     this.counter = state.versions();
@@ -222,48 +217,28 @@ public final class BackupRestore {
 
   /** Gives the state the least lead with which this cluster exceeds all known versions. */
   public void useLeadFor(Known known, long clusterId) {
-    if (counter.isCounting()) {
-      useLead(leadFor(known, offset(clusterId)));
-    }
-  }
-
-  private long leadFor(Known known, RestoreOffset offset) {
-    Reached all = known.versions().and(new Reached(counter.next() - 1, counter.lead()));
-    long clock = VersionCounter.ofClock(offset.timeOfDay());
-    long needed = all.lead() + clock;
-    if (all.version() > needed) {
-      needed = farAbove(all.version());
-    }
-    if (known.token().isPresent()) {
-      needed = Math.max(needed, farAbove(known.token().getAsLong()));
-    }
-    return needed <= counter.boundAt(offset) ? counter.lead() : needed - clock;
-  }
-
-  private static long farAbove(long version) {
-    return version + (version < Versions.FIRST_INEXACT ? MARGIN : MARGIN_OF_SLOTS);
+    useLead(lead.needed(known, offset(clusterId)));
   }
 
   /**
    * Puts the versions of the new cluster so far ahead of the clock. All replicas need the same
    * lead, so the {@linkplain #sign signed} number of the cluster depends on it.
    */
-  public void useLead(long lead) {
+  public void useLead(long wanted) {
     if (counter.isCounting()) {
-      state = StateRepair.setLead(Math.max(lead, counter.lead()), tables);
+      state = lead.set(wanted);
     }
   }
 
   /** The lead of the new cluster, if it is greater than that of the backup. */
   public OptionalLong raisedLead() {
-    long lead = state.versions().lead();
-    return lead > counter.lead() ? OptionalLong.of(lead) : OptionalLong.empty();
+    return lead.raised();
   }
 
   /** All versions and fencing tokens of the cluster with this number are at least as high. */
   public long firstVersion(long clusterId) {
     return counter.isCounting()
-        ? state.versions().boundAt(offset(clusterId)) + 1
+        ? lead.firstVersion(offset(clusterId))
         : StoredValue.versionBefore(nextSlot(clusterId));
   }
 
@@ -284,7 +259,9 @@ public final class BackupRestore {
       return now.get().ms();
     }
     long reached =
-        counter.isCounting() ? Math.max(slot, skippedBefore(known.token().orElseThrow())) : slot;
+        counter.isCounting()
+            ? Math.max(slot, TokenLead.skippedBefore(known.token().orElseThrow()))
+            : slot;
     RestoreOffset above =
         RestoreOffset.farAbove(reached)
             .orElseThrow(() -> new StoreException("no fencing tokens follow slot " + reached));
@@ -319,16 +296,6 @@ public final class BackupRestore {
     return counter.isCounting() ? slot : Math.max(slot, StoredValue.slotOf(version));
   }
 
-  /** The last slot that a restore can have skipped if its store has then given this token. */
-  private static long skippedBefore(long token) {
-    return token >= Versions.FIRST_INEXACT
-        ? StoredValue.slotOf(token)
-        : RestoreOffset.of(token / VersionCounter.PER_MS)
-            .map(RestoreOffset::lastSkippedSlot)
-            .filter(slot -> RestoreOffset.farAbove(slot).isPresent())
-            .orElse(0L);
-  }
-
   private StoreException needsToken(String problem, Known known) {
     return new StoreException(
         problem
@@ -359,7 +326,7 @@ public final class BackupRestore {
               nextSlot(clusterId),
               reached(known)));
     }
-    if (counter.isCounting() && leadFor(known, offset(clusterId)) > state.versions().lead()) {
+    if (lead.isTooSmall(known, offset(clusterId))) {
       throw new StoreException(
           "this machine knows higher fencing tokens than the one that printed this --cluster-id:"
               + " restore first on this machine, without the option");
