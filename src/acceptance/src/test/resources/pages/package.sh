@@ -16,6 +16,7 @@ greeting() { synod exec 'use 2' 'get greeting' | tail -n 1; }
 typed {{installing.md#the-debian-package: apt}}
 systemd-analyze verify synod@1.service
 same '640 synod' "$(stat -c '%a %G' /etc/synod/synod.conf)"
+same "$(stat -c %y /usr/share/synod/defaults/synod.conf)" "$(stat -c %y /etc/synod/synod.conf)"
 sed -i '/{ id = [2-5],/d' /etc/synod/synod.conf
 typed {{installing.md#the-debian-package: start}}
 redis-cli -p 7001 set greeting trial

@@ -63,13 +63,15 @@ record Installation(
   /**
    * In Debian's package only the group {@code synod} may read the configuration. Other users still
    * get their trial, with the shipped one. That must not stand in for an edited file, whose
-   * replicas are others. The length is all that these users can compare.
+   * replicas are others. So the package, which can compare the two, gives an equal file the
+   * modification time of the shipped one. Each edit removes that mark.
    */
   static Path usualConfiguration(Path home, Predicate<Path> isReadable) {
     Path usual = home.resolve("conf/synod.conf");
     Path shipped = home.resolve("defaults/synod.conf");
     try {
-      return !isReadable.test(usual) && Files.size(usual) == Files.size(shipped) ? shipped : usual;
+      boolean isCopy = Files.getLastModifiedTime(usual).equals(Files.getLastModifiedTime(shipped));
+      return isCopy && !isReadable.test(usual) ? shipped : usual;
     } catch (IOException noPackage) {
       return usual;
     }

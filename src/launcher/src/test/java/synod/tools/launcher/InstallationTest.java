@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +23,12 @@ class InstallationTest {
     assertEquals(usual, Installation.usualConfiguration(home, file -> false));
 
     Path shipped = configure("defaults", "cluster = synod");
+    Files.setLastModifiedTime(shipped, FileTime.fromMillis(0));
+    Files.setLastModifiedTime(usual, FileTime.fromMillis(0));
     assertEquals(usual, Installation.usualConfiguration(home, file -> true));
     assertEquals(shipped, Installation.usualConfiguration(home, file -> false));
 
-    configure("conf", "cluster = billing");
+    configure("conf", "cluster = sales");
     assertEquals(usual, Installation.usualConfiguration(home, file -> false));
   }
 }
