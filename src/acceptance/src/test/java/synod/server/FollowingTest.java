@@ -413,23 +413,6 @@ final class FollowingTest {
     assertTrue(Integer.parseInt(dumps) < 2000, dumps);
   }
 
-  @Test
-  void replacesWhatProgramsHaveWrittenDuringAnImportOfTheVersionBeforeOnlyWithConsent()
-      throws Exception {
-    startSource("redis-server", "");
-    run(redis, "SET balance 100; SET session 1 EX 9000");
-    follow("--finish").succeeds();
-    leaveBookmarkOfTheVersionBefore();
-    run(store, "INCR balance; PERSIST session; SET order 1");
-
-    follow("--finish").failsWith("Programs may have written to Synod", "--abandon");
-    assertEquals(List.of("101", "1"), store.mget("balance", "order"));
-    assertEquals(-1, store.ttl("session"));
-
-    follow("--finish --delete --yes").succeeds();
-    assertEquals(contents(redis), contents(store));
-  }
-
   private void leaveBookmarkOfTheVersionBefore() {
     Map<String, String> info =
         ImportSource.fieldsOfInfo(new RespReply.Text(redis.info("replication")));
@@ -440,33 +423,31 @@ final class FollowingTest {
             + (" offset " + info.get("master_repl_offset")));
   }
 
-  @ParameterizedTest
-  @CsvSource({"--finish, true", "--finish, false", "--abandon, false"})
-  void endsAnImportOfTheVersionBefore(String option, boolean continues) throws Exception {
+  @Test
+  void anImportOfVersion020CanOnlyBeAbandoned() throws Exception {
     startSource("valkey-server", "");
-    follow("--finish").succeeds(); // so the source has a backlog
     long time = System.currentTimeMillis() + 9_000_000;
     String keys = "SET k 1 PXAT T; HSETEX h PXAT T FIELDS 1 f 1; SELECT 2; SET n 1; SELECT 0";
     run(redis, keys.replace(" T", " " + time));
-    long downtime = 5000;
-    run(store, keys.replace(" T", " " + (time + downtime + (1L << 45))));
-    run(store, "SADD synod:import:expiring kk fh");
+    run(store, keys.replace(" T", " " + (time + (1L << 45))));
+    run(store, "SADD synod:import:expiring kk fh; INCR k");
     leaveBookmarkOfTheVersionBefore();
-    run(redis, continues ? "INCR k" : "DEBUG CHANGE-REPL-ID");
-    run(store, continues ? "PING" : "INCR k");
-    awaitStatus("status", "If programs use Synod already, end it with 'import --follow --abandon'");
+    awaitStatus("status", "its keys do not expire until 'import --follow --abandon'");
+    var before = contents(store);
 
-    if (option.equals("--finish") && !continues) {
-      follow(option).failsWith("programs may have written to Synod since");
-      assertEquals(3, store.incr("k"));
-      return;
-    }
-    follow(option).succeeds();
+    follow("--finish").failsWith("version 0.2.0", "--abandon");
+    follow("--finish --delete --yes").failsWith("version 0.2.0", "--abandon");
+    assertEquals(before, contents(store));
 
+    follow("--abandon").succeeds();
+    store.select(0);
     assertEquals(Set.of("k", "h"), store.keys("*"));
     assertEquals(3, store.incr("k"));
     assertEquals(9000, store.ttl("k"), SOME_SECONDS);
     assertEquals(9000, secondsLeft(store, "h FIELDS 1 f"), SOME_SECONDS);
+
+    follow("--finish --delete --yes").succeeds();
+    assertEquals(contents(redis), contents(store));
   }
 
   @Test

@@ -85,21 +85,20 @@ public final class FollowCommand {
         StoreWriter writer = new StoreWriter(client)) {
       Preflight.checkFollowing(reader);
       DatabaseMapping scope = DatabaseMapping.of(source.onlyDatabase(), client.database(), reader);
-      Optional<OldImport> old = OldImport.covering(reader, scope.home());
+      OldImport.requireNone(reader, scope);
       SortedSet<Integer> wanted = wanted(source, scope);
       // A mistaken command must end no other run, so all checks come before this one takes over.
-      Set<Integer> own = ownDatabases(scope, wanted, old, reader);
+      Set<Integer> own = ownDatabases(scope, wanted, reader);
       report.pause();
       consent.ask(reader, wanted, own, question);
       if (own.isEmpty()) {
         consent.askForLibraries(reader, source.libraries(), question);
       }
       report.progress("connecting");
-      old = old.isPresent() ? Optional.of(old.get().takeOver(reader)) : old;
       Target target = new Target(scope, FencedStore.takeOver(writer, scope), reader, consent);
       try {
-        begin(target, source, old.isPresent() ? Set.of() : wanted);
-        new Follower(source, target, report, old).run(finish(finishes), screen);
+        begin(target, source, wanted);
+        new Follower(source, target, report).run(finish(finishes), screen);
       } catch (ConsoleCommand.Failed e) {
         endIfUnused(target.fence());
         throw e;
@@ -118,7 +117,7 @@ public final class FollowCommand {
 
   /** The databases that earlier runs of this import have filled. Fails if another is in the way. */
   private static Set<Integer> ownDatabases(
-      DatabaseMapping scope, Set<Integer> wanted, Optional<OldImport> old, CommandSender store)
+      DatabaseMapping scope, Set<Integer> wanted, CommandSender store)
       throws ConsoleCommand.Failed {
     Set<Integer> own = new TreeSet<>();
     for (ImportState other : ImportState.all(store, ImportState.SCOPE)) {
@@ -130,10 +129,6 @@ public final class FollowCommand {
         throw unfinished(its, other.databases().toString());
       }
     }
-    if (old.isPresent() && !old.get().scope().equals(scope.name())) {
-      throw unfinished(old.get().scope(), List.of(old.get().database()).toString());
-    }
-    own.addAll(old.isPresent() ? old.get().databases(store) : List.of());
     return own;
   }
 
@@ -200,7 +195,7 @@ public final class FollowCommand {
       if (old.isPresent()) {
         OldImport last = old.get().takeOver(store);
         try (ImportReport report = new ImportReport(screen)) {
-          last.release(store, last.databases(store), 0, report);
+          last.release(store, report);
         }
         positions = positions.isEmpty() ? last.positions() : positions;
       }

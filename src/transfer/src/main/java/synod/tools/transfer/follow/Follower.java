@@ -37,7 +37,6 @@ final class Follower {
   private final ChangeApplier changes;
   private final KeyComparison comparison;
 
-  private Optional<OldImport> old;
   private int copies;
   private boolean hasCaughtUp;
   private boolean isFinishing;
@@ -54,12 +53,10 @@ final class Follower {
    */
   record Finish(BooleanSupplier isWanted, String howTo) {}
 
-  /** {@code old}: what version 0.2.0 has left of this import. */
-  Follower(Source source, Target target, ImportReport report, Optional<OldImport> old) {
+  Follower(Source source, Target target, ImportReport report) {
     this.source = source;
     this.target = target;
     this.report = report;
-    this.old = old;
     this.unverified = new UnverifiedKeys(target.fence());
     this.changes = new ChangeApplier(source, target, unverified, report);
     this.comparison = new KeyComparison(source, target, changes, unverified);
@@ -85,9 +82,7 @@ final class Follower {
   }
 
   private boolean takeWhatHasArrived() throws ConsoleCommand.Failed {
-    List<StreamPosition> known = target.state().positions();
-    source.connect(
-        target.reader(), known.isEmpty() && old.isPresent() ? old.get().positions() : known);
+    source.connect(target.reader(), target.state().positions());
     boolean hasWork = false;
     for (Upstream server : source.links()) {
       try {
@@ -113,10 +108,6 @@ final class Follower {
       at = copy(server, start);
     } else {
       report.event("continuing at offset " + start.offset() + " of " + source.nameOf(server));
-      adoptOldImport(server);
-    }
-    if (target.consent().allowsCopyOf(server)) {
-      target.fence().note(ImportState.SHARED, "");
     }
     save(server, at);
     server.streamFrom(at);
@@ -133,9 +124,6 @@ final class Follower {
               + " full copies in a row were too old to resume from. Raise repl-backlog-size at the"
               + " source, or import when it has fewer writes");
     }
-    if (old.isPresent() && !target.consent().allowsCopyOf(server)) {
-      throw OldImport.cannotContinue();
-    }
     FullCopy copy = new FullCopy(source, server, target, report);
     RdbSurvey survey = copy.survey();
     copy.checkAllowed(survey, start);
@@ -151,17 +139,9 @@ final class Follower {
                         + from.offset()
                         + " (repl-backlog-size)")
             .orElse("copying " + source.nameOf(server)));
-    adoptOldImport(server);
     unverified.doubtAll();
     save(server, start);
     return copy.load(survey, start);
-  }
-
-  private void adoptOldImport(Upstream server) throws ConsoleCommand.Failed {
-    if (old.isPresent()) {
-      old.get().adopt(target, server.times().clockShift(), report);
-      old = Optional.empty();
-    }
   }
 
   /** The position replaces the one that this server had before. */

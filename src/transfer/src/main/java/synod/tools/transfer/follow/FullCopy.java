@@ -44,8 +44,7 @@ final class FullCopy {
     }
     long[] lost = {0};
     long keys = visitLeftovers(survey, (store, names) -> lost[0] += names.size());
-    boolean continues =
-        server.continuesWith(copy) && target.state().note(ImportState.SHARED).isEmpty();
+    boolean continues = server.continuesWith(copy);
     if (keys > 0 && !(continues && 2 * lost[0] <= keys)) {
       throw new ConsoleCommand.Failed(
           reason(continues)

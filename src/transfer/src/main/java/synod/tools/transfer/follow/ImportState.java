@@ -29,9 +29,6 @@ record ImportState(
   /** See {@link DatabaseMapping#name}. */
   static final String SCOPE = ABOUT + "scope";
 
-  /** It is there if other clients could write, because version 0.2.0 has begun the import. */
-  static final String SHARED = ABOUT + "shared";
-
   /** With the notes whose names have this prefix. */
   static List<ImportState> all(CommandSender store, String prefix) throws ConsoleCommand.Failed {
     List<ImportState> all = new ArrayList<>();

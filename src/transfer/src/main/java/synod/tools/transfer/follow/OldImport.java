@@ -9,19 +9,22 @@ import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeyText;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
-import synod.tools.console.shell.RawText;
 import synod.tools.transfer.values.HashPieces;
 import synod.tools.transfer.values.KeyReader;
 
 /**
  * An import that version 0.2.0 has begun. That version kept its position in a hash, and made all
- * times of expiry {@link #DELAY} too late. It kept no other client from writing.
+ * times of expiry {@link #DELAY} too late. It kept no other client from writing. Such an import can
+ * only be abandoned.
  *
  * @param database the one with the hash
  */
 record OldImport(int database, Map<String, String> fields) {
   private static final String BOOKMARK = "synod:import:follow";
   private static final String INDEX = "synod:import:expiring";
+
+  /** The note of an import that versions up to 0.7.0 have made of such a one. */
+  private static final String CONTINUED = ImportState.ABOUT + "shared";
 
   /** Some 1,100 years. */
   private static final long DELAY = 1L << 45;
@@ -31,7 +34,7 @@ record OldImport(int database, Map<String, String> fields) {
 
   private static final int CALLS_AT_ONCE = 200;
 
-  /** ARGV: what to add to a delayed time, and fields of KEYS[1]; without fields, all KEYS. */
+  /** ARGV: fields of KEYS[1]. Without fields, all KEYS. */
   private static final String RELEASE =
       "local first, beyond = "
           + DELAY
@@ -41,14 +44,14 @@ record OldImport(int database, Map<String, String> fields) {
           + """
           local function release(time, command, key, ...)
             if time >= first and time < beyond then
-              redis.call(command, key, string.format('%.0f', math.max(1, time + ARGV[1])), ...)
+              redis.call(command, key, string.format('%.0f', math.max(1, time - first)), ...)
             end
           end
-          for i = 2, #ARGV do
+          for i = 1, #ARGV do
             local times = redis.pcall('HPEXPIRETIME', KEYS[1], 'FIELDS', 1, ARGV[i])
             release(times[1] or 0, 'HPEXPIREAT', KEYS[1], 'FIELDS', 1, ARGV[i])
           end
-          for _, key in ipairs(#ARGV == 1 and KEYS or {}) do
+          for _, key in ipairs(#ARGV == 0 and KEYS or {}) do
             release(redis.call('PEXPIRETIME', key), 'PEXPIREAT', key)
           end
           """;
@@ -71,13 +74,8 @@ record OldImport(int database, Map<String, String> fields) {
     return fields.getOrDefault("source", "");
   }
 
-  /** See {@link DatabaseMapping#name}. */
-  String scope() {
-    return fields.getOrDefault("scope", "");
-  }
-
   boolean isWhole() {
-    return scope().equals(DatabaseMapping.ALL);
+    return DatabaseMapping.ALL.equals(fields.get("scope"));
   }
 
   /** None if the copy is not complete. */
@@ -93,10 +91,6 @@ record OldImport(int database, Map<String, String> fields) {
     return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
   }
 
-  List<Integer> databases(CommandSender store) throws ConsoleCommand.Failed {
-    return isWhole() ? store.databases() : List.of(database);
-  }
-
   /** Ends a run of version 0.2.0, and returns the import as that has left it. */
   OldImport takeOver(CommandSender store) throws ConsoleCommand.Failed {
     store.select(database);
@@ -105,40 +99,29 @@ record OldImport(int database, Map<String, String> fields) {
         .orElseThrow(() -> new ConsoleCommand.Failed("another import has finished"));
   }
 
-  static ConsoleCommand.Failed cannotContinue() {
-    return new ConsoleCommand.Failed(
-        "the source cannot continue the import that version 0.2.0 has begun, and programs may have"
-            + " written to Synod since. Nothing was replaced: '--follow --abandon' keeps the keys"
-            + " and ends the import, and '--follow --delete' replaces them by those of the source");
-  }
-
-  /** Makes it an import of this version. That can be repeated after an interruption. */
-  void adopt(Target target, long clockShift, ImportReport report) throws ConsoleCommand.Failed {
-    FencedStore fence = target.fence();
-    if (fence.state().positions().isEmpty()) {
-      fence.note(ImportState.SOURCE, RawText.encode(source()));
-      fence.note(ImportState.SHARED, "1");
-      positions().forEach(position -> position.note().forEach(fence::note));
+  /** Fails if the import into these databases is such a one: programs may have written there. */
+  static void requireNone(CommandSender store, DatabaseMapping scope) throws ConsoleCommand.Failed {
+    boolean wasContinued =
+        ImportState.all(store, CONTINUED).stream()
+            .anyMatch(it -> it.name().equals(scope.importName()) && !it.note(CONTINUED).isEmpty());
+    if (wasContinued || covering(store, scope.home()).isPresent()) {
+      throw new ConsoleCommand.Failed(
+          "version 0.2.0 has begun an import here, which this version cannot continue. Nothing was"
+              + " changed: 'import --follow --abandon' ends it, and keeps the keys. If your programs"
+              + " still use the source, then import again with '--follow --delete'");
     }
-    List<Integer> databases = databases(target.reader());
-    for (int each : databases) {
-      fence.hold(each, Long.MAX_VALUE, false);
-    }
-    release(target.in(database), databases, clockShift, report);
   }
 
   /** Gives all keys and fields their true times, and deletes the keys of the import. */
-  void release(CommandSender store, List<Integer> databases, long clockShift, ImportReport report)
-      throws ConsoleCommand.Failed {
-    String change = String.valueOf(clockShift - DELAY);
+  void release(CommandSender store, ImportReport report) throws ConsoleCommand.Failed {
     long[] keys = {0};
-    for (int each : databases) {
+    for (int each : isWhole() ? store.databases() : List.of(database)) {
       store.select(each);
       store.scan(
           "",
           names -> {
             Interruption.check();
-            release(store, names, change);
+            release(store, names);
             keys[0] += names.size();
             report.progress("correcting times of expiry: " + KeyText.counted(keys[0]));
           });
@@ -148,7 +131,7 @@ record OldImport(int database, Map<String, String> fields) {
     store.callSure("DEL", BOOKMARK);
   }
 
-  private static void release(CommandSender store, List<String> names, String change)
+  private static void release(CommandSender store, List<String> names)
       throws ConsoleCommand.Failed {
     KeyReader reader = new KeyReader(store);
     List<List<String>> calls = new ArrayList<>();
@@ -159,7 +142,7 @@ record OldImport(int database, Map<String, String> fields) {
             key.name(),
             piece -> {
               if (piece.get(0).equals(HashPieces.EXPIRE)) {
-                calls.add(call(List.of(key.name()), change, piece.subList(5, piece.size())));
+                calls.add(call(List.of(key.name()), piece.subList(5, piece.size())));
               }
               if (calls.size() == CALLS_AT_ONCE) {
                 send(store, calls);
@@ -167,14 +150,13 @@ record OldImport(int database, Map<String, String> fields) {
             });
       }
     }
-    calls.add(call(names, change, List.of()));
+    calls.add(call(names, List.of()));
     send(store, calls);
   }
 
-  private static List<String> call(List<String> keys, String change, List<String> hashFields) {
+  private static List<String> call(List<String> keys, List<String> hashFields) {
     List<String> call = new ArrayList<>(List.of("EVAL", RELEASE, String.valueOf(keys.size())));
     call.addAll(keys);
-    call.add(change);
     call.addAll(hashFields);
     return call;
   }

@@ -132,7 +132,7 @@ final class Repair {
         (key, difference) -> {
           if (target.scope().target(key.database()) == DatabaseMapping.NONE) {
             unverified.fail(key, "databases beyond clients.databases");
-          } else if (givesUp || mayBeOfAProgram(key, difference)) {
+          } else if (givesUp) {
             unverified.fail(key, difference.description());
           } else {
             keys.add(key);
@@ -151,16 +151,6 @@ final class Repair {
     }
     copied += done.size();
     return done;
-  }
-
-  /**
-   * Programs could write during an import of version 0.2.0. A time alone proves no write: the
-   * restart of a sole voter for its upgrade delays all times.
-   */
-  private boolean mayBeOfAProgram(SourceKey key, Difference difference) {
-    return !target.state().note(ImportState.SHARED).isEmpty()
-        && difference != Difference.EXPIRY
-        && !unverified.hasMissedAChange(key);
   }
 
   private boolean copy(Upstream server, SourceKey key, boolean isExtra)

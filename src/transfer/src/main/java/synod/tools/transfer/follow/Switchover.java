@@ -75,16 +75,11 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
     String keys =
         (unverified.hasComparedAll() ? "" : "at least ")
             + KeyText.counted(unverified.failed().size());
-    boolean isShared = !target.state().note(ImportState.SHARED).isEmpty();
     return new ConsoleCommand.Failed(
         (unverified.failed().isEmpty() ? "libraries" : keys)
             + " could not be copied, so the import is not finished and its databases take no"
-            + " writes. "
-            + (isShared
-                ? "Programs may have written to Synod during the import of version 0.2.0: '--follow"
-                    + " --finish --delete' replaces that"
-                : "Remove the cause and finish again")
-            + ", or end it with what it has: 'import --follow --abandon'");
+            + " writes. Remove the cause and finish again, or end it with what it has: 'import"
+            + " --follow --abandon'");
   }
 
   /** A line if a program has stayed with the source. A source that is gone takes no writes. */

@@ -56,7 +56,7 @@ public final class UnfinishedImport {
     List<UnfinishedImport> found = new ArrayList<>();
     try (RespConnection connection = new RespConnection(replica, TIMEOUT_MS)) {
       CommandSender store = commands -> call(connection, commands);
-      if (!(store.callOne("SYNOD", "IMPORTS") instanceof RespReply.Failure)) {
+      if (!store.callOne("SYNOD", "IMPORTS").isError()) {
         addPresent(store, found);
       }
       addOld(store, found);
@@ -115,13 +115,7 @@ public final class UnfinishedImport {
     String finish = "'import " + RawText.quote(source) + " --follow --finish'";
     String abandon = "'import --follow --abandon'";
     if (isOld) {
-      return "unfinished import of version 0.2.0: its keys do not expire. If programs use Synod"
-          + " already, end it with "
-          + select
-          + abandon
-          + "; if not, with "
-          + select
-          + finish;
+      return "unfinished import of version 0.2.0: its keys do not expire until " + select + abandon;
     }
     return "unfinished import: "
         + (databases.size() == 1 ? "database " : "databases ")

@@ -167,10 +167,6 @@ final class UnverifiedKeys {
     return unchanged.contains(key) || wrong.contains(key);
   }
 
-  boolean hasMissedAChange(SourceKey key) {
-    return wrong.contains(key);
-  }
-
   void copied(SourceKey key) {
     wrong.remove(key);
   }
