@@ -328,6 +328,111 @@ final class MovingAgainTest extends MovingFixture {
   }
 
   @Test
+  void aReplicaAsTheSourceMayLoseKeysDuringTheCopy() throws Exception {
+    redis.configSet("repl-diskless-sync-delay", "0");
+    List<String> options = List.of("--replicaof", "127.0.0.1", String.valueOf(other.port()));
+    try (RedisServer replica =
+        RedisServer.start(
+            "valkey-server", Files.createDirectory(directory.resolve("r")), options)) {
+      assertEquals(1, redis.waitReplicas(1, 50_000)); // it is connected
+      redis.mset("stays", "1", "also", "1", "expires", "1", "revoked", "1");
+      assertEquals(1, redis.waitReplicas(1, 50_000));
+      onOutput =
+          text -> {
+            redis.pexpireAt("expires", 1);
+            redis.del("revoked");
+            redis.waitReplicas(1, 50_000);
+          };
+
+      assertTrue(run("import 127.0.0.1:" + replica.port()), this::output);
+      assertEquals(Set.of("stays", "also"), store.keys("*"), this::output);
+
+      onOutput =
+          text -> {
+            redis.rename(redis.exists("stays") ? "stays" : "moved", "moved");
+            redis.waitReplicas(1, 50_000);
+          };
+      store.flushAll();
+      assertFalse(run("import 127.0.0.1:" + replica.port()), this::output);
+    }
+  }
+
+  @Test
+  void asksIfItCannotNoticeWritesAtTheSource() {
+    redis.set("name", "value");
+    redis.aclSetUser("default", "-info");
+
+    assertFalse(run("import " + source(false)));
+    assertSays("+info");
+    assertEquals(0, store.dbSize());
+
+    assertTrue(run("import " + source(false) + " --yes"), this::output);
+  }
+
+  @Test
+  void aUserWithoutTransactionsBringsBackNoJobUnasked() {
+    store.aclSetUser("default", "-@transaction");
+
+    redis.set("setting", "on");
+    redis.rpush("jobs", "send the invoice");
+    assertTrue(run("import " + source(false)), this::output);
+    store.lpop("jobs");
+
+    assertFalse(run("import " + source(false)), this::output);
+    assertFalse(store.exists("jobs"));
+  }
+
+  @Test
+  void aUserThatOnlyReadsCanExportAStoreThatIsNotWritten() throws IOException {
+    MovingTest.fill(store);
+    MovingTest.fillWithTimes(store, "small", 6);
+    Map<String, String> all = contents(store);
+    store.aclSetUser("default", "-@all", "+@read", "+@connection", "+info", "+function|list");
+    Path file = directory.resolve("exported");
+
+    assertTrue(run("export " + file), this::output);
+
+    MovingTest.send(Files.readAllBytes(file), other.port());
+    assertEquals(all, contents(redis));
+  }
+
+  @Test
+  void anExportWithoutASnapshotFailsIfAJobMoves() {
+    store.rpush("a", "job");
+    store.set("large", "x".repeat(2 << 20));
+    store.aclSetUser("default", "-@admin");
+    PrintStream before = System.out;
+    System.setOut(
+        new PrintStream(
+            new ByteArrayOutputStream() {
+              @Override
+              public synchronized void write(byte[] bytes, int from, int count) {
+                store.lmove("a", "z", ListDirection.LEFT, ListDirection.RIGHT);
+              }
+            },
+            false,
+            UTF_8));
+    try {
+      assertFalse(run("export -"));
+    } finally {
+      System.setOut(before);
+    }
+    assertTrue(store.exists("z"));
+  }
+
+  @Test
+  void anExportFailsIfItMayNotReadTheLibraries() {
+    store.functionLoad(LIBRARY);
+    store.aclSetUser("default", "-function|list");
+    Path file = directory.resolve("exported");
+
+    assertFalse(run("export " + file));
+
+    assertSays("+function|list");
+    assertFalse(Files.exists(file));
+  }
+
+  @Test
   void aSaveAtTheSourceIsNoWrite() {
     redis.set("name", "value");
     onOutput = text -> redis.save();

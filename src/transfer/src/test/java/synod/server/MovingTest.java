@@ -99,7 +99,7 @@ final class MovingTest extends MovingFixture {
       Path file = directory.resolve("exported");
       assertEquals(ALL, exitCodeOf("export", file.toString()));
       store.aclSetUser("default", "-info");
-      assertEquals(NOT_ALL, exitCodeOf("export", file + ".2"), "a snapshot needs all rights");
+      assertEquals(NOT_ALL, exitCodeOf("export", file + ".2"), "it could not notice writes");
       redis.flushAll();
       send(Files.readAllBytes(file), other.port());
       assertEquals(before, allContents(redis));

@@ -86,7 +86,7 @@ public final class BackupExport {
       missing = Optional.of(new MissingOnly(deleted::contains));
     }
     ExportCommand.export(
-        new ExportCommand.Wanted(open(backup, target, errors), keys, missing), file, screen);
+        ExportCommand.Wanted.of(open(backup, target, errors), keys, missing), file, screen);
   }
 
   private static BackupKeys open(Path backup, RestoreTarget target, PrintStream errors)

@@ -135,7 +135,8 @@ public final class BackupCommand {
         };
     if (fetch(replica, "this machine", receiver).isEmpty()) {
       throw new ConsoleCommand.Failed(
-          "this needs a snapshot, which only a user with all rights may read (NOPERM)");
+          "this needs a snapshot, which only a user with all rights may read (NOPERM)",
+          ErrorCode.NOPERM);
     }
   }
 

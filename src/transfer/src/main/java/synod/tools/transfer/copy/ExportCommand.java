@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.client.ErrorCode;
 import synod.commands.CommandError;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
@@ -30,6 +31,7 @@ import synod.tools.console.backup.BackupCommand;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.KeySelection;
 import synod.tools.console.keys.KeyText;
+import synod.tools.console.keys.StoreWriter;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.RespConnection;
@@ -37,7 +39,6 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.console.shell.Screen;
-import synod.tools.offline.replay.HeapAdvice;
 import synod.tools.transfer.values.ExpiryTimes;
 import synod.tools.transfer.values.FunctionLibraries;
 import synod.tools.transfer.values.KeyDump;
@@ -47,6 +48,8 @@ import synod.tools.transfer.values.StreamWrites;
 /** {@code export}: writes all keys as commands that {@code redis-cli --pipe} sends to a Redis. */
 public final class ExportCommand {
   private static final int MAX_VALUE_BYTES = KeyDump.MAX_VALUE_BYTES;
+
+  private static final String MORE_HEAP = "the heap of a replica (JDK_JAVA_OPTIONS=-XmxSIZE)";
 
   private final ClusterClient client;
   private final Screen screen;
@@ -74,21 +77,45 @@ public final class ExportCommand {
           "'export -' is for a pipe, such as: export - | redis-cli --pipe");
     }
     try {
-      exportSnapshot(arguments.get(0));
+      exportStore(arguments.get(0));
     } catch (ConsoleCommand.Failed e) {
       throw isData ? e.besideData() : e;
     }
   }
 
-  /** The keys take as much memory here as in a replica. */
-  private void exportSnapshot(String file) throws ConsoleCommand.Failed {
+  private void exportStore(String file) throws ConsoleCommand.Failed {
     requireNew(file);
+    Optional<String> lack;
     try {
-      export(BackupKeys.download(new BackupCommand(client, screen)), file, screen);
-    } catch (HeapTooSmall | OutOfMemoryError e) {
-      throw new ConsoleCommand.Failed(
-          HeapAdvice.of(e).replace("SYNOD_JAVA_OPTS", "JDK_JAVA_OPTIONS"));
+      lack = exportSnapshot(file);
+    } catch (OutOfMemoryError e) {
+      if (file.equals(RawText.STANDARD_STREAM)) {
+        throw new ConsoleCommand.Failed("the export is incomplete: it needs " + MORE_HEAP);
+      }
+      lack = Optional.of(MORE_HEAP);
     }
+    if (lack.isPresent()) {
+      try (StoreWriter store = new StoreWriter(client)) {
+        export(LiveExport.of(store, lack.get()), file, screen);
+      }
+    }
+  }
+
+  /** Returns what it lacks for that, if it has written nothing. */
+  private Optional<String> exportSnapshot(String file) throws ConsoleCommand.Failed {
+    BackupKeys snapshot;
+    try {
+      snapshot = BackupKeys.download(new BackupCommand(client, screen));
+    } catch (HeapTooSmall | OutOfMemoryError e) {
+      return Optional.of(MORE_HEAP);
+    } catch (ConsoleCommand.Failed e) {
+      if (e.code().equals(Optional.of(ErrorCode.NOPERM))) {
+        return Optional.of("a user with all rights");
+      }
+      throw e;
+    }
+    export(Wanted.of(snapshot, KeySelection.ALL, Optional.empty()), file, screen);
+    return Optional.empty();
   }
 
   /** A backup may need more memory than the console has. */
@@ -107,20 +134,30 @@ public final class ExportCommand {
     launcher.run(command);
   }
 
-  /** Writes the keys of a snapshot. Nothing may change them meanwhile. */
-  public static void export(CommandSender store, String name, Screen screen)
-      throws ConsoleCommand.Failed {
-    export(store, KeySelection.ALL, name, screen);
+  /** Writes all keys as they are. Nothing may change them meanwhile. */
+  static void export(CommandSender store, String name, Screen screen) throws ConsoleCommand.Failed {
+    export(new Wanted(store, KeySelection.ALL, Optional.empty(), () -> {}), name, screen);
   }
 
-  /** Writes some of them. Libraries of functions come only with all keys. */
-  public static void export(CommandSender store, KeySelection selected, String name, Screen screen)
-      throws ConsoleCommand.Failed {
-    export(new Wanted(store, selected, Optional.empty()), name, screen);
+  /**
+   * The keys of an export. Libraries of functions come only with all keys.
+   *
+   * @param missing if present, loading the keys changes none that exists
+   * @param atEnd runs before the file gets its name
+   */
+  public record Wanted(
+      CommandSender store, KeySelection selected, Optional<MissingOnly> missing, Check atEnd) {
+    public static Wanted of(
+        BackupKeys snapshot, KeySelection selected, Optional<MissingOnly> missing)
+        throws ConsoleCommand.Failed {
+      return new Wanted(CorrectedExpiries.ofSnapshot(snapshot), selected, missing, () -> {});
+    }
   }
 
-  /** The keys of an export. With {@code missing}, loading them changes no key that exists. */
-  public record Wanted(CommandSender store, KeySelection selected, Optional<MissingOnly> missing) {}
+  /** Fails if the keys that were read are not those of one moment. */
+  public interface Check {
+    void run() throws ConsoleCommand.Failed;
+  }
 
   /** The same for any choice of keys. */
   public static void export(Wanted wanted, String name, Screen screen)
@@ -193,6 +230,7 @@ public final class ExportCommand {
           copy.addKeys(database, selected, held.of(database));
         }
       }
+      wanted.atEnd().run();
       copy.flush();
       if (copy.expired > 0 && wanted.missing().isEmpty()) {
         System.err.println(

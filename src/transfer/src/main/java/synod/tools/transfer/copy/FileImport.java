@@ -71,7 +71,7 @@ final class FileImport implements SourcePass {
           throw afterWrites(file.name() + " " + problem.get(), to);
         }
         loaded.notes().forEach(lines);
-        return new Result(loaded.names(), Optional.empty());
+        return new Result(loaded.names(), Optional.empty(), false);
       }
     } catch (RdbError e) {
       throw file.refusal(String.valueOf(e.getMessage()));

@@ -107,15 +107,15 @@ final class GuardedStore implements CommandSender {
     return journal;
   }
 
-  /** Whether an import was interrupted. A user without transactions leaves no sign of that. */
-  boolean mayBeUnfinished(List<Integer> databases) throws ConsoleCommand.Failed {
+  /** Whether an import was interrupted, and has left its journal. */
+  boolean isUnfinished(List<Integer> databases) throws ConsoleCommand.Failed {
     for (int each : databases) {
       select(each);
       if (!journal().isEmpty()) {
         return true;
       }
     }
-    return !hasTransactions;
+    return false;
   }
 
   /** The import is complete, so its keys now belong to the programs. */

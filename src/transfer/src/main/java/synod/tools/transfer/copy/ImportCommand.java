@@ -49,9 +49,7 @@ public final class ImportCommand {
       // Two pipes are never known to have the same source.
       String name = file.isRegular() ? file.toString() : UUID.randomUUID().toString();
       GuardedStore store = new GuardedStore(writer, client.database(), tag(name));
-      FileImport copy =
-          new FileImport(
-              file, screen, deletion.isConfirmed() ? any -> true : question, client.database());
+      FileImport copy = new FileImport(file, screen, unlessConfirmed(deletion), client.database());
       new Run(store, file.onlyDatabase().isPresent(), deletion).copy(copy);
     }
   }
@@ -63,10 +61,14 @@ public final class ImportCommand {
       String name = source.name() + source.onlyDatabase();
       GuardedStore store = new GuardedStore(writer, client.database(), tag(name));
       try (LiveImport copy = new LiveImport(source, store, screen, client.database())) {
-        copy.prepare(deletion.isWanted());
+        copy.prepare(deletion.isWanted(), unlessConfirmed(deletion));
         new Run(store, source.onlyDatabase().isPresent(), deletion).copy(copy);
       }
     }
+  }
+
+  private Question unlessConfirmed(Deletion deletion) {
+    return deletion.isConfirmed() ? any -> true : question;
   }
 
   private static String tag(String source) {
@@ -125,9 +127,9 @@ public final class ImportCommand {
       return store.libraries().isEmpty();
     }
 
-    /** An earlier import has finished, so a missing key may be a job that was done since. */
+    /** An earlier import may have finished, so a missing key may be a job that was done since. */
     private boolean mayHaveDeleted(ImportTally survey) throws ConsoleCommand.Failed {
-      return survey.same() > 0 && survey.copied() > 0 && !store.mayBeUnfinished(databases());
+      return survey.same() > 0 && survey.copied() > 0 && !store.isUnfinished(databases());
     }
 
     private void askForMissing(ImportTally survey) throws ConsoleCommand.Failed {
@@ -165,8 +167,7 @@ public final class ImportCommand {
         // A job may have left a key since the interruption. However, a source that has lost most
         // of its keys may have left the only copy here.
         long remaining = tally.copied() + tally.same();
-        leftovers.delete(
-            leftovers.ofInterrupted(result.keys()), databases(), Math.max(agreed, remaining));
+        leftovers.delete(leftovers.ofImported(result), databases(), Math.max(agreed, remaining));
       }
       if (result.unsteady().isEmpty()) {
         store.end(databases());

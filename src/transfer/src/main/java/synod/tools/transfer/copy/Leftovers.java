@@ -43,13 +43,17 @@ record Leftovers(GuardedStore store, Screen screen, Question question, ImportTal
     screen.print("deleted", deleted, "deleted: " + deleted);
   }
 
-  /** The part of a source that concerns the keys which its interrupted import has written. */
-  Source ofInterrupted(Source source) {
+  /**
+   * The part of a source that concerns the keys which its import has written, if the source may
+   * have lost some of them: since an interruption, or during the pass.
+   */
+  Source ofImported(SourcePass.Result pass) {
+    Source source = pass.keys();
     return new Source() {
       @Override
       public boolean covers(int database) throws ConsoleCommand.Failed {
         store.select(database);
-        return store.journal().resumes() && source.covers(database);
+        return (pass.mayHaveDeleted() || store.journal().resumes()) && source.covers(database);
       }
 
       @Override

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.console.shell.Question;
 import synod.tools.console.shell.Screen;
 import synod.tools.transfer.copy.Masters.Master;
 import synod.tools.transfer.values.ExpiryTimes;
@@ -38,12 +39,20 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
   }
 
   /** Connects to all servers, and checks their rights. Raises the fencing tokens. */
-  void prepare(boolean deletes) throws ConsoleCommand.Failed {
+  void prepare(boolean deletes, Question question) throws ConsoleCommand.Failed {
     for (Master master : masters.all()) {
       ImportSource server = masters.isCluster() ? named.at(master) : named;
       servers.put(master, server);
       Preflight.checkSource(server, deletes);
       Preflight.eviction(server).ifPresent(screen::print);
+    }
+    if (!named.isSynod()
+        && !new SourceChanges(named, false).isKnown()
+        && !question.ask(
+            "import from "
+                + named.name()
+                + ", which does not tell by INFO (+info) if it is written")) {
+      throw new ConsoleCommand.Failed("nothing was imported");
     }
     tokens.follow();
   }
@@ -60,7 +69,10 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
 
   @Override
   public Result read(Destination to, Consumer<String> lines) throws ConsoleCommand.Failed {
-    return new Result(this, new Reading(to, lines).toEnd());
+    Reading reading = new Reading(to, lines);
+    Optional<String> unsteady = reading.toEnd();
+    return new Result(
+        this, unsteady, reading.changes.values().stream().anyMatch(SourceChanges::mayHaveDeleted));
   }
 
   /** One pass over all servers. */
@@ -78,7 +90,7 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
     /** Returns the name of a server that was written meanwhile. */
     private Optional<String> toEnd() throws ConsoleCommand.Failed {
       for (ImportSource server : servers.values()) {
-        changes.put(server.name(), new SourceChanges(server));
+        changes.put(server.name(), new SourceChanges(server, server.isSynod()));
       }
       for (ImportSource server : servers.values()) {
         copy(server);
@@ -90,12 +102,13 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
         }
       }
       for (Map.Entry<String, SourceChanges> server : changes.entrySet()) {
-        if (server.getValue().hasChanged()) {
+        SourceChanges its = server.getValue();
+        if (its.hasChanged() || its.holdsJobs()) {
+          if (its.isReplica()) {
+            lines.accept(
+                "a replica counts the expiry of a hash field as a write: its master does not");
+          }
           return Optional.of(server.getKey());
-        }
-        if (!server.getValue().isKnown()) {
-          lines.accept(
-              "warning: " + server.getKey() + " does not tell by INFO whether it was written");
         }
       }
       return Optional.empty();
@@ -123,7 +136,9 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
     private void copyLibraries(ImportSource source) throws ConsoleCommand.Failed {
       if (FunctionLibraries.isDenied(source)) {
         lines.accept("not read: libraries of functions, since the source refuses FUNCTION LIST");
-        if (!source.info("memory").getOrDefault("number_of_libraries", "0").equals("0")) {
+        // The INFO of a Synod does not count its libraries.
+        if (source.isSynod()
+            || !source.info("memory").getOrDefault("number_of_libraries", "0").equals("0")) {
           to.tally().lack("libraries of functions");
         }
         return;
@@ -155,7 +170,11 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
     }
 
     private void copyKeys(ImportSource source, String title) throws ConsoleCommand.Failed {
-      KeyCopier copier = new KeyCopier(source, ExpiryTimes.between(source, store), to);
+      CommandSender keys =
+          source.isSynod()
+              ? CorrectedExpiries.ofRunning(source, (long) ExpiryTimes.timeOfDay(source))
+              : source;
+      KeyCopier copier = new KeyCopier(keys, ExpiryTimes.between(source, store), to);
       String all = source.callSure("DBSIZE").display();
       String phase = (to.isSurvey() ? "comparing: " : "") + title;
       ImportProgress progress = new ImportProgress(screen);

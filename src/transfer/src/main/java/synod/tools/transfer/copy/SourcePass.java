@@ -25,6 +25,7 @@ interface SourcePass {
    * The end of a pass.
    *
    * @param unsteady names a server that was written meanwhile
+   * @param mayHaveDeleted whether keys that the pass has read may have been deleted since
    */
-  record Result(Leftovers.Source keys, Optional<String> unsteady) {}
+  record Result(Leftovers.Source keys, Optional<String> unsteady, boolean mayHaveDeleted) {}
 }

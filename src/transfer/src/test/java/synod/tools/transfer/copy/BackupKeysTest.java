@@ -17,12 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.HeldPops.Orphans;
 import synod.commands.table.WaitingCommands;
 import synod.store.SnapshotWriter;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
 import synod.tools.console.shell.ConsoleCommand;
+import synod.tools.transfer.BackupExport;
 import synod.tools.transfer.TransferFixture;
 
 /** The keys of a backup become commands for a Redis. */
@@ -59,6 +61,35 @@ final class BackupKeysTest extends TransferFixture {
         .skip(1)
         .forEach(command -> copy.call(command.lines().map(Bytes::utf8).toList()));
     assertEquals(state.call("dump s"), copy.call("dump s"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-7_200_000, 1000, 7_200_000})
+  void exportsTheLifetimesThatAreLeftAfterTheClocksWereCorrected(long step, @TempDir Path directory)
+      throws IOException {
+    long set = 4_000_000_000_000L;
+    for (int i = 0; i < 600; i++) {
+      state.call("hset large f" + i + " 1");
+    }
+    for (String made :
+        List.of(
+            "psetex key 9000 1",
+            "hsetex small px 9000 fields 1 f 1",
+            "hpexpire large 9000 fields 1 f0")) {
+      state.applyAt(Level.NEWEST, set, StateMachineFixture.command(made));
+    }
+    state.applyAt(Level.NEWEST, set + step, StateMachineFixture.command("set later 1"));
+    Path backup = directory.resolve("backup");
+    writeBackup(backup);
+    Path file = directory.resolve("exported");
+
+    assertEquals(
+        0, BackupExport.run(List.of(file.toString(), backup.toString()), System.out, System.out));
+
+    String end = String.valueOf(set + 9000 + (step == 1000 ? 0 : step));
+    List<String> times =
+        Files.readString(file, UTF_8).lines().filter(it -> it.matches("[0-9]{13}")).toList();
+    assertEquals(List.of(end, end, end), times);
   }
 
   @Test
