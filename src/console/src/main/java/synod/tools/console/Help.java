@@ -185,8 +185,9 @@ final class Help {
         table.find(line.name()).isPresent()
             ? "only the console has it: leave out 'redis'"
             : didYouMean(line, names).orElse("'help' lists them");
-    return new ConsoleCommand.Failed(
-        "there is no command '" + RawText.decode(line.all().get(0)) + "'; " + hint);
+    // With no-break spaces, the name is the whole line, which may have a password.
+    String name = RawText.decode(line.all().get(0)).replaceFirst("(?s)(\\P{Z}\\p{Z}).+", "$1...");
+    return new ConsoleCommand.Failed("there is no command '" + name + "'; " + hint);
   }
 
   /** Adds a hint to the failure of a line that the store has not seen, and that may be a typo. */

@@ -59,6 +59,13 @@ final class LookAlikesTest extends StoreFixture {
   }
 
   @Test
+  void aPasswordBehindANoBreakSpaceIsNotRepeated() {
+    fails("auth\u00a0hunter2", "column 5 has U+00A0");
+
+    assertFalse(output().contains("hunter2"), this::output);
+  }
+
+  @Test
   void findsACharacterBehindALongTextInQuotes() {
     String line = "set \"" + "a\\\"\u00a0".repeat(100_000) + "\" \u2013x";
 
