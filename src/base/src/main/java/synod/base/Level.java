@@ -97,12 +97,6 @@ public final class Level {
   /** A {@code WATCH} of missing keys is in the log, so a key that comes and goes is noticed. */
   public static final int WATCHED_ABSENCE = 8;
 
-  /** An epoch can have leases. */
-  public static final int LEASES = 8;
-
-  /** An epoch can tell where clients find a member. */
-  public static final int ANNOUNCED = 8;
-
   /** A batch names its run, and only an unbroken run advances the time of the log. */
   public static final int RUNS = 9;
 
@@ -111,9 +105,6 @@ public final class Level {
 
   /** Neither the wording of a refusal nor the layout of a slot in memory decides a result. */
   public static final int COUNTED_LIMITS = 9;
-
-  /** The files in a backup directory are compressed, and have receipts. */
-  public static final int COMPRESSED_BACKUPS = 9;
 
   /** The log knows the digests, options and commands for streams that Redis 8 has added. */
   public static final int REDIS_8 = 9;

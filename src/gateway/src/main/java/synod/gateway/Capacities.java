@@ -3,7 +3,6 @@ package synod.gateway;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import synod.base.Level;
 import synod.paxos.ReplicaId;
 import synod.store.log.Command;
 import synod.store.log.Command.Capacity;
@@ -48,7 +47,7 @@ public final class Capacities {
 
   /**
    * Returns the command that announces this replica's capacity. It is empty if the state already
-   * records that capacity, if the log's level is too old, or if this replica is not a member.
+   * records that capacity or if this replica is not a member.
    */
   Optional<Command> announcement(ReplicaId self, MemberView view) {
     Capacity own = own();
@@ -59,7 +58,7 @@ public final class Capacities {
       foundIn = state;
       return Optional.empty();
     }
-    return view.level() < Level.APPLIED_LIMITS || view.epoch().member(self).isEmpty()
+    return view.epoch().member(self).isEmpty()
         ? Optional.empty()
         : Optional.of(new Command.Announce(self, own));
   }

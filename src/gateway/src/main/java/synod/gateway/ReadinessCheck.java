@@ -186,8 +186,7 @@ final class ReadinessCheck {
   /** Returns whether the change gives a new vote to a replica whose state can be compared. */
   private boolean getsAVote(ReplicaId id) {
     DiskIs disk = disks.get(id);
-    return view.level() >= Level.COMPARED_STATES
-        && disk != null
+    return disk != null
         && disk.applied() > 0
         && (needed.contains(id) || !present.isVoter(id, disk.incarnation()));
   }

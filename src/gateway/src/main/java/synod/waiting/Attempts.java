@@ -12,7 +12,6 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.base.Level;
 import synod.commands.CommandError;
-import synod.commands.Popped;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
 import synod.commands.table.WaitingCommands;
@@ -276,18 +275,18 @@ final class Attempts {
 
   /** Handles a pop that may have removed elements: delivers them, or has them put back. */
   private void popped(Waiter waiter, Take take, Outcome outcome, Reply reply) {
-    Optional<Popped> elements = waiter.request().popped(reply);
+    boolean hasElements = waiter.request().popped(reply).isPresent();
     Optional<Reply> instead = waiter.denial.or(() -> replyIfLeft(waiter));
-    if (elements.isPresent() && instead.isEmpty() && !deliveries.isTooOld(take)) {
-      deliveries.deliver(take, elements.get(), waiter.client());
+    if (hasElements && instead.isEmpty() && !deliveries.isTooOld(take)) {
+      deliveries.deliver(take, waiter.client());
       endAttempt(waiter, reply);
       return;
     }
-    deliveries.withhold(take, elements);
+    deliveries.withhold(take);
     if (outcome instanceof Outcome.Unknown) {
       endAttempt(
           waiter, waiter.end.filter(Reply.Failure.class::isInstance).orElse(OpenWaits.CUT_OFF));
-    } else if (instead.isEmpty() && (elements.isPresent() || (take.isHeld() && isLost(reply)))) {
+    } else if (instead.isEmpty() && (hasElements || isLost(reply))) {
       waitOn(waiter, false);
     } else {
       endAttempt(waiter, instead.orElse(reply));

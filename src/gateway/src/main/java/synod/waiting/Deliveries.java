@@ -7,13 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import synod.base.Level;
-import synod.commands.Popped;
-import synod.commands.Reply;
 import synod.store.held.Holder;
 import synod.store.log.Answer;
 import synod.store.log.Command;
-import synod.store.log.Command.CallLimits;
 import synod.store.log.Command.OfPops;
 import synod.store.log.Outcome;
 
@@ -46,7 +42,7 @@ final class Deliveries {
   private final Timers timers;
 
   /** The replies that have not reached their clients yet, the oldest first. */
-  private final Map<WaitingClient, Unsent> unsent = new LinkedHashMap<>();
+  private final Map<WaitingClient, Take> unsent = new LinkedHashMap<>();
 
   private final List<Long> delivered = new ArrayList<>();
   private final List<Long> undelivered = new ArrayList<>();
@@ -56,15 +52,8 @@ final class Deliveries {
   /** The number of pops and reports that have no outcome yet. */
   private int inFlight;
 
-  /**
-   * A pop that was sent to the log.
-   *
-   * @param isHeld whether the state keeps the elements until the report. Below {@link
-   *     Level#HELD_POPS}, only the reply contains them
-   */
-  record Take(long number, long sentAt, int database, boolean isHeld) {}
-
-  private record Unsent(Take take, Popped elements) {}
+  /** A pop that was sent to the log. */
+  record Take(long number, long sentAt) {}
 
   Deliveries(WaitingHost host, Timers timers) {
     this.host = host;
@@ -86,10 +75,9 @@ final class Deliveries {
     if (nextReport.isPresent()) {
       report();
     }
-    boolean isHeld = host.level() >= Level.HELD_POPS;
-    Take take = new Take(++numbers, timers.now(), call.limits().database(), isHeld);
+    Take take = new Take(++numbers, timers.now());
     write(
-        isHeld ? new OfPops.Take(take.number(), host.orphans(), call) : call,
+        new OfPops.Take(take.number(), host.orphans(), call),
         outcome -> then.accept(take, outcome));
   }
 
@@ -98,56 +86,32 @@ final class Deliveries {
    * their key.
    */
   boolean isTooOld(Take take) {
-    return take.isHeld() && timers.now() - take.sentAt() > LATEST_REPLY_MS;
+    return timers.now() - take.sentAt() > LATEST_REPLY_MS;
   }
 
   /** Records that the elements are about to be written to the client. {@link #sent} must follow. */
-  void deliver(Take take, Popped elements, WaitingClient client) {
-    unsent.put(client, new Unsent(take, elements));
+  void deliver(Take take, WaitingClient client) {
+    unsent.put(client, take);
   }
 
   /** Records whether the reply has reached the client. Ignores a reply without elements. */
   void sent(WaitingClient client, boolean isDelivered) {
-    Unsent reply = unsent.remove(client);
-    if (reply == null) {
+    Take take = unsent.remove(client);
+    if (take == null) {
       return;
     }
-    if (!isDelivered) {
-      withhold(reply.take(), Optional.of(reply.elements()));
-    } else if (reply.take().isHeld()) {
-      delivered.add(reply.take().number());
+    if (isDelivered) {
+      delivered.add(take.number());
       reportWithin(GATHER_MS);
+    } else {
+      withhold(take);
     }
   }
 
-  /**
-   * Has the elements of an undelivered pop put back. {@code elements} is empty if they are unknown.
-   */
-  void withhold(Take take, Optional<Popped> elements) {
-    if (take.isHeld()) {
-      undelivered.add(take.number());
-      reportWithin(GATHER_MS);
-    } else if (elements.isPresent()) {
-      CallLimits limits = CallLimits.NONE.in(take.database());
-      pushBack(new Command.Call(elements.get().command(), limits));
-    }
-  }
-
-  /**
-   * Pushes elements back to their key, and retries after a refusal. Other workers free memory in a
-   * full store, and each slot has a new memory budget.
-   */
-  private void pushBack(Command.Call push) {
-    write(
-        push,
-        outcome -> {
-          boolean foundNoMemory =
-              host.replyOf(outcome) instanceof Reply.Failure failure
-                  && (failure.hasCode("OOM") || failure.hasCode("TRYAGAIN"));
-          if (foundNoMemory || outcome instanceof Outcome.NotDone) {
-            timers.after(RETRY_MS, () -> pushBack(push));
-          }
-        });
+  /** Has the elements of an undelivered pop put back. */
+  void withhold(Take take) {
+    undelivered.add(take.number());
+    reportWithin(GATHER_MS);
   }
 
   // ---------------------------------------------------------------- reports
@@ -158,7 +122,7 @@ final class Deliveries {
    * abandoned.
    */
   void renew() {
-    if (!unsent.isEmpty() && host.level() >= Level.HELD_POPS) {
+    if (!unsent.isEmpty()) {
       reportWithin(GATHER_MS);
     }
   }

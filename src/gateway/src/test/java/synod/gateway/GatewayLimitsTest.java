@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.base.Level;
 import synod.paxos.Batch;
 import synod.paxos.Envelope;
-import synod.paxos.Epoch;
 import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 import synod.store.KvStateMachine;
@@ -38,9 +36,7 @@ class GatewayLimitsTest extends GatewayFixture {
           new Capacities(() -> OWN, machine::capacities),
           host);
 
-  private void begin(int level) {
-    Epoch first = members.epoch;
-    members.epoch = new Epoch(0, 1, level, 0, first.members(), first.quorums());
+  private void begin() {
     limited.start(0, out);
     limited.receive(new Envelope<>(SELF, SELF, new Message.Leader(LEADER)), out);
   }
@@ -60,7 +56,7 @@ class GatewayLimitsTest extends GatewayFixture {
   @Test
   void announcesItsCapacityOnceAndAheadOfItsClients() {
     limited.write(command("v"), outcomes::add);
-    begin(Level.APPLIED_LIMITS);
+    begin();
 
     run(0);
     run(10 * RETRY);
@@ -70,18 +66,23 @@ class GatewayLimitsTest extends GatewayFixture {
   }
 
   @Test
-  void announcesNothingWhileTheVersionBeforeMayReturn() {
-    begin(Level.APPLIED_LIMITS - 1);
+  void sendsNothingUntilTheLogHasALevelThatIsServed() {
+    host.hasServedLevel = false;
+    begin();
     limited.write(command("v"), outcomes::add);
-
     run(0);
+    assertEquals(List.of(), log);
 
-    assertEquals(List.of(PendingCommands.EMPTY, command("v")), log);
+    host.hasServedLevel = true;
+    run(1);
+
+    assertEquals(
+        List.of(PendingCommands.EMPTY, new Command.Announce(SELF, OWN), command("v")), log);
   }
 
   @Test
   void refusesACommandThatTheLinksOfAnyMemberDoNotCarry() {
-    begin(Level.APPLIED_LIMITS);
+    begin();
     limited.write(command("v".repeat(500)), outcomes::add);
     state.apply(new Command.Announce(new ReplicaId(2), new Capacity(1 << 26, 1 << 28, 100)));
 
@@ -93,7 +94,7 @@ class GatewayLimitsTest extends GatewayFixture {
 
   @Test
   void theLogRefusesSuchACommandIfItHasANumber() {
-    begin(Level.APPLIED_LIMITS);
+    begin();
     state.apply(new SessionRequest.Open(LIMITS));
     var numbered = new Command.Numbered(new CommandId(1, 1, 1), command("v".repeat(500)));
 
@@ -106,7 +107,7 @@ class GatewayLimitsTest extends GatewayFixture {
 
   @Test
   void acknowledgesLargeAnswersAlthoughNoClientSendsMore() {
-    begin(Level.APPLIED_LIMITS);
+    begin();
     limited.write(Command.Call.of("eval", "return string.rep('x', 1e6)", "0"), outcomes::add);
     run(0);
     assertTrue(machine.memory() > 1_000_000);

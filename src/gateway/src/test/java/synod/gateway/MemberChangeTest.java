@@ -105,10 +105,10 @@ class MemberChangeTest extends GatewayFixture {
 
   // ---------------------------------------------------------------- states
 
-  /** All have applied slot 7 at a level with checksums, and replica 5 is to get a vote. */
+  /** All have applied slot 7, and replica 5 is to get a vote. */
   private void addFive(Verdict verdict) {
     List<Member> three = members.epoch.members();
-    members.epoch = new Epoch(1, 1, Level.COMPARED_STATES, 9, three, Quorums.majority(3));
+    members.epoch = new Epoch(1, 1, Level.OLDEST_SPOKEN, 9, three, Quorums.majority(3));
     members.verdicts.put(new ReplicaId(5), verdict);
     gateway.change(next(member(1), member(4), member(5)), Set.of(), told::add, out);
     out.release();

@@ -58,8 +58,7 @@ public record Epoch(
    * @param votes whether it is an acceptor and may lead; non-voting members learn and serve clients
    * @param disk the incarnation that the member reported before the change; empty if the member has
    *     never answered. Only its directory votes: a wiped disk counts as a different directory
-   * @param announced where clients find it, if an operator has said so. It needs {@link
-   *     Level#ANNOUNCED}
+   * @param announced where clients find it, if an operator has said so.
    */
   public record Member(
       ReplicaId id,
@@ -239,7 +238,7 @@ public record Epoch(
     return new Epoch(number + 1, 0, nextLevel, initial, nextMembers, nextQuorums, leases);
   }
 
-  /** The same epoch with or without leases. They need {@link Level#LEASES}. */
+  /** The same epoch with or without leases. */
   public Epoch withLeases(boolean on) {
     return new Epoch(number, first, level, initialMark, members, quorums, on);
   }

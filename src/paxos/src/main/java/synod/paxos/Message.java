@@ -496,8 +496,8 @@ public sealed interface Message {
   /**
    * The read may be answered from any state that has applied this slot.
    *
-   * @param time the time of the log at the leader, after the read has arrived there; 0 below {@link
-   *     Level#RUNS}
+   * @param time the time of the log at the leader, after the read has arrived there; 0 from a
+   *     leader of 0.7.0 below {@link Level#RUNS}, whose reads this version does not serve
    */
   record ReadIndex(long id, long slot, long time) implements ToGateway {
     public ReadIndex(long id, long slot) {

@@ -45,11 +45,6 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
         List.copyOf(slots));
   }
 
-  /** Whether the cluster has reached a level. No replica of an older version runs then. */
-  boolean isOfLevel(int level) {
-    return slots.stream().anyMatch(slot -> slot.batch().level() >= level);
-  }
-
   /** The body in pieces, so that a large batch is not copied. */
   static List<byte[]> body(List<ChosenSlot> slots) {
     List<byte[]> pieces = new ArrayList<>();

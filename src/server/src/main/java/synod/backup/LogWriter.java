@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import synod.base.Level;
 import synod.system.FileSync;
 
 /** Appends blocks to a new {@link LogFile}. After an error the caller must {@link #abandon} it. */
@@ -56,13 +55,13 @@ public final class LogWriter implements AutoCloseable {
     return written;
   }
 
-  /** Compresses the block if its level permits that. It is durable after the next {@link #sync}. */
+  /** Compresses the block if that saves space. It is durable after the next {@link #sync}. */
   public void append(LogBlock block) throws IOException {
     int bytes = block.header().body().bytes();
-    if (block.isOfLevel(Level.COMPRESSED_BACKUPS) && bytes <= Compression.MAX_BODY_BYTES) {
+    if (bytes <= Compression.MAX_BODY_BYTES) {
       byte[] compressed = Compression.compress(LogBlock.body(block.slots()), bytes);
       if (compressed.length < bytes) {
-        append(block, block.header().withCompressed(compressed), List.of(compressed));
+        append(block.header().withCompressed(compressed), List.of(compressed));
         return;
       }
     }
@@ -71,18 +70,15 @@ public final class LogWriter implements AutoCloseable {
 
   /** As {@link #append}, without the time that compression takes. */
   public void appendPlain(LogBlock block) throws IOException {
-    append(block, block.header(), LogBlock.body(block.slots()));
+    append(block.header(), LogBlock.body(block.slots()));
   }
 
-  private void append(LogBlock block, BlockHeader header, List<byte[]> body) throws IOException {
+  private void append(BlockHeader header, List<byte[]> body) throws IOException {
     write(header.encode());
     for (byte[] piece : body) {
       write(piece);
     }
-    // Version 0.2.0 would remove old files, and leave their receipts.
-    if (forWritten.isPresent() || block.isOfLevel(Level.COMPRESSED_BACKUPS)) {
-      forWritten = Optional.of(new Receipt(file.path(), header.last().slot()));
-    }
+    forWritten = Optional.of(new Receipt(file.path(), header.last().slot()));
   }
 
   private void write(byte[] bytes) throws IOException {

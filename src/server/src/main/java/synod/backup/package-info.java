@@ -17,8 +17,6 @@
  *       writers need no lock: files may overlap, and then agree.
  *   <li>A crash or a full disk may tear the last block of a file. The blocks before it are valid.
  *   <li>A receipt is made after its file is durable, and removed before it.
- *   <li>Below level 9 nothing is compressed and there are no receipts, so version 0.2.0 can read
- *       the folder and write to it.
  * </ol>
  */
 @NullMarked

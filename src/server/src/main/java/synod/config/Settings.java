@@ -180,22 +180,9 @@ public record Settings(
    * @param most the number of sessions
    */
   public record Sessions(Duration time, int most) {
-    /** Without eviction only their number bounds the memory of sessions. */
-    private static final int MAX_WITHOUT_EVICTION = 65_536;
-
-    private static final int DEFAULT_WITHOUT_EVICTION = 1024;
-
-    /** The form that a command carries which opens a session in a log of this level. */
-    public SessionRequest.Limits limits(int level) {
-      return level >= Level.SESSION_EVICTION
-          ? new SessionRequest.Limits(time.toMillis(), most)
-          : limitsWithoutEviction();
-    }
-
-    /** Gateways save outcomes under these at each level: with eviction, only the time counts. */
-    public SessionRequest.Limits limitsWithoutEviction() {
-      int count = most > MAX_WITHOUT_EVICTION ? DEFAULT_WITHOUT_EVICTION : most;
-      return new SessionRequest.Limits(time.toMillis(), count);
+    /** The form that a command carries which opens a session, or saves an outcome. */
+    public SessionRequest.Limits limits() {
+      return new SessionRequest.Limits(time.toMillis(), most);
     }
   }
 

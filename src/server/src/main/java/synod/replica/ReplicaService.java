@@ -229,7 +229,7 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public SessionRequest.Limits sessionLimits() {
-    return parts.settings().sessions().limits(level());
+    return parts.settings().sessions().limits();
   }
 
   @Override

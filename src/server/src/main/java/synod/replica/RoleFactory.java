@@ -177,7 +177,7 @@ final class RoleFactory {
         Math.toIntExact(gateway.maxPending()),
         new Gateway.Settings.Timing(
             gateway.retry().toMillis(), gateway.commandTimeout().toMillis()),
-        settings.sessions().limitsWithoutEviction());
+        settings.sessions().limits());
   }
 
   private static Ring ring(Epoch epoch) {

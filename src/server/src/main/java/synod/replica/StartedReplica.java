@@ -1,7 +1,6 @@
 package synod.replica;
 
 import java.util.concurrent.CompletableFuture;
-import synod.base.Level;
 import synod.config.LiveSettings;
 import synod.replica.api.Replica;
 import synod.store.log.Command;
@@ -44,7 +43,7 @@ public final class StartedReplica implements AutoCloseable {
    */
   public CompletableFuture<?> apply(LiveSettings settings) {
     service.flightRecorder().setSlow(settings.latencyThreshold());
-    if (!parts.capacity().apply(settings) || service.level() < Level.APPLIED_LIMITS) {
+    if (!parts.capacity().apply(settings) || !parts.hasServedLevel()) {
       return CompletableFuture.completedFuture(settings);
     }
     CompletableFuture<Outcome> announced = new CompletableFuture<>();

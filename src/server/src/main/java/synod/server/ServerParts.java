@@ -169,7 +169,7 @@ final class ServerParts implements AutoCloseable {
             settings.access().encryption().isPresent());
     this.reserve = new ReserveConnections(connections, access, holds, loop, ofReserve);
     connections.keepReserve(reserve);
-    var databases = new DatabaseSelection(replica, settings.databases(), startupHold::isDone);
+    var databases = new DatabaseSelection(settings.databases());
     this.trials = new Trials(replica, events, stats.longScript, connections::free);
     this.writes = new ScriptWrites(replica, trials, loop);
     var reads =
@@ -265,7 +265,7 @@ final class ServerParts implements AutoCloseable {
 
   private void addRedisCommands(
       Replica replica, PubSub pubSub, CommandMonitor monitor, TransactionCommands transactions) {
-    var subscriptions = new PubSubCommands(pubSub, subscribers, store);
+    var subscriptions = new PubSubCommands(store);
     commands.add(store.specs());
     commands.add(List.of(store.databases().spec()));
     commands.add(transactions.specs());
@@ -282,7 +282,7 @@ final class ServerParts implements AutoCloseable {
         List.of(
             new ClientCommands(connections, access.users(), pause, kills, blocked, lists)
                 .spec(caches)));
-    commands.add(new LoginCommands(access, logins, role, replica).specs());
+    commands.add(new LoginCommands(access, logins, role).specs());
     commands.add(new AclCommands(replica, events, access, logins, commands).specs());
     var saves = new SaveCommands(replica, replica, events::changes, loop);
     commands.add(saves.specs());

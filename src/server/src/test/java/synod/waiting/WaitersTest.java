@@ -171,7 +171,7 @@ final class WaitersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {9, Level.NEWEST})
+  @ValueSource(ints = {Level.OLDEST_SPOKEN, Level.NEWEST})
   void aJobGoesBackIfItsSocketClosesFirst(int level) {
     log.level = level;
     push("a");
@@ -179,21 +179,6 @@ final class WaitersTest {
 
     role.sent(worker, false);
     pass(Deliveries.GATHER_MS);
-
-    assertEquals(Reply.texts(List.of("a")), queue());
-  }
-
-  @Test
-  void anOlderLevelPushesAJobBackUntilTheLogTakesIt() {
-    log.level = Level.HELD_POPS - 1;
-    push("a");
-    Worker worker = waiting("brpop", "jobs", "0");
-    refusals.add(Outcome.NotDone.of(Outcome.Cause.NO_MEMORY));
-
-    role.sent(worker, false);
-    finishSteps();
-    assertEquals(Reply.texts(List.of()), queue());
-    pass(2 * Deliveries.RETRY_MS);
 
     assertEquals(Reply.texts(List.of("a")), queue());
   }

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,19 +29,6 @@ public record Rights(Selector main, List<Selector> others) {
   /** Whether every request is allowed, so that nothing has to be checked. */
   public boolean areUnlimited() {
     return main.equals(Selector.ALL);
-  }
-
-  /**
-   * Whether a replica understands them that knows no selectors, databases or first arguments.
-   *
-   * @param commands the names of all commands, with subcommands as {@code config|get}
-   */
-  public boolean arePlain(Set<String> commands) {
-    return others.isEmpty()
-        && main.databases().allowsAll()
-        && main.commands().rules().stream()
-            .map(CommandRules.Rule::name)
-            .allMatch(name -> !name.contains("|") || commands.contains(name));
   }
 
   /** Whether one of these commands may write some key. */

@@ -2,7 +2,6 @@ package synod.paxos.proposer;
 
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.Epoch;
@@ -84,8 +83,7 @@ final class Stamper {
     long time = clock.open(ballot, before.time().time() + Math.max(0, passed - ROUNDING_MS), now);
     run = new Run(ballot, false);
     // Later readings of the clocks could hide the downtime from LogTime.downtimeOf.
-    Run opens = level < Level.RUNS ? Run.NONE : new Run(ballot, true);
-    return new Batch(level, time, today, opens, Bytes.EMPTY);
+    return new Batch(level, time, today, new Run(ballot, true), Bytes.EMPTY);
   }
 
   Batch noOp() {
@@ -106,7 +104,7 @@ final class Stamper {
   }
 
   private Batch stamp(int at, long timeOfDay, Bytes commands) {
-    return new Batch(at, clock.timeOfRun(), timeOfDay, at < Level.RUNS ? Run.NONE : run, commands);
+    return new Batch(at, clock.timeOfRun(), timeOfDay, run, commands);
   }
 
   /** Returns the log time for a read index. */

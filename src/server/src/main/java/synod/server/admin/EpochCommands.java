@@ -84,15 +84,10 @@ public final class EpochCommands {
   /** Also succeeds if the cluster has this setting already, so that a script can repeat it. */
   private void turn(Call call, boolean on) {
     Epoch now = replica.members();
-    int level = replica.level();
     if (now.leases() == on) {
       call.answer(Reply.OK);
-    } else if (level < Level.LEASES) {
-      call.answer(
-          Reply.error(
-              "leases are new in this version: 'upgrade finish' in the console permits them"));
     } else {
-      change(call, now.next(level, now.members(), now.quorums()).withLeases(on));
+      change(call, now.next(now.level(), now.members(), now.quorums()).withLeases(on));
     }
   }
 

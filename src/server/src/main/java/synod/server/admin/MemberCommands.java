@@ -194,7 +194,7 @@ public final class MemberCommands {
 
   private void change(Call call, String what, MemberArguments arguments) {
     Status status = replica.status();
-    var here = new MemberPlan.Asked(replica.self(), status::reaches, replica.level());
+    var here = new MemberPlan.Asked(replica.self(), status::reaches);
     MemberPlan plan = MemberPlan.of(replica.members(), here, what, arguments);
     if (arguments.isDryRun()) {
       call.answer(Reply.texts(plan.text()));

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.paxos.Epoch;
 import synod.paxos.Epoch.Address;
@@ -30,9 +29,8 @@ record MemberPlan(Epoch next, List<String> text) {
    * The replica that was asked.
    *
    * @param reaches whether it exchanges messages with another replica
-   * @param level that of its log
    */
-  record Asked(ReplicaId id, Predicate<ReplicaId> reaches, int level) {}
+  record Asked(ReplicaId id, Predicate<ReplicaId> reaches) {}
 
   static MemberPlan of(Epoch now, Asked here, String change, MemberArguments arguments) {
     requireMember(now, here.id());
@@ -86,7 +84,7 @@ record MemberPlan(Epoch next, List<String> text) {
                     "SYNOD MEMBER takes ADD, REMOVE, REPLACE, MOVE or SET, not '" + change + "'");
           };
       check(members);
-      Epoch next = now.next(level(members), members, quorums(members));
+      Epoch next = now.next(now.level(), members, quorums(members));
       if (next.members().equals(now.members())
           && next.quorums().equals(now.quorums())
           && !change.equals("REPLACE")) {
@@ -94,19 +92,6 @@ record MemberPlan(Epoch next, List<String> text) {
       }
       List<ReplicaId> onNewDisks = change.equals("REPLACE") ? arguments.ids() : List.of();
       return new MemberPlan(next, new MemberChangeText(now, next, onNewDisks).lines());
-    }
-
-    /** Earlier versions cannot read an epoch with an announced address. */
-    private int level(List<Member> members) {
-      if (members.stream().allMatch(member -> member.announced().isEmpty())) {
-        return now.level();
-      }
-      if (here.level() < Level.ANNOUNCED) {
-        throw CommandError.of(
-            "ANNOUNCE is new in this version: 'upgrade finish' in the console permits it. Until"
-                + " then, write 'announce' into the configuration of all replicas");
-      }
-      return here.level();
     }
 
     // -------------------------------------------------------------- the new list

@@ -9,7 +9,6 @@ import synod.acl.Denial;
 import synod.acl.User;
 import synod.acl.UserId;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.usage.Trait;
@@ -32,13 +31,9 @@ import synod.transport.Clock;
  * every change that was acknowledged before they began. Log-ins and the commands of the server wait
  * before their check instead: see {@link RightsHold}.
  *
- * <p>These are checked only against what the replica has applied:
- *
- * <ul>
- *   <li>Writes, until the replica has applied {@link Level#REVOKED_RIGHTS}.
- *   <li>The right to {@code SYNOD DO} and to the {@code EXEC} of a write, as opposed to the
- *       commands in them, and the right to the saved answer of a command that is repeated.
- * </ul>
+ * <p>These are checked only against what the replica has applied: the right to {@code SYNOD DO} and
+ * to the {@code EXEC} of a write, as opposed to the commands in them, and the right to the saved
+ * answer of a command that is repeated.
  */
 public final class AccessControl {
   /** The error for a client from another machine, as long as nobody needs a password. */
@@ -159,32 +154,24 @@ public final class AccessControl {
   }
 
   /** The {@link UserId} under which the store reads for a client; empty if it checks nothing. */
-  public Bytes userOfRead(Client client, int level) {
-    Bytes id = client.userId();
-    if (!users.isRescue(client)) {
-      return id;
-    }
-    return level >= Level.USER_GENERATIONS ? UserId.RESCUE : Bytes.EMPTY;
+  public Bytes userOfRead(Client client) {
+    return users.isRescue(client) ? UserId.RESCUE : client.userId();
   }
 
   /**
-   * The same for a write. From {@link Level#USER_GENERATIONS} on, a write without an id runs only
-   * while the user default needs no password. So a new connection need not wait for a quorum, and
-   * the log of a store without passwords names no users.
+   * The same for a write. A write without an id runs only while the user default needs no password.
+   * So a new connection need not wait for a quorum, and the log of a store without passwords names
+   * no users.
    */
-  public Bytes userOfWrite(Client client, int level) {
-    Bytes id = userOfRead(client, level);
+  public Bytes userOfWrite(Client client) {
     Login login = client.login();
-    if (level >= Level.USER_GENERATIONS) {
-      return login.isAnonymous() && !(login.isConfirmed() && users.areStored()) ? Bytes.EMPTY : id;
-    }
-    boolean isChecked = users.areStored() && level >= Level.REVOKED_RIGHTS;
-    return isChecked || !client.mayDoEverything() ? id : Bytes.EMPTY;
+    boolean isUnnamed = login.isAnonymous() && !(login.isConfirmed() && users.areStored());
+    return isUnnamed ? Bytes.EMPTY : userOfRead(client);
   }
 
   /** The client as the owner of sessions and saved answers. */
   public Caller caller(Client client) {
-    long user = Caller.hash(userOfRead(client, Level.NEWEST));
+    long user = Caller.hash(userOfRead(client));
     if (client.mayDoEverything() || OF_OPERATORS.stream().anyMatch(act -> mayRun(client, act))) {
       return new Caller(user, Caller.Scope.ALL);
     }

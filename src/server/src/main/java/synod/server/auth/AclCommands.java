@@ -11,7 +11,6 @@ import synod.acl.Selector;
 import synod.acl.User;
 import synod.acl.UserRules;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -117,7 +116,6 @@ public final class AclCommands {
         call,
         () -> withRecord(withRules(user, rules, commands), recorded, rules),
         changed -> {
-          requireLevel(changed, commands);
           String stored = changed.withGeneration(generationAfter(user)).stored();
           Optional<Bytes> after = Optional.of(Bytes.utf8(stored));
           replace(call, new Command.ChangeUser(Bytes.utf8(name), before, after), attempt);
@@ -129,8 +127,7 @@ public final class AclCommands {
    * slot serves as its number, because it exceeds all earlier ones.
    */
   private long generationAfter(User before) {
-    boolean isNew = !before.login().isOn() && replica.level() >= Level.USER_GENERATIONS;
-    return isNew ? replica.applied() : before.generation();
+    return before.login().isOn() ? before.generation() : replica.applied();
   }
 
   /** Hashes the passwords among the rules. */
@@ -163,19 +160,6 @@ public final class AclCommands {
             call.answer(new Reply.Failure("TRYAGAIN others change this user all the time"));
           }
         });
-  }
-
-  /**
-   * Refuses rules above the cluster's level. The previous version would give such a user other
-   * rights, or none.
-   */
-  private void requireLevel(User user, Set<String> commands) {
-    int level = replica.level();
-    if (level > 0 && level < Level.SELECTORS && !user.rights().arePlain(commands)) {
-      throw CommandError.of(
-          "selectors, and rules for databases, first arguments and missing subcommands, are new in"
-              + " this version: 'upgrade finish' in the console permits them");
-    }
   }
 
   private void deleteUsers(Call call) {

@@ -2,11 +2,8 @@ package synod.server.data;
 
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Arguments;
-import synod.commands.CommandError;
 import synod.commands.Databases;
 import synod.commands.Decimal;
 import synod.commands.Reply;
@@ -15,7 +12,6 @@ import synod.commands.types.DatabaseCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
-import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
 import synod.store.log.Command.CallLimits;
@@ -23,22 +19,14 @@ import synod.store.log.Command.CallLimits;
 /**
  * {@code SELECT}: the database of a connection. It costs no slot, since each command carries its
  * database into the log.
- *
- * <p>Invariant: below {@link Level#DATABASES} no command in the log has another database than 0, or
- * a number of databases. The previous version could not decode it.
  */
 public final class DatabaseSelection {
   private static final Usage SELECT = DatabaseCommands.SELECT.usage();
 
-  private final ReplicatedStore replica;
   private final int count;
-  private final BooleanSupplier hasCaughtUp;
 
-  /** {@code hasCaughtUp}: whether the replica knows the level of the cluster. */
-  public DatabaseSelection(ReplicatedStore replica, int count, BooleanSupplier hasCaughtUp) {
-    this.replica = replica;
+  public DatabaseSelection(int count) {
     this.count = count;
-    this.hasCaughtUp = hasCaughtUp;
   }
 
   public CommandSpec spec() {
@@ -48,31 +36,9 @@ public final class DatabaseSelection {
         .in(Category.FAST, Category.CONNECTION);
   }
 
-  /**
-   * Some libraries ignore a refusal and go on in database 0. So a replica that has just started
-   * accepts, and its later commands are refused if the level turns out to be too low.
-   */
   private void select(Call call) {
-    int database = Databases.parse(call.argument(1), count);
-    if (hasCaughtUp.getAsBoolean()) {
-      requireLevel(database);
-    }
-    call.client().setDatabase(database);
+    call.client().setDatabase(Databases.parse(call.argument(1), count));
     call.answer(Reply.OK);
-  }
-
-  /** Throws a {@link CommandError} if the cluster's level does not allow this database. */
-  void requireLevel(long database) {
-    if (database != 0 && !hasLevel()) {
-      throw CommandError.of(
-          "databases other than 0 are new in this version: 'upgrade finish' in the console permits"
-              + " them");
-    }
-  }
-
-  private boolean hasLevel() {
-    int level = replica.level();
-    return level == 0 || level >= Level.DATABASES;
   }
 
   // ---------------------------------------------------------------- commands of the log
@@ -81,8 +47,7 @@ public final class DatabaseSelection {
   CallLimits limitsOf(Usage usage, CallLimits limits) {
     boolean needsCount =
         count != Databases.DEFAULT_COUNT
-            && (usage.rights().databases().areArguments() || usage.has(Trait.RUNS_SCRIPT))
-            && hasLevel();
+            && (usage.rights().databases().areArguments() || usage.has(Trait.RUNS_SCRIPT));
     return needsCount ? limits.withDatabases(count) : limits;
   }
 
@@ -96,13 +61,6 @@ public final class DatabaseSelection {
   }
 
   // ---------------------------------------------------------------- transactions
-
-  /** Refuses a {@code SELECT} whose failure would leave the rest of a transaction in database 0. */
-  void checkQueued(List<Bytes> call) {
-    if (isSelect(call)) {
-      requireLevel(Decimal.parse(call.get(1)).orElse(0));
-    }
-  }
 
   /** The database that a queued command will select. */
   OptionalInt selectedBy(List<Bytes> call) {

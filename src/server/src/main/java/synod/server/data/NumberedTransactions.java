@@ -27,8 +27,6 @@ import synod.store.log.Outcome;
  * into the log, and follow the rules of {@link DoCommand} for refusals. A call that only reads is a
  * {@link StoreRead} instead, and leaves its number unused.
  *
- * <p>Version 0.4.0 refuses both requests, but applies those that newer replicas put into the log.
- *
  * <p>A transaction that has run may be refused when it is retried, because limits, rights or free
  * memory have changed. {@link NumberedCommand} says when the retry gets the original answer.
  */

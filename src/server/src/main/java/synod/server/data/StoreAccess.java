@@ -123,11 +123,10 @@ public final class StoreAccess {
     if (level != 0 && level != Level.NEWEST) {
       requireLevel(command);
       requireLevelOfOptions(call, level);
-      databases.requireLevel(call.database());
     }
     usage.check(new Arguments(call.arguments()), limits.maxKeyBytes());
     boolean isRead = usage.kind() == Usage.Kind.READ;
-    CallLimits limits = databases.limitsOf(usage, limits(call, level, isRead));
+    CallLimits limits = databases.limitsOf(usage, limits(call, isRead));
     if (call.kind() == Usage.Kind.EXCLUSIVE) {
       Wait wait = Wait.of(usage, call.arguments(), call.database()).orElseThrow();
       if (wait.onlyReads()) { // it reads the state in the step that writes its reply
@@ -175,21 +174,21 @@ public final class StoreAccess {
 
   /** The limits that the log remembers with a command. */
   public CallLimits limits(Call call) {
-    return limits(call, replica.level(), false);
+    return limits(call, false);
   }
 
   /** The limits of a read. The user's rights may be restricted before the read runs. */
   CallLimits limitsOfRead(Call call) {
-    return limits(call, replica.level(), true);
+    return limits(call, true);
   }
 
-  private CallLimits limits(Call call, int level, boolean isRead) {
+  private CallLimits limits(Call call, boolean isRead) {
     Client client = call.client();
     return new CallLimits(
         limits.maxKeyBytes(),
         requestLimits.maxValue(),
         replica.pressure(),
-        isRead ? access.userOfRead(client, level) : access.userOfWrite(client, level),
+        isRead ? access.userOfRead(client) : access.userOfWrite(client),
         call.database(),
         Databases.DEFAULT_COUNT);
   }
@@ -215,7 +214,6 @@ public final class StoreAccess {
   }
 
   void read(Call call, Query query, CallLimits limits) {
-    databases.requireLevel(call.database());
     reads.begin(call, query, limits);
   }
 
@@ -226,7 +224,6 @@ public final class StoreAccess {
 
   /** {@code done} converts the reply of the command. */
   public void write(Call call, Command command, UnaryOperator<Reply> done) {
-    databases.requireLevel(call.database());
     UnaryOperator<Reply> held = reply -> done.apply(call.reservation().keep(reply));
     call.profile().writes(command);
     if (call.client().tracker().isPresent()) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
-import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Reply;
@@ -134,7 +133,6 @@ public final class TransactionCommands {
       return Optional.of(Reply.error("Command '" + name + "' not allowed inside a transaction"));
     }
     try {
-      store.databases().checkQueued(call.arguments());
       ofStore.ifPresent(store::requireLevel);
     } catch (CommandError tooNew) {
       return Optional.of(tooNew.reply());
@@ -210,7 +208,6 @@ public final class TransactionCommands {
       throw CommandError.of("WATCH inside MULTI is not allowed");
     }
     List<Bytes> keys = call.from(1);
-    store.databases().requireLevel(call.database());
     if (!transaction.reserveWatch(call.database(), keys)) {
       throw CommandError.of("the watched keys take too much memory; EXEC is refused until UNWATCH");
     }
@@ -236,14 +233,13 @@ public final class TransactionCommands {
         missing.add(key.name());
       }
     }
-    int level = replica.level();
     if (!call.client().transaction().canWatchAllMissing()) {
       call.answer(
           Reply.error(
               "more than "
                   + Transaction.MAX_MISSING
                   + " watched keys are missing; EXEC is refused until UNWATCH"));
-    } else if (missing.isEmpty() || (level > 0 && level < Level.WATCHED_ABSENCE)) {
+    } else if (missing.isEmpty()) {
       call.answer(Reply.OK);
     } else {
       watchMissing(missing, call);

@@ -290,7 +290,7 @@ public final class ClusterCommands {
         Outcomes.ifDone(call, read -> call.answerAsync(() -> search(slot, wanted, limits))));
   }
 
-  /** Finds the keys of the slot that the user may read. KEYS has no pages below level 8. */
+  /** Finds the keys of the slot that the user may read. */
   private Reply search(long slot, long wanted, CallLimits limits) {
     List<Reply> keys = new ArrayList<>();
     long found = 0;

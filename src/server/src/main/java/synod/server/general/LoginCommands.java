@@ -9,15 +9,14 @@ import synod.commands.CommandError;
 import synod.commands.Decimal;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
+import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
-import synod.replica.api.Diagnostics;
 import synod.server.auth.AccessControl;
 import synod.server.auth.Logins;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.CommandSpec;
 import synod.server.discovery.ReplicationRole;
-import synod.server.monitoring.ReplicaInfo;
 
 /**
  * {@code AUTH} and {@code HELLO}. They are exclusive: the next request of the client starts with
@@ -43,11 +42,8 @@ public final class LoginCommands {
   private final AccessControl access;
   private final Logins logins;
   private final ReplicationRole role;
-  private final Diagnostics replica;
 
-  public LoginCommands(
-      AccessControl access, Logins logins, ReplicationRole role, Diagnostics replica) {
-    this.replica = replica;
+  public LoginCommands(AccessControl access, Logins logins, ReplicationRole role) {
     this.role = role;
     this.access = access;
     this.logins = logins;
@@ -101,7 +97,7 @@ public final class LoginCommands {
           login[1],
           isRight -> {
             if (isRight) {
-              greet(call, options, replica, Optional.of(role.name()));
+              greet(call, options, Optional.of(role.name()));
             } else {
               call.answer(WRONG);
             }
@@ -109,7 +105,7 @@ public final class LoginCommands {
     } else if (call.client().user().isEmpty()) {
       call.answer(LOG_IN_FIRST);
     } else {
-      greet(call, options, replica, Optional.of(role.name()));
+      greet(call, options, Optional.of(role.name()));
     }
   }
 
@@ -141,13 +137,12 @@ public final class LoginCommands {
   }
 
   /** {@code HELLO} at the port that is only a sentinel. It ignores a password, and has no role. */
-  static void ofSentinel(Call call, Diagnostics replica) {
-    greet(call, options(call), replica, Optional.empty());
+  static void ofSentinel(Call call) {
+    greet(call, options(call), Optional.empty());
   }
 
   /** A sentinel has no role. */
-  private static void greet(
-      Call call, Options options, Diagnostics replica, Optional<String> role) {
+  private static void greet(Call call, Options options, Optional<String> role) {
     Client client = call.client();
     options.name().ifPresent(client::setName);
     client.setProtocol(options.version());
@@ -156,7 +151,7 @@ public final class LoginCommands {
         new ArrayList<>(
             List.of(
                 Reply.text("server"), Reply.text("synod"),
-                Reply.text("version"), Reply.text(ReplicaInfo.redisVersion(replica)),
+                Reply.text("version"), Reply.text(RedisCommand.REDIS_VERSION),
                 Reply.text("proto"), new Reply.Int(client.protocol()),
                 Reply.text("id"), new Reply.Int(client.id()),
                 Reply.text("mode"), Reply.text(role.isPresent() ? "standalone" : "sentinel")));

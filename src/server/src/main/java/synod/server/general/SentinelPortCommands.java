@@ -24,7 +24,6 @@ import synod.transport.EventLoop;
  * password of the master there as well, so every password is accepted, and none is checked.
  */
 public final class SentinelPortCommands {
-  private final Diagnostics replica;
   private final String cluster;
   private final InfoText info = new InfoText();
 
@@ -34,7 +33,6 @@ public final class SentinelPortCommands {
       SentinelCommands sentinel,
       Connections connections,
       EventLoop loop) {
-    this.replica = replica;
     this.cluster = settings.cluster();
     info.add(
         "Server", new ReplicaInfo(replica, settings, new ServerStats(loop), loop)::sentinelServer);
@@ -47,11 +45,7 @@ public final class SentinelPortCommands {
     specs.addAll(
         List.of(
             CommandSpec.local("auth", -2, "Accepts every password", SentinelPortCommands::auth),
-            CommandSpec.exclusive(
-                    "hello",
-                    -1,
-                    "Chooses RESP2 or RESP3",
-                    call -> LoginCommands.ofSentinel(call, replica))
+            CommandSpec.exclusive("hello", -1, "Chooses RESP2 or RESP3", LoginCommands::ofSentinel)
                 .with(Trait.GREETS),
             CommandSpec.local("info", -1, "The state of the sentinel", info::answer),
             CommandSpec.local("role", 1, "sentinel, and the name of the master", this::role),

@@ -8,9 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import synod.base.Bytes;
-import synod.base.Rules;
 import synod.commands.Sha1;
-import synod.commands.legacy.ByLevel;
+import synod.commands.usage.RedisCommand;
 import synod.diagnostics.ProcessHeap;
 import synod.diagnostics.RoleName;
 import synod.diagnostics.Status;
@@ -50,16 +49,10 @@ public final class ReplicaInfo {
     this.replica = replica;
   }
 
-  /** The version whose commands the log permits now. A new log will have the newest level. */
-  public static String redisVersion(Diagnostics replica) {
-    int level = replica.level();
-    return ByLevel.redisVersion(level == 0 ? Rules.NEWEST : Rules.of(level));
-  }
-
   Map<String, Object> server() {
     Status status = replica.status();
     Map<String, Object> lines = new LinkedHashMap<>();
-    lines.put("redis_version", redisVersion(replica));
+    lines.put("redis_version", RedisCommand.REDIS_VERSION);
     lines.put("redis_mode", "standalone");
     lines.put("synod_version", SYNOD_VERSION);
     lines.put(

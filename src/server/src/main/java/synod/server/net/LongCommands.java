@@ -56,9 +56,7 @@ final class LongCommands {
     }
     long unknown = demand.effort() == Effort.LONG && !hasAnswers ? MAX_STEPS : USUAL;
     long cost = known == null ? unknown : known.steps();
-    // One slot of an older level runs all of its commands, however long they turn out to be.
-    long least = shared.areSlotsBounded() ? CommandResult.MIN_WORK : USUAL;
-    return Math.max(Math.max(cost, recent), least);
+    return Math.max(Math.max(cost, recent), CommandResult.MIN_WORK);
   }
 
   /**

@@ -2,7 +2,6 @@ package synod.server.net;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import synod.base.Rules;
 import synod.gateway.WriteBudget;
 import synod.replica.api.ReplicatedStore;
 import synod.store.StoreReader;
@@ -37,10 +36,6 @@ public final class PipelineLimits {
 
   StoreReader state() {
     return replica.state();
-  }
-
-  boolean areSlotsBounded() {
-    return replica.level() > 0 && Rules.of(replica.level()).boundsSlots();
   }
 
   @Nullable Cost costOf(int kind) {

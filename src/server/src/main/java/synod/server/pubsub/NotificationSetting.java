@@ -2,7 +2,6 @@ package synod.server.pubsub;
 
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Outcomes;
@@ -19,36 +18,18 @@ public final class NotificationSetting {
 
   private final ReplicatedStore store;
 
-  /** Below {@link Level#STORED_SETTINGS} it holds only at the replica that was told. */
-  private Optional<EventClasses> ofReplica = Optional.empty();
-
   public NotificationSetting(ReplicatedStore store) {
     this.store = store;
   }
 
   /** Empty until a client has set it. */
   public Optional<EventClasses> now() {
-    return store
-        .state()
-        .setting(KEY)
-        .map(letters -> new EventClasses(letters.utf8()))
-        .or(() -> ofReplica);
+    return store.state().setting(KEY).map(letters -> new EventClasses(letters.utf8()));
   }
 
   /** Goes on with the call once the change is made, or answers it with an error. */
   public void set(Call call, EventClasses classes, Runnable then) {
-    // Only a replica that has caught up knows the level.
-    store.read(
-        Outcomes.ifDone(
-            call,
-            read -> {
-              if (store.level() < Level.STORED_SETTINGS) {
-                ofReplica = Optional.of(classes);
-                then.run();
-              } else {
-                var change = new Command.ChangeSetting(KEY, Bytes.utf8(classes.letters()));
-                store.write(change, Outcomes.ifDone(call, done -> then.run()));
-              }
-            }));
+    var change = new Command.ChangeSetting(KEY, Bytes.utf8(classes.letters()));
+    store.write(change, Outcomes.ifDone(call, done -> then.run()));
   }
 }

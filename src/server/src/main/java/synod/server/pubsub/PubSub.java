@@ -158,11 +158,6 @@ public final class PubSub implements StoreEvents.Listener {
 
   // ---------------------------------------------------------------- statistics
 
-  /** The subscribers at this replica alone. */
-  Topic.Subscribers local() {
-    return topics;
-  }
-
   /** The number of clients with a subscription or a watch. */
   public int clients() {
     return clients;

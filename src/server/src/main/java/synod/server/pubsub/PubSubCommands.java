@@ -41,13 +41,9 @@ public final class PubSubCommands {
 
   private static final Bytes RESERVED_CHANNELS = Bytes.utf8("__");
 
-  private final PubSub pubSub;
-  private final SubscriberCounts counts;
   private final StoreAccess store;
 
-  public PubSubCommands(PubSub pubSub, SubscriberCounts counts, StoreAccess store) {
-    this.counts = counts;
-    this.pubSub = pubSub;
+  public PubSubCommands(StoreAccess store) {
     this.store = store;
   }
 
@@ -62,14 +58,12 @@ public final class PubSubCommands {
         end("sunsubscribe", SHARD));
   }
 
-  /**
-   * Commands of the store. At a level whose state counts no subscribers, they count those of this
-   * replica.
-   */
+  /** The commands of the store. */
   public List<CommandSpec> specs() {
     Usage publish =
         RedisCommands.find(new Arguments(List.of(Bytes.utf8("publish")))).orElseThrow().usage();
-    List<CommandSpec> questions = store.specsBelow("pubsub").stream().map(this::orLocal).toList();
+    List<CommandSpec> questions =
+        store.specsBelow("pubsub").stream().map(PubSubCommands::noneAtFollower).toList();
     return List.of(
         new CommandSpec(publish, this::publish),
         new Subcommands("pubsub", Category.SLOW, questions).spec("About subscribers"));
@@ -147,36 +141,24 @@ public final class PubSubCommands {
   }
 
   private void publish(Call call) {
-    boolean areShared = counts.areShared();
-    Topic channel = new Topic(CHANNEL, call.argument(1));
-    store.write(
-        call,
-        new Command.Call(call.arguments(), store.limits(call)),
-        reply ->
-            areShared ? reply : new Reply.Int(MessageCommands.receivers(channel, pubSub.local())));
+    store.write(call, new Command.Call(call.arguments(), store.limits(call)), reply -> reply);
   }
 
   /**
    * A client with Cluster support adds up the counts of all nodes. Its master counts the
    * subscribers of all replicas, so its followers count none.
    */
-  private CommandSpec orLocal(CommandSpec ofStore) {
+  private static CommandSpec noneAtFollower(CommandSpec ofStore) {
     return new CommandSpec(
         ofStore.usage(),
         call -> {
           boolean isCount = !call.is(1, "CHANNELS") && !call.is(1, "SHARDCHANNELS");
-          if (!counts.areShared()) {
-            answerFrom(pubSub.local(), call);
-          } else if (isCount && call.client().isToFollower()) {
-            answerFrom(new Topics(), call);
+          if (isCount && call.client().isToFollower()) {
+            Arguments arguments = new Arguments(call.arguments());
+            call.answer(MessageCommands.pubSub(arguments, new Topics(), MemoryLimit.none()));
           } else {
             ofStore.handler().accept(call);
           }
         });
-  }
-
-  private static void answerFrom(Topic.Subscribers subscribers, Call call) {
-    Arguments arguments = new Arguments(call.arguments());
-    call.answer(MessageCommands.pubSub(arguments, subscribers, MemoryLimit.none()));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import synod.base.Level;
 import synod.commands.Topic;
 import synod.diagnostics.Status;
 import synod.paxos.ReplicaId;
@@ -50,11 +49,6 @@ public final class SubscriberCounts implements PubSub.Counter {
     this.reporter = new Reporter(replica.self());
   }
 
-  /** Whether the state counts subscribers. Below that level each replica knows only its own. */
-  boolean areShared() {
-    return replica.level() >= Level.SUBSCRIBERS;
-  }
-
   @Override
   public void set(Topic topic, int subscribers) {
     reporter.set(topic, subscribers);
@@ -62,7 +56,7 @@ public final class SubscriberCounts implements PubSub.Counter {
 
   @Override
   public void whenCounted(Runnable then) {
-    if (isStalled || !areShared()) {
+    if (isStalled) {
       then.run();
     } else {
       waiters.add(new Waiter(reporter.lastChange(), nowMs(events.loop().now()), then));
@@ -72,7 +66,7 @@ public final class SubscriberCounts implements PubSub.Counter {
 
   @Override
   public void report() {
-    if (!hasFailed && areShared()) {
+    if (!hasFailed) {
       reporter
           .next(replica.state().registrations().getOrDefault(replica.self(), 0L))
           .ifPresent(this::send);
@@ -84,9 +78,6 @@ public final class SubscriberCounts implements PubSub.Counter {
 
   @Override
   public boolean reportBeforeNextWrite() {
-    if (!areShared()) {
-      return true;
-    }
     for (var next = reporter.nextAtOnce(); next.isPresent(); next = reporter.nextAtOnce()) {
       send(next.get());
     }

@@ -3,8 +3,6 @@ package synod.server.scripts;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
-import synod.base.Level;
-import synod.base.Rules;
 import synod.gateway.PiggybackedReads;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
@@ -45,7 +43,7 @@ public final class ScriptWrites {
   public void write(Call call, Command command, Consumer<Outcome> then) {
     Optional<ScriptRecord> script = trials.history.of(call, command);
     WriteOrder order = orders.isEmpty() ? null : orders.get(call.connection());
-    if (order == null && script.isPresent() && Rules.of(replica.level()).postponesScripts()) {
+    if (order == null && script.isPresent()) {
       order = new WriteOrder(this, call.connection());
       orders.put(call.connection(), order);
     }
@@ -67,11 +65,8 @@ public final class ScriptWrites {
     replica.write(sent, piggybacked, then);
   }
 
-  /** Empty below {@link Level#SEEDED_GRANTS}, where replicas might be unable to decode terms. */
   ScriptGrant.Terms newTerms() {
-    return replica.level() < Level.SEEDED_GRANTS
-        ? ScriptGrant.Terms.NONE
-        : new ScriptGrant.Terms(trials.nextSeed(), 0);
+    return new ScriptGrant.Terms(trials.nextSeed(), 0);
   }
 
   /** The lowest generation that is not known to be closed. */

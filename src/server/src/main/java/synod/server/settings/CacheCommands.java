@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Databases;
 import synod.commands.Reply;
@@ -120,12 +119,11 @@ public final class CacheCommands {
     if (size > 0 && policy.equals(Optional.of(EvictionPolicy.NOEVICTION))) {
       throw CommandError.of("a cache that evicts nothing cannot keep a size");
     }
-    write(
-        call,
+    OfCaches command =
         adds
             ? new OfCaches.Add(database, prefix, size, policy)
-            : new OfCaches.Remove(database, prefix),
-        reply -> reply);
+            : new OfCaches.Remove(database, prefix);
+    replica.write(command, Outcomes.to(call, reply -> reply));
   }
 
   /** An unset variable of a script must not turn a whole database into a cache. */
@@ -153,33 +151,6 @@ public final class CacheCommands {
 
   /** Sets the policy of the whole store. {@code done} gets 1 if that was a change, else 0. */
   void setPolicy(Call call, EvictionPolicy policy, UnaryOperator<Reply> done) {
-    write(call, new OfCaches.SetPolicy(policy), done);
-  }
-
-  /** Whether a rollback to a version that cannot read these commands is still possible. */
-  boolean awaitsUpgrade() {
-    return replica.level() != 0 && replica.level() < Level.CACHES;
-  }
-
-  static CommandError tooNew() {
-    return CommandError.of(
-        "eviction is new in this version: 'upgrade finish' in the console permits it");
-  }
-
-  /** Only a replica that has caught up knows the level. */
-  private void write(Call call, OfCaches command, UnaryOperator<Reply> done) {
-    replica.read(Outcomes.ifDone(call, read -> writeAtLevel(call, command, done)));
-  }
-
-  private void writeAtLevel(Call call, OfCaches command, UnaryOperator<Reply> done) {
-    if (replica.level() < Level.CACHES) {
-      throw tooNew();
-    }
-    boolean namesPolicy = command instanceof OfCaches.Add add && add.policy().isPresent();
-    if (namesPolicy && replica.level() < Level.COUNTED_MEMORY) {
-      throw CommandError.of(
-          "POLICY is new in this version: 'upgrade finish' in the console permits it");
-    }
-    replica.write(command, Outcomes.to(call, done));
+    replica.write(new OfCaches.SetPolicy(policy), Outcomes.to(call, done));
   }
 }

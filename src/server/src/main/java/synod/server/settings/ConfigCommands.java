@@ -160,7 +160,7 @@ public final class ConfigCommands {
   }
 
   private void set(Call call, Map<String, Pair> pairs, Function<Change, Reply> reply) {
-    Optional<EvictionPolicy> policy = policyToWrite(call);
+    Optional<EvictionPolicy> policy = policy(call);
     Optional<EventClasses> classes = classes(call);
     Map<String, String> values = new LinkedHashMap<>();
     pairs.forEach((key, pair) -> values.put(key, pair.value()));
@@ -210,14 +210,6 @@ public final class ConfigCommands {
 
   private boolean changesPolicy(Call call) {
     return policy(call).filter(policy -> policy != caches.caches().policy()).isPresent();
-  }
-
-  /** A level without caches has no other policy than {@code noeviction}, so that needs no slot. */
-  private Optional<EvictionPolicy> policyToWrite(Call call) {
-    if (caches.awaitsUpgrade() && changesPolicy(call)) {
-      throw CacheCommands.tooNew();
-    }
-    return policy(call).filter(policy -> !caches.awaitsUpgrade());
   }
 
   /** The classes of keyspace notifications that a request names. */

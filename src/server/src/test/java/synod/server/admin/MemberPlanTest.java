@@ -39,16 +39,12 @@ public final class MemberPlanTest {
   }
 
   private static MemberPlan plan(Epoch now, String line) {
-    return plan(now, line, Level.NEWEST);
-  }
-
-  private static MemberPlan plan(Epoch now, String line, int level) {
     List<String> arguments = List.of(line.split(" ", -1));
     String change = arguments.get(0);
     List<String> rest = arguments.subList(1, arguments.size());
     return MemberPlan.of(
         now,
-        new MemberPlan.Asked(new ReplicaId(1), id -> id.number() != DOWN, level),
+        new MemberPlan.Asked(new ReplicaId(1), id -> id.number() != DOWN),
         change,
         MemberArguments.parse(change.equals("QUORUMS") ? arguments : rest));
   }
@@ -69,7 +65,6 @@ public final class MemberPlanTest {
     Epoch moved = plan(added, "MOVE 2 ANNOUNCE ::1 6002").next();
     Epoch next = plan(moved, "MOVE 4 10.0.1.4 1 2 3").next();
 
-    assertEquals(Level.NEWEST, added.level());
     assertEquals(
         List.of("", "::1 6002", "", "db.example 6004 sentinel 26004"),
         next.members().stream()
@@ -84,17 +79,6 @@ public final class MemberPlanTest {
     assertEquals(
         MemberArguments.parse(List.of("4 fd00::4 1 2 3 ANNOUNCE fd01::4 6004".split(" "))),
         MemberArguments.parse(List.of("4 [fd00::4] 1 2 3 ANNOUNCE [FD01::4] 6004".split(" "))));
-  }
-
-  @Test
-  void noAddressIsAnnouncedInALogThatAnEarlierVersionReads() {
-    int level = Level.ANNOUNCED - 1;
-
-    CommandError refusal =
-        assertThrows(CommandError.class, () -> plan(epoch(1, 2), "MOVE 2 ANNOUNCE db 1", level));
-
-    assertTrue(refusal.text().contains("upgrade finish"), refusal.text());
-    assertEquals(1, plan(epoch(1, 2), "REMOVE 2", level).next().encode().array()[1]);
   }
 
   @ParameterizedTest

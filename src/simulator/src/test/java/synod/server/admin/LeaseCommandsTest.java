@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
-import synod.base.Level;
 import synod.paxos.Epoch;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
@@ -41,15 +40,6 @@ final class LeaseCommandsTest extends SimulatedFixture {
     tap.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
 
     assertTrue(connect().ask("SYNOD LEASES OFF").startsWith("-"));
-  }
-
-  @Test
-  void leasesNeedAFinishedUpgrade() {
-    startAtLevel(Level.LEASES - 1);
-
-    assertHas("'upgrade finish'", connect().ask("SYNOD LEASES ON"));
-
-    assertEquals(0, replica.members().number());
   }
 
   @Test

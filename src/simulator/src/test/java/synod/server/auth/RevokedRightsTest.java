@@ -194,7 +194,7 @@ final class RevokedRightsTest extends SimulatedFixture {
 
   @Test
   void aLogOfTheLevelBeforeRefusesReadsToo() {
-    startAtLevel(Level.REVOKED_RIGHTS - 1);
+    startAtLevel(Level.OLDEST_SPOKEN);
     fill();
     TestClient bob = bob(ALL);
     assertEquals("+OK", operator.ask("EVAL return(redis.call('set','other','1')) 0"));

@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import synod.base.Level;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.log.Command;
 import synod.store.log.CommandCodec;
-import synod.tools.sim.script.Knob;
 
 /** What a server does with the database of a connection. */
 final class DatabaseSelectionTest extends SimulatedFixture {
@@ -95,23 +93,6 @@ final class DatabaseSelectionTest extends SimulatedFixture {
     assertEquals("[+PONG, +OK]", client.ask("EXEC"));
     assertEquals("v", client.ask("GET k"));
     assertEquals("-ERR DB index is out of range", client.ask("SELECT 40"));
-  }
-
-  @Test
-  void beforeTheUpgradeIsFinishedNothingOfDatabasesReachesTheLog() {
-    startAtLevel(Level.DATABASES - 1);
-    restartServer(ExampleSettings.withDatabases(limits(), 40));
-    TestClient client = in(0);
-    client.ask("SET k v");
-    client.ask("EVAL return 0");
-    assertEquals(16, lastLimits().databases());
-
-    assertHas("'upgrade finish'", client.ask("SELECT 1"));
-    assertHas("'upgrade finish'", client.ask("MOVE k 1"));
-    client.ask("MULTI");
-    assertHas("'upgrade finish'", client.ask("SELECT 1"));
-    client.ask("FLUSHDB");
-    assertHas("-EXECABORT", client.ask("EXEC"));
   }
 
   @Test
@@ -210,22 +191,5 @@ final class DatabaseSelectionTest extends SimulatedFixture {
     assertHas("copy k k DB 2", in(2, "SYNOD EXPLAIN KEY k"));
     ask("SWAPDB", "2", "3");
     assertHas("swapdb 2 3", in(3, "SYNOD EXPLAIN KEY k"));
-  }
-
-  /** A replica with a new disk knows no level until it has learned the first slot. */
-  @Test
-  void aSelectBeforeTheLevelIsKnownLetsNoCommandIntoAnOldLog() {
-    startAnew(threeReplicas().with(Knob.LEVEL, Level.DATABASES - 1));
-    machine.kill("its disk is replaced");
-    machine.wipe();
-    world.network().isolate(machine.self());
-    machine.start();
-    TestClient early = in(1);
-    world.network().heal();
-    await("it has caught up", () -> ask("SYNOD", "READY").equals("+OK"));
-
-    for (String request : List.of("FLUSHDB", "PUBLISH c m", "BLPOP q 0", "GET k")) {
-      assertHas("'upgrade finish'", early.ask(request));
-    }
   }
 }

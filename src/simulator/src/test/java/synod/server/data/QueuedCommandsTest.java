@@ -3,7 +3,6 @@ package synod.server.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,20 +85,6 @@ final class QueuedCommandsTest extends SimulatedFixture {
     assertTrue(ask(client, "exec").startsWith("[-NOPERM ACLs rules changed"));
   }
 
-  @Test
-  void theLogOfAnOlderLevelGetsNothingNew() {
-    startAtLevel(Level.WATCHED_ABSENCE - 1);
-    TestClient client = connect();
-    assertEquals("+OK", ask(client, "watch k"));
-    for (String rule : List.of("(+get)", "db=1", "+select|1")) {
-      assertTrue(ask(client, "acl setuser u " + rule).contains("upgrade finish"), rule);
-    }
-    assertEquals(0, loggedCommands());
-
-    assertEquals("+OK", ask(client, "acl setuser u +@all -debug alldbs"));
-    assertEquals("[:1, nil]", ask(client, "multi; incr k; client getname; exec"));
-  }
-
   /** Returns the last reply. */
   private static String ask(TestClient client, String requests) {
     String reply = "";
@@ -111,12 +96,12 @@ final class QueuedCommandsTest extends SimulatedFixture {
 
   @Test
   void aCommandThatTheLogDoesNotKnowYetAbortsItsTransaction() {
-    startAtLevel(Level.DATA_COMMANDS - 1);
+    startAtLevel(Level.VERSION_OFFSET - 1);
     TestClient client = connect();
     client.call("SET", "k", "v").reply();
     client.call("MULTI").reply();
 
-    assertTrue(client.call("COPY", "k", "kept").reply().contains("'upgrade finish'"));
+    assertTrue(client.call("SYNOD", "FENCE", "7").reply().contains("'upgrade finish'"));
     assertEquals("+QUEUED", client.call("UNWATCH").reply());
     assertEquals("+QUEUED", client.call("DEL", "k").reply());
 

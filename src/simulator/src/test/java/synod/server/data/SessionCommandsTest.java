@@ -8,8 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.base.Level;
-import synod.client.ErrorCode;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.log.Outcome;
@@ -158,22 +156,10 @@ final class SessionCommandsTest extends SimulatedFixture {
   }
 
   @Test
-  void level10RefusesAFurtherSession() {
-    startAtLevel(Level.SESSION_EVICTION - 1);
-    TestClient client = connect();
-    for (int id = 1; id <= 4; id++) {
-      assertEquals("" + id, synod(client, "SESSION OPEN"));
-    }
+  void aHighLimitReachesTheLog() {
+    startAnew(worldSettings().with(Knob.SESSION_COUNT, 100_000));
 
-    assertEquals(ErrorCode.BUSY, ErrorCode.of(error(client, "SESSION OPEN")));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"10, 100000, 1024", "10, 65536, 65536", "11, 100000, 100000"})
-  void onlyALogThatEvictsGetsAHighLimit(int level, int setting, int inLog) {
-    startAnew(worldSettings().with(Knob.LEVEL, level).with(Knob.SESSION_COUNT, setting));
-
-    assertEquals(inLog, replica.sessionLimits().maxSessions());
+    assertEquals(100_000, replica.sessionLimits().maxSessions());
   }
 
   @Test

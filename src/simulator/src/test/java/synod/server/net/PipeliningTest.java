@@ -118,17 +118,6 @@ final class PipeliningTest extends SimulatedFixture {
   }
 
   @Test
-  void anOlderLevelHasFewScriptsInProgressSinceNothingBoundsItsSlots() {
-    startAtLevel(7);
-    TestClient client = connect();
-    client.send(script(1));
-    client.reply();
-    tap.hold();
-    client.send(script(1).repeat(64));
-    assertHeld(16);
-  }
-
-  @Test
   void answersInTheProtocolOfTheRequest() {
     tap.hold();
     TestClient client = connect();

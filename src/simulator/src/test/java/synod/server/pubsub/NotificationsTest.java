@@ -8,7 +8,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.net.Line;
@@ -124,16 +123,6 @@ final class NotificationsTest extends SimulatedFixture {
     assertEquals("[pmessage, __key*, __keyspace@0__:a, expired]", subscriber.reply());
     assertEquals(
         "[notify-keyspace-events, xK]", connect(machine(3), Line.FAST).ask("CONFIG GET notify-*"));
-  }
-
-  @Test
-  void beforeTheUpgradeIsFinishedTheClassesHoldWithoutTheLog() {
-    startAtLevel(Level.STORED_SETTINGS - 1);
-    long before = loggedCommands();
-    run("config set notify-keyspace-events Eg");
-
-    assertEquals(before, loggedCommands());
-    assertEquals("del a", received(List.of("PSUBSCRIBE", EVENTS + "*"), "set a 1; del a"));
   }
 
   @Test

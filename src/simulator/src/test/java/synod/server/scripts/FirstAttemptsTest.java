@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.CommandLimits;
 import synod.commands.Sha1;
 import synod.paxos.ReplicaId;
@@ -178,14 +177,6 @@ final class FirstAttemptsTest extends SimulatedFixture {
     pass(50);
 
     assertEquals(getsIt, client.hasReply());
-  }
-
-  @Test
-  void beforeTheUpgradeTheBudgetStaysSmall() {
-    startAtLevel(Level.SEEDED_GRANTS - 1);
-    holdTrials();
-
-    assertFalse(runsAtOnce("any", ORDINARY));
   }
 
   @Test

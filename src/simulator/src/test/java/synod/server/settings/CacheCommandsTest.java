@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.script.Knob;
@@ -99,17 +98,6 @@ class CacheCommandsTest extends SimulatedFixture {
   }
 
   @Test
-  void noPolicyOfACacheReachesTheLogOfTheVersionBefore() {
-    startAtLevel(Level.COUNTED_MEMORY - 1);
-    client = connect();
-    say("SET a 1");
-
-    assertSays("'upgrade finish'", "SYNOD CACHE ADD 0 POLICY allkeys-lru");
-    assertEquals(":1", say("SYNOD CACHE ADD 0"));
-    assertSays("policy, allkeys-lfu", "SYNOD CACHES");
-  }
-
-  @Test
   void configSetChangesThePolicyOfTheWholeStore() {
     assertEquals("+OK", say("CONFIG SET slowlog-max-len 5 maxmemory-policy Volatile-TTL"));
     assertSays("must be one of the following", "CONFIG SET maxmemory-policy lru timeout 7");
@@ -132,19 +120,6 @@ class CacheCommandsTest extends SimulatedFixture {
     assertSays("-NOPERM", "SYNOD CACHE ADD 0");
     assertSays("-NOPERM", "CONFIG SET maxmemory-policy allkeys-lru");
     assertEquals("+OK", say("CONFIG SET maxmemory-policy noeviction"));
-  }
-
-  @Test
-  void nothingAboutCachesReachesTheLogOfTheVersionBefore() {
-    startAtLevel(Level.CACHES - 1);
-    client = connect();
-    say("SET a 1");
-    long applied = loggedCommands();
-
-    assertSays("'upgrade finish'", "SYNOD CACHE ADD 0");
-    assertSays("'upgrade finish'", "CONFIG SET maxmemory-policy allkeys-lru");
-    assertEquals("+OK", say("CONFIG SET maxmemory-policy noeviction"));
-    assertEquals(applied, loggedCommands());
   }
 
   /** The script needs 28 MB, and a full state leaves it 24 MiB. */

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import synod.base.Level;
 import synod.commands.Reply;
 import synod.paxos.Epoch;
 import synod.store.log.Command;
@@ -122,7 +121,7 @@ class RoundTripsTest {
   private void turnLeasesOn() {
     SimulatedReplica leader = world.leader().orElseThrow();
     Epoch now = leader.epoch();
-    Epoch next = now.next(Level.LEASES, now.members(), now.quorums()).withLeases(true);
+    Epoch next = now.next(now.level(), now.members(), now.quorums()).withLeases(true);
     leader.process().orElseThrow().change(next);
     pass(3_000_000);
     assertTrue(world.epoch().leases());

@@ -34,9 +34,4 @@ public final class ByLevel {
       default -> Dialect.PRESENT;
     };
   }
-
-  /** {@link RedisCommand#REDIS_VERSION}. */
-  public static String redisVersion(Rules rules) {
-    return rules.level() < Level.FIELD_EXPIRY ? OldRedisTable.VERSION : RedisCommand.REDIS_VERSION;
-  }
 }

@@ -13,7 +13,7 @@ import synod.lua.TableTemplate;
 
 /** The table {@code redis} below {@link Level#FUNCTIONS}: fewer entries, and errors of its own. */
 class OldRedisTable extends RedisTable {
-  static final String VERSION = "7.2.0";
+  private static final String VERSION = "7.2.0";
 
   private static final TableTemplate OF_LEVEL_7 =
       new TableTemplate(

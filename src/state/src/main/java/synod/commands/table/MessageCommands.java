@@ -75,7 +75,7 @@ public final class MessageCommands {
   }
 
   /** How many subscriptions receive a message that a client publishes. */
-  public static long receivers(Topic channel, Topic.Subscribers subscribers) {
+  private static long receivers(Topic channel, Topic.Subscribers subscribers) {
     if (channel.equals(NEW_MASTER)) {
       return 0;
     }

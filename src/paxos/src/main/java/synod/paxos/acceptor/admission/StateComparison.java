@@ -16,7 +16,8 @@ import synod.paxos.ReplicaId;
  * Compares the state of this replica with those of the others, all the time. From {@link
  * Level#COMPARED_STATES} on, each ping carries the sender's last applied slot and the checksum of
  * its state there. The receiver compares it with its own checksum at that slot. If it has not
- * applied the slot yet, it does so at a later ping.
+ * applied the slot yet, it does so at a later ping. An older log is only replayed, and its first
+ * level has checksums that may be wrong.
  *
  * <p><b>I23: a replica that differs from a majority of the voters stops.</b> It is then
  * <em>diverged</em> for good: it neither votes, leads nor learns, and gives no replica its slots. A

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.TreeMap;
 import synod.base.Bytes;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.paxos.Acceptance;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -91,8 +90,7 @@ public final class LimitCheck implements Observer {
     for (SimulatedReplica at : members) {
       StoredCapacities stored = at.state().capacities();
       long own = WorldLimits.memoryOf(world.settings(), at.self());
-      boolean isKnown =
-          at.state().level() < Level.APPLIED_LIMITS || stored.agreed().maxMemory() <= own;
+      boolean isKnown = stored.agreed().maxMemory() <= own;
       Invariant.check(isKnown, "I24: %s holds %s, not %s", at.self(), own, stored.agreed());
       for (ReplicaId other : world.settings().all()) {
         boolean counts = stored.of(other).isPresent() && at.epoch().member(other).isEmpty();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -25,9 +24,9 @@ import synod.tools.sim.world.World;
  *
  * <ol>
  *   <li>I18, not early: between the stamp of a slot with commands and the moment at which a later
- *       slot is applied, the time of the log advances no more than the fastest clock. Below {@link
- *       Level#RUNS} the step of a stray batch is excused. An opening may take a step of most wall
- *       clocks for downtime. That ends no lock: I41 checks locks by the fastest clock alone.
+ *       slot is applied, the time of the log advances no more than the fastest clock. An opening
+ *       may take a step of most wall clocks for downtime. That ends no lock: I41 checks locks by
+ *       the fastest clock alone.
  *   <li>I29, not late: within a run the time advances as the leader's clock does. An opening adds
  *       the time since its replica has applied the slot before it.
  * </ol>
@@ -117,18 +116,17 @@ public final class LogTimeCheck implements Observer {
       lastApplied = slot;
       long step = at.state().logTime().time() - time;
       time += step;
-      check(slot, stamp.get(), step, at.state().level() >= Level.RUNS);
+      check(slot, stamp.get(), step);
     }
   }
 
-  private void check(long slot, Stamp stamp, long step, boolean hasRuns) {
+  private void check(long slot, Stamp stamp, long step) {
     long own = ownNoOps.getOrDefault(stamp.by(), 0L);
     Optional<Stamp> before = lastOfRun.filter(last -> last.by().equals(stamp.by()));
     boolean counts = slot == own || before.isPresent();
     boolean isStray = !counts && slot > own;
     lastOfRun = counts ? Optional.of(stamp) : Optional.empty();
     strays += isStray ? 1 : 0;
-    minAhead += isStray && !hasRuns ? step : 0;
     if (slot == own) {
       long ofStep = Math.max(0, Math.min(stepped, time - stamp.fastest() - minAhead));
       stepped -= ofStep;

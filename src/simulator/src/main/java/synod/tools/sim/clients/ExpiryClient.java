@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import synod.base.Bytes;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.commands.Database;
 import synod.commands.Lifetime;
 import synod.commands.Reply;
@@ -126,11 +125,8 @@ public final class ExpiryClient implements Observer {
 
   // ---------------------------------------------------------------- the check
 
-  /** Below {@link Level#RUNS} a leader does not tell its time. */
   private OptionalLong timeOfLeader() {
-    return leader.filter(one -> one.state().level() >= Level.RUNS).stream()
-        .mapToLong(one -> one.logClock().time())
-        .findAny();
+    return leader.stream().mapToLong(one -> one.logClock().time()).findAny();
   }
 
   private void check(Sent sent, long left) {

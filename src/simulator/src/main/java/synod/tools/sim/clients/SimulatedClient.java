@@ -33,7 +33,7 @@ final class SimulatedClient {
   private final SimulatedClients clients;
   private final ConnectionPool connections;
   private final SplittableRandom random;
-  private boolean wantsSession;
+  private final boolean wantsSession;
   private long session;
   private long number;
   private int requests;
@@ -204,7 +204,6 @@ final class SimulatedClient {
 
   // ---------------------------------------------------------------- replies
 
-  /** A level without eviction can refuse a session. The client then goes on without one. */
   private void opened(Pending one, Reply reply) {
     if (reply instanceof Reply.Int opened) {
       session = opened.value();
@@ -212,7 +211,6 @@ final class SimulatedClient {
       one.attempts = 0;
       attempt(one);
     } else {
-      wantsSession &= !Replies.show(reply).contains("too many sessions");
       again(one);
     }
   }

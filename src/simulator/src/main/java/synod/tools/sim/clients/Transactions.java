@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.commands.Reply;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
@@ -41,7 +40,6 @@ final class Transactions {
 
   /** I10: reads and watches the key of the first command, which must find the same value. */
   static void sendWatching(RedisConnection to, List<List<String>> commands, Consumer<Reply> then) {
-    int level = to.replica().state().level();
     List<Reply> watched = new ArrayList<>();
     to.send(List.of("WATCH", commands.get(0).get(1)), watched::add);
     to.send(
@@ -51,18 +49,15 @@ final class Transactions {
             to.send("UNWATCH");
             then.accept(Reply.NO_ARRAY);
           } else {
-            send(to, commands, reply -> then.accept(unchanged(seen, reply, level)));
+            send(to, commands, reply -> then.accept(unchanged(seen, reply)));
           }
         });
   }
 
-  /** The log of an old level does not know of a missing key that came and went. */
-  private static Reply unchanged(Reply seen, Reply ofExec, int level) {
+  private static Reply unchanged(Reply seen, Reply ofExec) {
     if (ofExec instanceof Reply.Array replies && !Replies.isError(replies.items().get(0))) {
       Reply found = replies.items().get(0);
-      boolean cameAndWent = level < Level.WATCHED_ABSENCE && found.equals(Reply.NIL);
-      Invariant.check(
-          found.equals(seen) || cameAndWent, "I10: a watched key has changed unnoticed");
+      Invariant.check(found.equals(seen), "I10: a watched key has changed unnoticed");
     }
     return ofExec;
   }

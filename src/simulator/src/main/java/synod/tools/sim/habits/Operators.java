@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.commands.Reply;
 import synod.paxos.Epoch;
 import synod.tools.sim.net.Replies;
@@ -228,17 +227,9 @@ final class Operators {
     BlockingClient writer = program.connectAsStranger(program.home());
     writer.ok("AUTH", user, "any");
     writer.ok("SET", written, "before");
-    boolean checksWrites =
-        program
-            .home()
-            .process()
-            .filter(at -> at.service().level() >= Level.REVOKED_RIGHTS)
-            .isPresent();
     operator.call("ACL", "DELUSER", user);
     client.send("GET", allowed);
-    if (checksWrites) {
-      writer.send("SET", written, "after");
-    }
+    writer.send("SET", written, "after");
     expectLockedOut(client);
     expectLockedOut(writer);
   }

@@ -140,7 +140,9 @@ public enum Knob {
    * level of the log.
    */
   MIXED(0),
-  /** The level at which the log stays, as before {@code upgrade finish}; 0: the newest. */
+  /**
+   * The level at which the log stays, as before {@code upgrade finish}: 9 or higher; 0: the newest.
+   */
   LEVEL(0),
   /** The number of a replica that breaks the rule of adoption, see {@code RunWithoutAdoption}. */
   WITHOUT_ADOPTION(0),

@@ -72,7 +72,7 @@ final class ClientScenarios {
     return draft.set(Knob.SESSIONS, 0).until(1_500);
   }
 
-  /** Some logs begin at the first level, whose scripts write numbers in another way. */
+  /** Some logs begin at a level that the first upgraded voter raises. */
   static Script transactions(long seed) {
     Draft draft = busy(seed).set(Knob.KEYS, 1).set(Knob.COMPOSED, 100).set(Knob.UPGRADE, 0, 1);
     return draft.set(Knob.SYNC, 5_000).until(1_000);

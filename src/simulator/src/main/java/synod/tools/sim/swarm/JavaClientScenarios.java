@@ -27,9 +27,7 @@ final class JavaClientScenarios {
   private static Draft world(long seed, Feature... always) {
     Draft draft = new Draft(seed, 3).set(Knob.CLIENTS, 0).set(Knob.KEYS, 1).set(Knob.TICK, 50);
     draft.set(Knob.BATCH_BYTES, 4_000).set(Knob.PENDING_BYTES, 64_000);
-    draft
-        .set(Knob.LEVEL, 0, 0, 0, 0, Level.LOCK_QUEUES - 1)
-        .set(Knob.APPLICATIONS, 2, APPLICATIONS);
+    draft.set(Knob.LEVEL, 0, 0, 0, 0, Level.OLDEST_SPOKEN).set(Knob.APPLICATIONS, 2, APPLICATIONS);
     return draft.set(
         Knob.FEATURES, anyFeatures(draft) | Stream.of(always).mapToLong(Feature::bit).sum());
   }
@@ -76,7 +74,7 @@ final class JavaClientScenarios {
         .set(Knob.PASSWORD, 0, 0, 1)
         .set(Knob.PENDING_BYTES, 600, 64_000);
     if (draft.oneIn(4)) {
-      draft.set(Knob.SESSION_COUNT, 2).set(Knob.LEVEL, 0); // older levels evict no session
+      draft.set(Knob.SESSION_COUNT, 2);
     }
     disturbMachines(draft, 4_000);
     for (long at = draft.between(500, 3_000); at < 4_000; at += draft.between(500, 3_000)) {
@@ -159,7 +157,7 @@ final class JavaClientScenarios {
     long at = draft.between(600, 1_200);
     long ms = draft.between(1_500, 2_500);
     if (draft.oneIn(3)) {
-      draft.set(Knob.LEVEL, 0).at(at, "max-memory", 1);
+      draft.at(at, "max-memory", 1);
       draft.at(at + ms, "max-memory", 64 << 20);
       // Each replica must announce its limit before it may be lost for good.
       return draft.until(at + ms + 1_500);

@@ -30,7 +30,7 @@ public final class LeaseFaults {
     this.replicas = settings.number(Knob.REPLICAS);
   }
 
-  /** The clocks keep the bound, so they do not jump. All processes know the level of leases. */
+  /** The clocks keep the bound, so they do not jump. */
   static Script addTo(Script script) {
     WorldSettings settings = script.settings();
     List<Action> actions = new ArrayList<>(script.actions());

@@ -229,7 +229,7 @@ public final class Swarm {
                         composed(crowd(restore(network(clients(clocks(patience(settings))))))))))));
   }
 
-  /** Whether the log knows lists from its first slot on, and every replica has room. */
+  /** Whether the log has the newest level from its first slot on, and every replica has room. */
   private static boolean mayHaveQueues(WorldSettings settings) {
     boolean beginsAnew =
         !settings.is(Knob.MIXED) && !settings.is(Knob.UPGRADE) && !settings.is(Knob.SLOT);
@@ -303,8 +303,8 @@ public final class Swarm {
   }
 
   /**
-   * In some worlds more sessions expire together than one slot removes. In others the log begins
-   * with an earlier level, whose rules have a fault with just these sessions.
+   * In some worlds more sessions expire together than one slot removes. In others the log begins at
+   * a level that the first upgraded voter raises.
    */
   private static WorldSettings crowd(WorldSettings settings) {
     return new SplittableRandom(settings.seed() + 66).nextInt(12) == 0

@@ -182,8 +182,8 @@ public final class FaultInjector {
             new Epoch.Member(other, WorldSettings.addressOf(other), 0, false, Optional.empty()));
       }
     }
-    int level = at.epoch().leases() ? Level.LEASES : Level.MEMBERS;
-    at.process().ifPresent(running -> running.change(at.epoch().next(level, members, quorums)));
+    Epoch next = at.epoch().next(Level.MEMBERS, members, quorums);
+    at.process().ifPresent(running -> running.change(next));
   }
 
   private void put(SimulatedReplica one, List<String> words) {

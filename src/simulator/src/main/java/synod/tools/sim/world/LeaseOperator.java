@@ -1,7 +1,6 @@
 package synod.tools.sim.world;
 
 import java.util.List;
-import synod.base.Level;
 import synod.paxos.Epoch;
 
 /**
@@ -38,7 +37,7 @@ public final class LeaseOperator {
     if (!informed.isEmpty() && !world.isChanging()) {
       SimulatedReplica at = informed.get(attempts++ % informed.size());
       Epoch now = at.epoch();
-      Epoch next = now.next(Level.LEASES, now.members(), now.quorums()).withLeases(wantsLeases);
+      Epoch next = now.next(now.level(), now.members(), now.quorums()).withLeases(wantsLeases);
       at.process().orElseThrow().change(next);
     }
     world.timeline().in(RETRY, this::attempt);
