@@ -17,9 +17,9 @@ import synod.paxos.ReplicaId;
 import synod.paxos.Run;
 
 /**
- * Encodes and decodes each message of a failover once, and sends none. The first use of a message
- * loads its classes, and that of Akka's serializer sets up Jackson. In an election, one replica
- * after the other would spend that time while clients wait.
+ * Encodes and decodes each message of a failover once, and sends none. Jackson takes tens of
+ * milliseconds to inspect a type at its first use. In an election, one replica after the other
+ * would spend that time while clients wait.
  */
 public final class ElectionWarmUp {
   private static final ReplicaId ANY = new ReplicaId(1);

@@ -1,9 +1,7 @@
 package synod.replica.remote;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
@@ -27,8 +25,8 @@ import synod.transport.TcpNetwork;
  *       record in order, big-endian, byte strings behind their length. Only an accept begins with
  *       its last field, {@code requestsVote}. As CBOR, with the name of each field, they took a
  *       tenth of the time of a put.
- *   <li>All others have their {@link CborForm}. So do the messages of an election, which go through
- *       Akka's serializer.
+ *   <li>All others are CBOR: see {@link CborModule}. So are the messages of an election, which go
+ *       through Akka's serializer.
  * </ul>
  */
 public final class WireCodec implements TcpNetwork.MessageCodec {
@@ -53,7 +51,7 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
 
   private static final int BALLOT = Long.BYTES + Integer.BYTES;
 
-  private final CBORFactory cbor = new CBORFactory();
+  private final ObjectMapper cbor = CBORMapper.builder().addModule(new CborModule()).build();
 
   @Override
   public byte[] encode(Message message) {
@@ -71,13 +69,11 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   }
 
   private byte[] toCbor(Object message) {
-    ByteArrayBuilder bytes = new ByteArrayBuilder();
-    try (JsonGenerator to = cbor.createGenerator(bytes)) {
-      CborForm.write(message, to);
+    try {
+      return cbor.writeValueAsBytes(message);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot encode " + message, e);
     }
-    return bytes.toByteArray();
   }
 
   /**
@@ -100,10 +96,8 @@ public final class WireCodec implements TcpNetwork.MessageCodec {
   }
 
   private Message decodeCbor(byte[] bytes) throws IOException {
-    try (JsonParser from = cbor.createParser(bytes)) {
-      from.nextToken();
-      return CborForm.read(Message.class, from);
-    }
+    return Optional.ofNullable(cbor.readValue(bytes, Message.class))
+        .orElseThrow(() -> new IOException("null"));
   }
 
   // ---------------------------------------------------------------- the compact form

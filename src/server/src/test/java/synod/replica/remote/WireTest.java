@@ -9,10 +9,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializer;
+import akka.serialization.Serializers;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,6 +37,14 @@ import synod.paxos.ReplicaId;
 
 /** Every message as CBOR, and those of an election through the serializer that Artery uses. */
 class WireTest {
+  /** An envelope as Akka's serializer of version 0.7.0 wrote it. */
+  private static final byte[] TOKEN_ACK =
+      HexFormat.of()
+          .parseHex(
+              "bf6466726f6d0162746f0267636c7573746572184d676d656d6265727324"
+                  + "676d6573736167659f68546f6b656e41636bbf65726f756e641b0000008000000001"
+                  + "69696e69746961746f72036a706174684c656e67746804ffffff");
+
   private static ActorSystem<Void> system;
   private static Serialization serialization;
 
@@ -107,6 +120,31 @@ class WireTest {
     Envelope<?> sent = new Envelope<>(self, self, Samples.of(Message.Token.class));
 
     assertThrows(IOException.class, () -> throughTheWire(sent));
+  }
+
+  /** Replicas of two versions share a ring, and a seal covers these very bytes. */
+  @Test
+  void anEnvelopeOfTheRingHasTheBytesOfTheLastRelease() {
+    Message ack = new Message.TokenAck(549755813889L, new ReplicaId(3), 4);
+    Envelope<?> sent = new Envelope<>(new ReplicaId(1), new ReplicaId(2), 77, -5, ack);
+    Serializer serializer = serialization.findSerializerFor(sent);
+
+    assertEquals(33, serializer.identifier());
+    assertEquals("synod.paxos.Envelope", Serializers.manifestFor(serializer, sent));
+    assertArrayEquals(TOKEN_ACK, serializer.toBinary(sent));
+    assertArrayEquals(TOKEN_ACK, new WireCodec().encodeCbor(sent));
+    assertEquals(sent, serialization.deserialize(TOKEN_ACK, 33, "synod.paxos.Envelope").get());
+  }
+
+  /** Jackson reads a name without fields as null. */
+  @Test
+  void akkaAcceptsNoEnvelopeWithoutAMessage() throws IOException {
+    CBORMapper trees = new CBORMapper();
+    JsonNode envelope = trees.readTree(TOKEN_ACK);
+    ((ArrayNode) envelope.get("message")).remove(1);
+    byte[] bytes = trees.writeValueAsBytes(envelope);
+
+    assertThrows(IOException.class, () -> serialization.deserialize(bytes, Envelope.class).get());
   }
 
   private static Sealed<?> sealed(Envelope<?> envelope) {

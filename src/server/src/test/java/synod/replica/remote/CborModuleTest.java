@@ -21,7 +21,7 @@ import synod.paxos.Message;
 import synod.paxos.ReplicaId;
 
 /** Each case is written as JSON, and translated to CBOR. */
-class CborFormTest {
+class CborModuleTest {
   private final WireCodec codec = new WireCodec();
 
   @Test
@@ -51,7 +51,25 @@ class CborFormTest {
         "['Prepare', {'ballot': [7, 2, 1], 'from': 3}]",
         "['Prepare', {'ballot': [7, -2], 'from': 3}]",
         "['Prepare', {'ballot': [7, 4294967298], 'from': 3}]",
+        "['Prepare', {'ballot': [7, null], 'from': 3}]",
+        "['Prepare', {'ballot': [7, '2'], 'from': 3}]",
+        "['Prepare', {'ballot': [7.5, 2], 'from': 3}]",
+        "['Prepare', {'ballot': null, 'from': 3}]",
+        "['Prepare', {'ballot': '', 'from': 3}]",
+        "['Prepare', {'ballot': [7, 2], 'from': ''}]",
+        "['Prepare', {'ballot': [7, 2], 'from': true}]",
+        "['Prepare', null]",
+        "['Fetch', 3]",
+        "['Fetch', [3]]",
         "['Change', {'epoch': 'AAAA'}]",
+        "['Change', {'epoch': [1, 2]}]",
+        "['Missing', {'ballot': [7, 2], 'question': 1, 'slots': [null]}]",
+        "['Missing', {'ballot': [7, 2], 'question': 1, 'slots': 4}]",
+        "['Met', {'incarnation': {'directory': 1, 'number': 1}, 'as': 0, 'opinion': 0}]",
+        "['Met', {'incarnation': {'directory': 1, 'number': 1}, 'as': '0', 'opinion': '0'}]",
+        "['Token', {'round': 1, 'initiator': null, 'path': [], 'forced': true}]",
+        "['Token', {'round': 1, 'initiator': '1', 'path': [], 'forced': true}]",
+        "['Token', {'round': 1, 'initiator': 1, 'path': [], 'forced': 'true'}]",
         "['Token', {'round': 1, 'initiator': 1, 'path': [null], 'forced': true}]",
         "['Token', {'round': 1, 'initiator': 1, 'path': [], 'forced': 1}]",
         "['SnapshotOffer', {'snapshot': {'slot': -1, 'id': 1, 'bytes': 1}}]"
