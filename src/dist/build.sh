@@ -78,12 +78,13 @@ pack() {
 }
 
 archive() {
-  mkdir -p "$root/bin" "$root/lib/sim"
+  mkdir -p "$root/bin" "$root/lib/sim" "$root/lib/native"
   cp run-cluster.sh "$root/bin/synod"
   repack target/synod.jar "$root"
   jars=$(libraries)
   [ -n "$jars" ] || { echo "${0##*/}: target/synod.jar names no libraries: build it with Maven" >&2 && exit 1; }
   for library in $jars; do cp "target/$library" "$root/lib"; done
+  cp target/lib/native/*.so "$root/lib/native"
   "$java" src/dist/notices/Notices.java src/dist/notices/libraries.txt "$root/lib" "$root/THIRD-PARTY-NOTICES" >&2
   repack target/lib/sim/synod-sim.jar "$root/lib/sim"
   cp -R conf src/dist/monitoring "$root"

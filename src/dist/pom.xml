@@ -56,6 +56,24 @@
             </configuration>
           </execution>
           <execution>
+            <!-- A replica loads epoll from here, so it needs no directory to unpack it into. -->
+            <id>native</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${target}/lib/native</outputDirectory>
+              <!-- A running replica has mapped its library, so a build must not write it again. -->
+              <markersDirectory>${target}/lib/native/.unpacked</markersDirectory>
+              <includeArtifactIds>netty-transport-native-epoll</includeArtifactIds>
+              <includes>META-INF/native/*.so</includes>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+              </fileMappers>
+            </configuration>
+          </execution>
+          <execution>
             <id>class-path</id>
             <phase>prepare-package</phase>
             <goals>

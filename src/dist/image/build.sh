@@ -27,7 +27,7 @@ die() {
 
 [ $# = 2 ] || { echo "usage: build.sh ARCHIVE IMAGE" >&2 && exit 2; }
 here=$(CDPATH='' cd "$(dirname "$0")" && pwd)
-for tool in apt-get dpkg-deb jar; do
+for tool in apt-get dpkg-deb; do
   command -v $tool >/dev/null || die "$tool is missing: it is built on Debian or Ubuntu, with a JDK"
 done
 source=$(realpath "$1")
@@ -78,21 +78,12 @@ ln -s ../lib/jvm/java/bin/java "$java/usr/bin/java"
 
 # ---------------------------------------------------------------- Synod
 
-mkdir -p "$synod/opt" "$synod/usr/bin" "$synod/usr/lib/jvm/java/lib"
+mkdir -p "$synod/opt" "$synod/usr/bin"
 tar -x -C "$synod/opt" --no-same-owner -f "$source"
 version=$(basename "$synod"/opt/synod-*)
 version=${version#synod-}
 mv "$synod/opt/synod-$version" "$synod/opt/synod"
 rm -rf "$synod/opt/synod/docs" "$synod/opt/synod/lib/sim"
-# Netty would unpack its library into /tmp at each start, which a container may forbid.
-case $architecture in amd64) machine=x86_64 ;; arm64) machine=aarch_64 ;; *) machine=none ;; esac
-for jar in "$synod"/opt/synod/lib/netty-transport-native-epoll-*-linux-*.jar; do
-  case $jar in
-    *-$machine.jar) (cd "$work" && jar --extract --file "$jar" META-INF/native) ;;
-    *) rm "$jar" ;;
-  esac
-done
-[ ! -d "$work/META-INF" ] || mv "$work"/META-INF/native/*.so "$synod/usr/lib/jvm/java/lib"
 ln -s /opt/synod/bin/synod "$synod/usr/bin/synod"
 cp "$here/synod-ready" "$synod/usr/bin/synod-ready"
 chmod 755 "$synod/usr/bin/synod-ready"

@@ -495,8 +495,6 @@ class ArchitectureTest {
           "the node exporter reads it as another user",
           "SyncedWrites",
           "a temporary file without data, which measures the disk",
-          "NativeLibrary",
-          "a temporary file without data",
           "SpoolFile",
           "opens a temporary file, which the JDK creates private");
 

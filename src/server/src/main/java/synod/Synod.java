@@ -29,7 +29,6 @@ import synod.server.settings.Host;
 import synod.server.settings.RunningSettings;
 import synod.transport.EventLoopThread;
 import synod.transport.NotifySocket;
-import synod.transport.Sockets;
 
 /**
  * A replica and its server inside an application. It has an actor system and threads of its own,
@@ -64,7 +63,7 @@ public final class Synod implements Extension, AutoCloseable {
       Optional<Consumer<LiveSettings>> log) {
     settings.warnings().forEach(LOG::warn);
     self.listen().loopbackWarning(self.id()).ifPresent(LOG::warn);
-    this.loop = EventLoopThread.start("loop", Sockets.best(settings.dataOf(self.id())));
+    this.loop = EventLoopThread.start("loop");
     try {
       this.replica = RunningReplica.open(settings, self.id(), loop, failure::complete);
     } catch (RuntimeException e) {

@@ -37,7 +37,7 @@ public final class EventLoopThread implements EventLoop, AutoCloseable {
     this.pool = new WorkerThread(name + "-pool", POOL_THREADS);
   }
 
-  /** {@code name} is the name of the thread. */
+  /** Uses epoll if possible. {@code name} is the name of the thread. */
   public static EventLoopThread start(String name) {
     return start(name, Sockets.best());
   }

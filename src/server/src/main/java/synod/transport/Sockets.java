@@ -3,6 +3,7 @@ package synod.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
@@ -12,16 +13,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import synod.system.OperatingSystem;
 
 /**
  * The socket implementation of an event loop: epoll where Netty's native library is available, else
  * the sockets of Java, which take more CPU.
  */
 public final class Sockets {
+  private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
+
   /** The passes of a busy event loop are long, and after a failover many clients come at once. */
   private static final int ACCEPTS_PER_PASS = 128;
 
@@ -31,9 +36,33 @@ public final class Sockets {
     this.fallback = fallback;
   }
 
-  /** Epoll if possible. Its library may be unpacked in these directories if the usual ones fail. */
-  public static Sockets best(Path... directories) {
-    return new Sockets(NativeLibrary.load(List.of(directories)));
+  /**
+   * Epoll if its library loads. Netty looks for it in {@code java.library.path}, where the launcher
+   * has it. Otherwise Netty unpacks it into the temporary directory.
+   */
+  public static Sockets best() {
+    if (!OperatingSystem.hasEpoll()) {
+      LOG.info("uses Java's sockets, since only Linux has epoll");
+      return ofJava("only Linux has epoll");
+    }
+    if (Epoll.isAvailable()) {
+      return new Sockets(Optional.empty());
+    }
+    String reason = describe(Epoll.unavailabilityCause());
+    LOG.warn(
+        "uses Java's sockets, which take more CPU, since epoll is not available: {}."
+            + " The JVM option -Dio.netty.native.workdir=DIR names a directory for its library",
+        reason);
+    return ofJava(reason);
+  }
+
+  /** The root cause, in one line. */
+  private static String describe(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause != null
+        ? describe(cause)
+        : Objects.requireNonNullElse(failure.getMessage(), failure.toString())
+            .replaceAll("\\s+", " ");
   }
 
   /** The sockets of Java, also where epoll is available. */

@@ -31,7 +31,7 @@ public abstract class ServerFixture {
     loop.close();
   }
 
-  /** The constructor calls this, so it must use no field. */
+  /** Epoll if possible. The constructor calls this, so it must use no field. */
   public Sockets sockets() {
     return Sockets.best();
   }

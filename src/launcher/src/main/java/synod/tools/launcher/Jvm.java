@@ -53,6 +53,8 @@ final class Jvm {
             // A checkout keeps the jars of earlier builds in lib, behind those that synod.jar
             // names. Netty would do without epoll if it found two versions of its native code.
             "-Dio.netty.native.detectNativeLibraryDuplicates=false",
+            // Netty would unpack its native library into a directory that may forbid execution.
+            "-Djava.library.path=" + installation.jar().resolveSibling("lib").resolve("native"),
             // The file exists only if the operator wants to replace the DefaultLog.
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
@@ -62,7 +64,7 @@ final class Jvm {
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages");
     }
-    // Java on Linux ignores this variable. Netty unpacks its native library there.
+    // Java on Linux ignores this variable.
     if (!installation.variable("TMPDIR").isEmpty()) {
       options.add("-Djava.io.tmpdir=" + installation.variable("TMPDIR"));
     }
