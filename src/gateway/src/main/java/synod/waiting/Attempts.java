@@ -42,7 +42,7 @@ final class Attempts {
   private final AttemptWindow window = new AttemptWindow();
 
   /** The lines whose sources may have data. */
-  private final Set<Line> offered = new LinkedHashSet<>();
+  private final Set<WaitingLine> offered = new LinkedHashSet<>();
 
   /** The consumers whose empty polls wait for spare capacity. They stay idle meanwhile. */
   private final Queue<Waiter> unseen = new ArrayDeque<>();
@@ -70,7 +70,7 @@ final class Attempts {
 
   /** Notes that the key may have data. The caller must call {@link #serve} before its step ends. */
   void offer(DatabaseKey key) {
-    for (Line line : lines.of(key)) {
+    for (WaitingLine line : lines.of(key)) {
       line.isKnownEmpty = false;
       offered.add(line);
     }
@@ -82,7 +82,7 @@ final class Attempts {
    * of other consumer groups that this client does not affect.
    */
   void offerKeysOf(Waiter waiter) {
-    for (Line.Place place : waiter.places) {
+    for (WaitingLine.Place place : waiter.places) {
       if (!place.line().isKnownEmpty) {
         offered.add(place.line());
       }
@@ -95,8 +95,8 @@ final class Attempts {
    */
   void serve() {
     while (!offered.isEmpty()) {
-      Iterator<Line> first = offered.iterator();
-      Line line = first.next();
+      Iterator<WaitingLine> first = offered.iterator();
+      WaitingLine line = first.next();
       first.remove();
       if (line.hasIdle()) {
         long elements = supply(line);
@@ -106,7 +106,7 @@ final class Attempts {
     }
   }
 
-  private long supply(Line line) {
+  private long supply(WaitingLine line) {
     return line.isKnownEmpty ? 0 : host.state().inspect(line.key.database(), line.source::supply);
   }
 
@@ -236,8 +236,8 @@ final class Attempts {
 
   private long bytesPerElement(Waiter waiter) {
     long most = 0;
-    for (Line.Place place : waiter.places) {
-      Line line = place.line();
+    for (WaitingLine.Place place : waiter.places) {
+      WaitingLine line = place.line();
       if (!line.isKnownEmpty) {
         most =
             Math.max(most, host.state().inspect(line.key.database(), line.source::bytesPerElement));

@@ -21,7 +21,7 @@ final class Waiter {
   private final long began;
 
   /** One for each distinct source. */
-  final List<Line.Place> places;
+  final List<WaitingLine.Place> places;
 
   /** The client's position in the order of arrival at this replica. */
   long arrival;

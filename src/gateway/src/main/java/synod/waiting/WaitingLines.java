@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import synod.base.DatabaseKey;
 import synod.commands.table.Wait.Source;
-import synod.waiting.Line.Place;
+import synod.waiting.WaitingLine.Place;
 
 /**
  * Decides which blocked clients make the next attempts. Each source, such as a list or a consumer
- * group, has a {@link Line} in the order of arrival. A client keeps its position after a failed
- * attempt, and after it was skipped because its machine did not answer.
+ * group, has a {@link WaitingLine} in the order of arrival. A client keeps its position after a
+ * failed attempt, and after it was skipped because its machine did not answer.
  *
  * <p>Replicas race for an element, and the same one would win each time. So a replica that has won
  * against another one backs off briefly before it tries for the next element. The back-off doubles
@@ -42,7 +42,7 @@ final class WaitingLines {
 
   /** The lines of one key. */
   private static final class OfKey {
-    private final Map<Source, Line> bySource = new LinkedHashMap<>(2);
+    private final Map<Source, WaitingLine> bySource = new LinkedHashMap<>(2);
     private int linesWithClients;
   }
 
@@ -72,7 +72,7 @@ final class WaitingLines {
     return keysWithClients;
   }
 
-  Collection<Line> of(DatabaseKey key) {
+  Collection<WaitingLine> of(DatabaseKey key) {
     OfKey ofKey = lines.get(key);
     return ofKey == null ? List.of() : ofKey.bySource.values();
   }
@@ -84,9 +84,9 @@ final class WaitingLines {
     for (Source source : sources) {
       DatabaseKey key = new DatabaseKey(waiter.request().database(), source.key());
       OfKey ofKey = lines.computeIfAbsent(key, unseen -> new OfKey());
-      Line line = ofKey.bySource.get(source);
+      WaitingLine line = ofKey.bySource.get(source);
       if (line == null) {
-        line = new Line(key, source, FIRST_YIELD_MS);
+        line = new WaitingLine(key, source, FIRST_YIELD_MS);
         ofKey.bySource.put(source, line);
       }
       if (!line.endsWith(waiter)) {
@@ -109,7 +109,7 @@ final class WaitingLines {
     }
   }
 
-  private void hasEmptied(Line line) {
+  private void hasEmptied(WaitingLine line) {
     OfKey ofKey = Objects.requireNonNull(lines.get(line.key));
     if (--ofKey.linesWithClients == 0) {
       keysWithClients--;
@@ -150,7 +150,7 @@ final class WaitingLines {
    * Picks the next waiting clients for the unreserved ones of so many elements, marks their
    * attempts as begun, and returns those clients.
    */
-  List<Waiter> next(Line line, long elements) {
+  List<Waiter> next(WaitingLine line, long elements) {
     List<Waiter> next = new ArrayList<>();
     if (elements == 0 && line.yielding.isPresent()) { // another replica has taken it
       endYield(line, Math.max(FIRST_YIELD_MS, line.yieldMs / 2));
@@ -171,7 +171,7 @@ final class WaitingLines {
    * Returns whether a client may try for an element now. The back-off applies only if exactly one
    * unreserved element is left.
    */
-  private boolean mayTake(Line line, long elements) {
+  private boolean mayTake(WaitingLine line, long elements) {
     if (elements != 1) {
       return elements > 0;
     }
@@ -187,7 +187,7 @@ final class WaitingLines {
     return line.yielding.isEmpty();
   }
 
-  private void endYield(Line line, long nextMs) {
+  private void endYield(WaitingLine line, long nextMs) {
     line.yielding.ifPresent(timers::cancel);
     line.yielding = Optional.empty();
     line.yieldMs = nextMs;

@@ -21,7 +21,7 @@ public record CatchUp(boolean isComplete, double seconds, double limit, double c
   private static final int TIMEOUT_FACTOR = 10;
 
   /** A follower that one line connects to all other servers. */
-  public record Follower(Store store, int host, Line line) {
+  public record Follower(Store store, int host, LinkQuality line) {
     /** Starts writes at server 1 that take half of the line. */
     public Load startHalfLoad() throws Exception {
       return Load.start(store, 1, Requests.flood(20_000, 16).pacedTo(line.bytesPerSecond() / 2));
@@ -31,7 +31,7 @@ public record CatchUp(boolean isComplete, double seconds, double limit, double c
      * Cuts the line for {@link #AWAY}, restores it, and measures. The writes go on all the time.
      */
     public CatchUp leaveAndReturn(Load writes) throws Exception {
-      store.network().site(host, Line.CUT);
+      store.network().site(host, LinkQuality.CUT);
       long before = writes.bytes();
       Thread.sleep(AWAY.toMillis());
       store.network().site(host, line);

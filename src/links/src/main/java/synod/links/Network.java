@@ -11,9 +11,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
 /**
- * Up to five hosts, and the lines between them. All lines begin as {@link Line#LOCAL}, and may
- * change at any time. The packets pass through the program {@code wire.c}, since many kernels are
- * built without netem. TCP is that of the kernel.
+ * Up to five hosts, and the lines between them. All lines begin as {@link LinkQuality#LOCAL}, and
+ * may change at any time. The packets pass through the program {@code wire.c}, since many kernels
+ * are built without netem. TCP is that of the kernel.
  */
 public final class Network implements AutoCloseable {
   /** The links form a square table with so many rows, of which row 0 is unused. */
@@ -55,7 +55,7 @@ public final class Network implements AutoCloseable {
     if (!complaint.isEmpty()) {
       throw new IOException("cannot connect the hosts: " + complaint);
     }
-    everywhere(Line.LOCAL);
+    everywhere(LinkQuality.LOCAL);
   }
 
   public List<Integer> hosts() {
@@ -76,18 +76,18 @@ public final class Network implements AutoCloseable {
   }
 
   /** Gives two hosts a line of their own. */
-  public void between(int one, int other, Line line) {
+  public void between(int one, int other, LinkQuality line) {
     set(link(one, other), line, link(one, other));
     set(link(other, one), line, link(other, one));
   }
 
   /** Gives each pair of hosts a line of its own. */
-  public void everywhere(Line line) {
+  public void everywhere(LinkQuality line) {
     hosts().forEach(host -> others(host).forEach(other -> between(host, other, line)));
   }
 
   /** Connects the host to all others through one line. */
-  public void site(int host, Line line) {
+  public void site(int host, LinkQuality line) {
     for (int other : others(host)) {
       set(link(other, host), line, link(0, host));
       set(link(host, other), line, link(host, 0));
@@ -95,7 +95,7 @@ public final class Network implements AutoCloseable {
   }
 
   /** Lets each host send at the line's bandwidth in total. */
-  public void uplinks(Line line) {
+  public void uplinks(LinkQuality line) {
     for (int host : hosts()) {
       others(host).forEach(other -> set(link(host, other), line, link(host, 0)));
     }
@@ -122,7 +122,7 @@ public final class Network implements AutoCloseable {
     return sender * ROWS + receiver;
   }
 
-  private void set(int link, Line line, int bottleneck) {
+  private void set(int link, LinkQuality line, int bottleneck) {
     long roundTripUs = MICROSECONDS.convert(line.roundTrip());
     int first = link * FIELDS;
     links.put(first + DELAY_US, roundTripUs / 2);

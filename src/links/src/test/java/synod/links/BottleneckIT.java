@@ -43,7 +43,7 @@ class BottleneckIT extends OnSlowLinks {
   @Test
   void statusNamesALinkThatIsTooThinAndReportsNoOutage() throws Exception {
     create(3);
-    network.site(3, Line.of(ofMillis(30), 20));
+    network.site(3, LinkQuality.of(ofMillis(30), 20));
     replicas.start();
 
     Load writes = load(1, Requests.flood(100 * KB, 4).pacedTo(4 * MB));

@@ -9,7 +9,7 @@ import synod.links.CatchUp.Follower;
 
 /** A replica behind a thin line has fallen behind, and the writes go on. */
 class CatchUpIT extends OnSlowLinks {
-  private static final Line FAR = Line.of(ofMillis(30), 20);
+  private static final LinkQuality FAR = LinkQuality.of(ofMillis(30), 20);
 
   @Test
   void aFarNonVotingMemberCatchesUpAtHalfLoad() throws Exception {
@@ -30,7 +30,7 @@ class CatchUpIT extends OnSlowLinks {
 
   @Test
   void aFollowerThatLostItsDiskNeedsOneSnapshot() throws Exception {
-    Line line = Line.of(ofMillis(30), 100);
+    LinkQuality line = LinkQuality.of(ofMillis(30), 100);
     create(3);
     replicas.start();
     long elections = elections();
@@ -59,7 +59,7 @@ class CatchUpIT extends OnSlowLinks {
     create(3);
     replicas.start();
     long elections = elections();
-    network.site(3, Line.CUT);
+    network.site(3, LinkQuality.CUT);
     Load backlog = fill(30 * MB, 100 * KB);
     long last = replicas.applied(1);
     long before = network.deliveredTo(3);

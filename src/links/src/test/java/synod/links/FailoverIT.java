@@ -14,7 +14,7 @@ class FailoverIT extends OnSlowLinks {
    */
   @Test
   void aNewLeaderCompletesALargeOpenSlotOverAThinLine() throws Exception {
-    Line thin = Line.of(ofMillis(30), 10);
+    LinkQuality thin = LinkQuality.of(ofMillis(30), 10);
     Requests value = Requests.burst(1, 4 * MB, 1);
     create(3);
     network.between(2, 3, thin);
@@ -50,7 +50,7 @@ class FailoverIT extends OnSlowLinks {
   void aLeaderThatHearsNoAnswersIsReplacedWhileItsLargeValueMoves() throws Exception {
     create(3);
     replicas.start();
-    network.uplinks(Line.of(ofMillis(2), 10));
+    network.uplinks(LinkQuality.of(ofMillis(2), 10));
     long elections = elections();
     long before = network.delivered();
     load(1, Requests.burst(1, LARGEST_VALUE, 1));

@@ -16,7 +16,7 @@ import synod.process.versions.ReleaseBuild;
  * version, and replica 3 the other. The load is one that the release carries by itself.
  */
 class MixedVersionsIT extends OnSlowLinks {
-  private static final Line LINE = Line.of(ofMillis(10), 100);
+  private static final LinkQuality LINE = LinkQuality.of(ofMillis(10), 100);
 
   @Test
   void theReleaseLeadsAndThisVersionFollows() throws Exception {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SaturationIT extends OnSlowLinks {
   @Test
   void fiveReplicasWithTlsServeSmallRequestsWhileLargeValuesFillTheUplink() throws Exception {
-    Line uplink = Line.of(ofMillis(2), 50);
+    LinkQuality uplink = LinkQuality.of(ofMillis(2), 50);
     Requests values = Requests.burst(24, MB, 8);
     create(5);
     replicas.useTls();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowLeaderIT extends OnSlowLinks {
   private static final int PER_SECOND = 50;
   private static final int SIZE = 4 * KB;
-  private static final Line LOSSY = new Line(ofMillis(1), 0, 0.05);
+  private static final LinkQuality LOSSY = new LinkQuality(ofMillis(1), 0, 0.05);
 
   /** Beside twice the healthy latency, for a busy machine. */
   private static final double SLACK_SECONDS = 0.010;

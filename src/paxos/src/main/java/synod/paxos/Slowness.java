@@ -1,7 +1,7 @@
 package synod.paxos;
 
 /**
- * The figures by which a leader counts as slow: see {@code synod.ring.WriteTimes}.
+ * The figures by which a leader counts as slow: see {@code synod.ring.LeaderComparison}.
  *
  * @param cause the largest part of the leader's delay
  * @param amount for a disk the time of a sync, and for a processor that of a stall, in ms; for

@@ -13,7 +13,7 @@ import synod.paxos.Slowness;
 
 /**
  * Moves the leadership away from a slow machine (rule 47). The leader nominates a voter that has
- * been {@linkplain WriteTimes clearly faster} for {@link #CHECKS} seconds in a row. A healthy
+ * been {@linkplain LeaderComparison clearly faster} for {@link #CHECKS} seconds in a row. A healthy
  * leader sends none of these messages.
  *
  * <pre>{@code
@@ -109,15 +109,15 @@ final class SlowLeader {
   }
 
   private Optional<Slowness> check(long now, Outbox outbox) {
-    WriteTimes times = new WriteTimes(state.ring, figures.get());
-    if (!times.mayBeSlow()) {
+    LeaderComparison comparison = new LeaderComparison(state.ring, figures.get());
+    if (!comparison.mayBeSlow()) {
       return Optional.empty();
     }
     outbox.sendAll(state.peers, new Message.AskFigures());
     Map<ReplicaId, Figures> others = new TreeMap<>();
     answers.values().removeIf(answer -> now - answer.at() > ANSWER_MS);
     answers.forEach((voter, answer) -> others.put(voter, answer.figures()));
-    return times.compare(others);
+    return comparison.compare(others);
   }
 
   private void decide(Slowness why, long now, Outbox outbox) {

@@ -88,7 +88,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   private final StateVerifier verifier;
   private final CutOffWatch cuts;
   private final StatusReport status;
-  private final StateCopies copies;
+  private final SnapshotRequests copies;
   private volatile Duration syncDelay = Duration.ZERO;
 
   ReplicaService(
@@ -117,7 +117,7 @@ final class ReplicaService implements Replica, AutoCloseable {
         new StateVerifier(machine, parts.loop().worker("audit"), parts.platform().fatal());
     this.cuts = timers.cuts();
     this.status = new StatusReport(parts, board, router, health);
-    this.copies = new StateCopies(parts);
+    this.copies = new SnapshotRequests(parts);
     machine.follow(new ScriptLog());
     machine.follow(verifier);
   }

@@ -12,7 +12,7 @@ import synod.tools.console.cluster.MemberCommands;
 import synod.tools.console.cluster.RepairCommand;
 import synod.tools.console.cluster.ReplicaCommands;
 import synod.tools.console.cluster.SettingsCommands;
-import synod.tools.console.cluster.SlowCommand;
+import synod.tools.console.cluster.SlowDiskCommand;
 import synod.tools.console.cluster.UpgradeCommand;
 import synod.tools.console.explain.ExplainCommands;
 import synod.tools.console.keys.PrefixCommands;
@@ -66,7 +66,7 @@ public final class Commands {
         .all()
         .forEach(this::add);
     new LinkCommands(client, screen).all().forEach(this::add);
-    add(new SlowCommand(client, screen).command());
+    add(new SlowDiskCommand(client, screen).command());
     new MemberCommands(client, screen).all().forEach(this::add);
     add(
         new RepairCommand(client, screen, launcher, run, table.find("member").orElseThrow()::run)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record ReplicaTable(
     List<WatchedReplica> replicas,
     Optional<Integer> leader,
-    Line.Symbols symbols,
+    ViewLine.Symbols symbols,
     View.Moment now) {
   private static final int ID = 2;
   private static final int PROCESS = 5;
@@ -31,61 +31,67 @@ record ReplicaTable(
   private static final int LABEL_WIDTH = 8;
   private static final int RATE_WIDTH = 10;
 
-  List<Line> lines(int selected) {
-    List<Line> lines = new ArrayList<>();
+  List<ViewLine> lines(int selected) {
+    List<ViewLine> lines = new ArrayList<>();
     lines.add(head());
     long chosen = up().mapToLong(r -> r.lastAnswer().number("chosen")).max().orElse(0);
     replicas.forEach(replica -> lines.add(row(replica, selected, chosen)));
     return lines;
   }
 
-  private static Line head() {
-    Line line = new Line().padTo(ID).add("id", Line.Style.FAINT).padTo(PROCESS);
-    line.add("proc", Line.Style.FAINT).padTo(CLUSTER).add("cluster", Line.Style.FAINT).padTo(ROLES);
+  private static ViewLine head() {
+    ViewLine line = new ViewLine().padTo(ID).add("id", ViewLine.Style.FAINT).padTo(PROCESS);
+    line.add("proc", ViewLine.Style.FAINT)
+        .padTo(CLUSTER)
+        .add("cluster", ViewLine.Style.FAINT)
+        .padTo(ROLES);
     for (String role : WatchedReplica.ROLES) {
       String initial = role.substring(0, 1).toUpperCase(Locale.ROOT);
-      line.add(padded(initial, ROLE_WIDTH), Line.Style.FAINT);
+      line.add(padded(initial, ROLE_WIDTH), ViewLine.Style.FAINT);
     }
     return line.padTo(BALLOT)
-        .add("ballot", Line.Style.FAINT)
+        .add("ballot", ViewLine.Style.FAINT)
         .padTo(PROMISED)
-        .add("promised", Line.Style.FAINT)
-        .addEndingAt(CHOSEN_END, "chosen", Line.Style.FAINT)
-        .addEndingAt(APPLIED_END, "applied", Line.Style.FAINT)
+        .add("promised", ViewLine.Style.FAINT)
+        .addEndingAt(CHOSEN_END, "chosen", ViewLine.Style.FAINT)
+        .addEndingAt(APPLIED_END, "applied", ViewLine.Style.FAINT)
         .padTo(LAG)
-        .add("lag", Line.Style.FAINT)
+        .add("lag", ViewLine.Style.FAINT)
         .padTo(RATE_END - LAG_WIDTH)
-        .add("puts/s", Line.Style.FAINT);
+        .add("puts/s", ViewLine.Style.FAINT);
   }
 
-  private Line row(WatchedReplica replica, int selected, long chosen) {
+  private ViewLine row(WatchedReplica replica, int selected, long chosen) {
     boolean leads = leader.filter(id -> id == replica.id()).isPresent();
-    Line line = new Line().add(replica.id() == selected ? "> " : "  ", Line.Style.STRONG);
-    line.add(replica.id() + (leads ? symbols.leader : ""), Line.Style.STRONG).padTo(PROCESS);
+    ViewLine line =
+        new ViewLine().add(replica.id() == selected ? "> " : "  ", ViewLine.Style.STRONG);
+    line.add(replica.id() + (leads ? symbols.leader : ""), ViewLine.Style.STRONG).padTo(PROCESS);
     if (!replica.isUp()) {
       String word = replica.wasAsked() ? replica.presence().name().toLowerCase(Locale.ROOT) : "?";
-      return line.add(word, Line.Style.BAD).padTo(CLUSTER).add(cluster(replica), Line.Style.BAD);
+      return line.add(word, ViewLine.Style.BAD)
+          .padTo(CLUSTER)
+          .add(cluster(replica), ViewLine.Style.BAD);
     }
     boolean isFull = !replica.lastAnswer().field("full").isEmpty();
-    line.add(isFull ? "r/o" : "up", isFull ? Line.Style.BAD : Line.Style.GOOD)
+    line.add(isFull ? "r/o" : "up", isFull ? ViewLine.Style.BAD : ViewLine.Style.GOOD)
         .padTo(CLUSTER)
         .add(cluster(replica))
         .padTo(ROLES);
     WatchedReplica.ROLES.forEach(role -> addRole(line, replica, role));
     addSlots(line, replica.lastAnswer());
     long lag = lag(replica.lastAnswer(), chosen);
-    line.padTo(LAG).add(lagBar(lag), lag > 0 ? Line.Style.BAD : Line.Style.FAINT);
-    line.addEndingAt(RATE_END, shortened(replica.rate()), Line.Style.PLAIN).padTo(CHART);
-    return line.add(chart(replica.rates(), now.width() - CHART - 1), Line.Style.GOOD);
+    line.padTo(LAG).add(lagBar(lag), lag > 0 ? ViewLine.Style.BAD : ViewLine.Style.FAINT);
+    line.addEndingAt(RATE_END, shortened(replica.rate()), ViewLine.Style.PLAIN).padTo(CHART);
+    return line.add(chart(replica.rates(), now.width() - CHART - 1), ViewLine.Style.GOOD);
   }
 
-  private void addSlots(Line line, ReplicaStatus status) {
+  private void addSlots(ViewLine line, ReplicaStatus status) {
     line.padTo(BALLOT)
         .add(status.field("ballot"))
         .padTo(PROMISED)
         .add(status.field("promised"))
-        .addEndingAt(CHOSEN_END, shortened(status.number("chosen")), Line.Style.PLAIN)
-        .addEndingAt(APPLIED_END, shortened(status.number("applied")), Line.Style.PLAIN);
+        .addEndingAt(CHOSEN_END, shortened(status.number("chosen")), ViewLine.Style.PLAIN)
+        .addEndingAt(APPLIED_END, shortened(status.number("applied")), ViewLine.Style.PLAIN);
   }
 
   /** Its state in Akka Cluster as another replica sees it, and how many of the others reach it. */
@@ -116,14 +122,14 @@ record ReplicaTable(
   }
 
   /** Adds the symbol for the state of a role, and the number of its restarts. */
-  private void addRole(Line line, WatchedReplica replica, String role) {
+  private void addRole(ViewLine line, WatchedReplica replica, String role) {
     int restarts = replica.lastAnswer().restarts(role);
     String count = restarts == 0 ? "" : String.valueOf(Math.min(restarts, 9));
     String state = replica.lastAnswer().roleState(role);
     if (replica.hasJustCrashed(role, now.nowNs()) || state.equals("crashed")) {
-      line.add(padded(symbols.crashed + count, ROLE_WIDTH), Line.Style.HIGHLIGHTED);
+      line.add(padded(symbols.crashed + count, ROLE_WIDTH), ViewLine.Style.HIGHLIGHTED);
     } else {
-      line.add(padded(symbol(state) + count, ROLE_WIDTH), Line.Style.GOOD);
+      line.add(padded(symbol(state) + count, ROLE_WIDTH), ViewLine.Style.GOOD);
     }
   }
 
@@ -148,7 +154,7 @@ record ReplicaTable(
   }
 
   /** The chart of all puts. Each replica applies every put, so the fastest one has the rate. */
-  Line puts() {
+  ViewLine puts() {
     int length = replicas.stream().mapToInt(r -> r.rates().size()).max().orElse(0);
     List<Double> rates = new ArrayList<>();
     for (int back = length; back > 0; back--) {
@@ -157,9 +163,9 @@ record ReplicaTable(
     }
     double last = rates.isEmpty() ? 0 : rates.get(rates.size() - 1);
     int room = now.width() - LABEL_WIDTH - RATE_WIDTH - 1;
-    return new Line()
-        .add("puts/s  ", Line.Style.FAINT)
-        .add(chart(rates, room), Line.Style.GOOD)
+    return new ViewLine()
+        .add("puts/s  ", ViewLine.Style.FAINT)
+        .add(chart(rates, room), ViewLine.Style.GOOD)
         .add("  " + shortened(last));
   }
 

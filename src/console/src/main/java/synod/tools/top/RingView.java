@@ -65,27 +65,29 @@ final class RingView {
    * The replicas in the order of the ring. Square brackets mark the holder of the token, round
    * brackets a replica that does not answer.
    */
-  Line line(
+  ViewLine line(
       Map<Integer, WatchedReplica> replicas,
       Optional<Integer> leader,
       long nowNs,
-      Line.Symbols symbols) {
+      ViewLine.Symbols symbols) {
     Optional<Hop> hop = token(nowNs);
-    Line line = new Line().add("ring    ", Line.Style.FAINT);
+    ViewLine line = new ViewLine().add("ring    ", ViewLine.Style.FAINT);
     for (int id : order) {
       boolean holdsToken = hop.filter(h -> h.to() == id).isPresent();
       boolean isUp = Optional.ofNullable(replicas.get(id)).filter(WatchedReplica::isUp).isPresent();
       String name = id + (leader.filter(l -> l == id).isPresent() ? symbols.leader : "");
       line.add(
           holdsToken ? "[" + name + "]" : isUp ? name : "(" + name + ")", style(holdsToken, isUp));
-      line.add(" > ", Line.Style.FAINT);
+      line.add(" > ", ViewLine.Style.FAINT);
     }
-    line.add(String.valueOf(order.get(0)), Line.Style.FAINT);
-    hop.ifPresent(h -> line.add("   " + h.text(), Line.Style.HIGHLIGHTED));
+    line.add(String.valueOf(order.get(0)), ViewLine.Style.FAINT);
+    hop.ifPresent(h -> line.add("   " + h.text(), ViewLine.Style.HIGHLIGHTED));
     return line;
   }
 
-  private static Line.Style style(boolean holdsToken, boolean isUp) {
-    return holdsToken ? Line.Style.HIGHLIGHTED : isUp ? Line.Style.PLAIN : Line.Style.BAD;
+  private static ViewLine.Style style(boolean holdsToken, boolean isUp) {
+    return holdsToken
+        ? ViewLine.Style.HIGHLIGHTED
+        : isUp ? ViewLine.Style.PLAIN : ViewLine.Style.BAD;
   }
 }

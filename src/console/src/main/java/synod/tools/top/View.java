@@ -20,7 +20,7 @@ public final class View {
   private static final int MAX_MESSAGE_LINES = 3;
 
   private final TreeMap<Integer, WatchedReplica> replicas = new TreeMap<>();
-  private final Line.Symbols symbols;
+  private final ViewLine.Symbols symbols;
   private final EventLog events = new EventLog();
   private final RingView ring;
   private int selected;
@@ -36,7 +36,7 @@ public final class View {
   public record Moment(int width, int height, String time, long nowNs) {}
 
   /** Begins without any status. {@code ids}: the replicas in the order of the ring. */
-  public View(List<Integer> ids, Line.Symbols symbols) {
+  public View(List<Integer> ids, ViewLine.Symbols symbols) {
     this.ring = new RingView(ids);
     this.symbols = symbols;
     ids.forEach(id -> replicas.put(id, new WatchedReplica(id)));
@@ -130,10 +130,10 @@ public final class View {
   // ---------------------------------------------------------------- output
 
   /** The whole screen, from the top. */
-  public synchronized List<Line> lines(Moment now) {
+  public synchronized List<ViewLine> lines(Moment now) {
     if (now.width() < MIN_WIDTH || now.height() < MIN_HEIGHT) {
       return List.of(
-          new Line()
+          new ViewLine()
               .add(
                   String.format(
                       Locale.ROOT,
@@ -143,52 +143,52 @@ public final class View {
                       MIN_WIDTH,
                       MIN_HEIGHT)));
     }
-    List<Line> lines = new ArrayList<>(stateLines(now));
-    List<Line> bottom = new ArrayList<>(messageLines(now.width()));
+    List<ViewLine> lines = new ArrayList<>(stateLines(now));
+    List<ViewLine> bottom = new ArrayList<>(messageLines(now.width()));
     bottom.addAll(keys());
     int end = now.height() - bottom.size();
-    List<Line> text = showsHelp ? help() : eventLines(end - lines.size(), now.width());
+    List<ViewLine> text = showsHelp ? help() : eventLines(end - lines.size(), now.width());
     for (int i = 0; lines.size() < end; i++) {
-      lines.add(i < text.size() ? text.get(i) : new Line());
+      lines.add(i < text.size() ? text.get(i) : new ViewLine());
     }
     lines.addAll(bottom);
     return List.copyOf(lines);
   }
 
-  private List<Line> messageLines(int width) {
-    return Line.wrapped(new Line(), message, Line.Style.STRONG, width - 1).stream()
+  private List<ViewLine> messageLines(int width) {
+    return ViewLine.wrapped(new ViewLine(), message, ViewLine.Style.STRONG, width - 1).stream()
         .limit(MAX_MESSAGE_LINES)
         .toList();
   }
 
   /** The upper part: the state of the store, without events and keys. */
-  public synchronized List<Line> stateLines(Moment now) {
+  public synchronized List<ViewLine> stateLines(Moment now) {
     ServiceState service = ServiceState.of(replicas.values(), ring.token(now.nowNs()));
     ReplicaTable table =
         new ReplicaTable(List.copyOf(replicas.values()), service.leader(), symbols, now);
-    List<Line> lines = new ArrayList<>();
+    List<ViewLine> lines = new ArrayList<>();
     lines.add(
-        new Line()
-            .add("Synod  ", Line.Style.STRONG)
-            .add(service.headline(), service.serves() ? Line.Style.GOOD : Line.Style.BAD)
-            .addEndingAt(now.width() - 1, now.time(), Line.Style.FAINT));
-    lines.add(new Line().add("       ").add(service.reason()));
-    lines.add(new Line());
+        new ViewLine()
+            .add("Synod  ", ViewLine.Style.STRONG)
+            .add(service.headline(), service.serves() ? ViewLine.Style.GOOD : ViewLine.Style.BAD)
+            .addEndingAt(now.width() - 1, now.time(), ViewLine.Style.FAINT));
+    lines.add(new ViewLine().add("       ").add(service.reason()));
+    lines.add(new ViewLine());
     lines.addAll(table.lines(selected));
-    lines.add(new Line());
+    lines.add(new ViewLine());
     lines.add(ring.line(replicas, service.leader(), now.nowNs(), symbols));
     lines.add(linksLine());
     lines.addAll(problemLines(now.width()));
     lines.add(table.puts());
-    lines.add(new Line());
+    lines.add(new ViewLine());
     return lines;
   }
 
   /** What is wrong with replicas that answer. Leaves room for the events. */
-  private List<Line> problemLines(int width) {
+  private List<ViewLine> problemLines(int width) {
     Map<Integer, ReplicaStatus> statuses = WatchedReplica.statuses(replicas.values());
     Bottlenecks bottlenecks = new Bottlenecks(statuses, new Verdict(statuses, Set.of()));
-    List<Line> lines = new ArrayList<>();
+    List<ViewLine> lines = new ArrayList<>();
     bottlenecks.sentence().ifPresent(text -> lines.addAll(problem("limit   ", text, width)));
     for (List<Problem> problems : List.of(Problem.of(statuses), bottlenecks.problems())) {
       for (Problem one : problems) {
@@ -199,17 +199,18 @@ public final class View {
     return lines.stream().limit(MAX_PROBLEM_LINES).toList();
   }
 
-  private static List<Line> problem(String label, String text, int width) {
-    return Line.wrapped(new Line().add(label, Line.Style.BAD), text, Line.Style.PLAIN, width - 1);
+  private static List<ViewLine> problem(String label, String text, int width) {
+    return ViewLine.wrapped(
+        new ViewLine().add(label, ViewLine.Style.BAD), text, ViewLine.Style.PLAIN, width - 1);
   }
 
-  private Line linksLine() {
+  private ViewLine linksLine() {
     String links = cutLinks();
     return links.isEmpty()
-        ? new Line().add("links   ", Line.Style.FAINT).add("none is cut")
-        : new Line()
-            .add("cut     ", Line.Style.BAD)
-            .add(links, Line.Style.BAD)
+        ? new ViewLine().add("links   ", ViewLine.Style.FAINT).add("none is cut")
+        : new ViewLine()
+            .add("cut     ", ViewLine.Style.BAD)
+            .add(links, ViewLine.Style.BAD)
             .add("   (h heals all)");
   }
 
@@ -220,37 +221,37 @@ public final class View {
   }
 
   /** As many of the latest events as fit, each with its whole text. */
-  private List<Line> eventLines(int count, int width) {
-    List<Line> lines = new ArrayList<>();
+  private List<ViewLine> eventLines(int count, int width) {
+    List<ViewLine> lines = new ArrayList<>();
     List<EventLog.Entry> latest = events.last(count - 1);
     for (int i = latest.size() - 1; i >= 0; i--) {
       EventLog.Entry entry = latest.get(i);
-      Line begin =
-          new Line()
-              .add(entry.time() + "  ", Line.Style.FAINT)
-              .add(entry.reporters(), Line.Style.STRONG)
+      ViewLine begin =
+          new ViewLine()
+              .add(entry.time() + "  ", ViewLine.Style.FAINT)
+              .add(entry.reporters(), ViewLine.Style.STRONG)
               .add("  ");
-      List<Line> event = Line.wrapped(begin, entry.text(), Line.Style.PLAIN, width - 1);
+      List<ViewLine> event = ViewLine.wrapped(begin, entry.text(), ViewLine.Style.PLAIN, width - 1);
       if (!lines.isEmpty() && lines.size() + event.size() >= count) {
         break;
       }
       lines.addAll(0, event);
     }
-    lines.add(0, new Line().add("what happened", Line.Style.FAINT));
+    lines.add(0, new ViewLine().add("what happened", ViewLine.Style.FAINT));
     return lines;
   }
 
-  private List<Line> keys() {
+  private List<ViewLine> keys() {
     return Stream.of(
             "replica "
                 + selected
                 + ":  k+y kill  s start  z pause/resume  c+p/a/l/e crash  x+1-9 cut/heal",
             "1-9 or arrows select   h heal all  t elect  o load on/off  ? help  q quit")
-        .map(text -> new Line().add(text, Line.Style.FAINT))
+        .map(text -> new ViewLine().add(text, ViewLine.Style.FAINT))
         .toList();
   }
 
-  private List<Line> help() {
+  private List<ViewLine> help() {
     return Stream.of(
             "A put is done once a quorum of acceptors has it on disk. "
                 + symbols.leader
@@ -267,7 +268,7 @@ public final class View {
             "ballot: that of the leader. promised: the acceptor refuses lower ballots.",
             "A silent leader is suspected; a token [2] goes round, and names the next one.",
             "down: no process; silent: it does not answer. Press ? to go back.")
-        .map(text -> new Line().add(text))
+        .map(text -> new ViewLine().add(text))
         .toList();
   }
 

@@ -22,7 +22,7 @@ final class ViewTest {
   private static final String NOON = "12:00:00";
   private static final long SECOND = 1_000_000_000L;
 
-  private final View view = new View(List.of(1, 2, 3, 4, 5), Line.Symbols.UNICODE);
+  private final View view = new View(List.of(1, 2, 3, 4, 5), ViewLine.Symbols.UNICODE);
 
   private static Map<String, String> status(int id, int leader) {
     Map<String, String> fields = new TreeMap<>();
@@ -90,7 +90,7 @@ final class ViewTest {
 
   private List<String> frame(int width, int height) {
     return view.lines(new View.Moment(width, height, NOON, 2 * SECOND)).stream()
-        .map(Line::toString)
+        .map(ViewLine::toString)
         .toList();
   }
 
@@ -352,7 +352,7 @@ final class ViewTest {
 
     String later =
         view.lines(new View.Moment(80, 24, NOON, 60 * SECOND)).stream()
-            .map(Line::toString)
+            .map(ViewLine::toString)
             .collect(Collectors.joining("\n"));
     assertTrue(later.contains("●1 ●  ●  ●"), later);
   }
@@ -391,7 +391,8 @@ final class ViewTest {
     view.showMessage("long ".repeat(40));
 
     for (List<Integer> size : List.of(List.of(80, 24), List.of(120, 40), List.of(200, 60))) {
-      List<Line> lines = view.lines(new View.Moment(size.get(0), size.get(1), NOON, 2 * SECOND));
+      List<ViewLine> lines =
+          view.lines(new View.Moment(size.get(0), size.get(1), NOON, 2 * SECOND));
       assertEquals(size.get(1), lines.size());
       lines.forEach(line -> assertTrue(shown(line, size.get(0)) <= size.get(0), line::toString));
     }
@@ -401,7 +402,7 @@ final class ViewTest {
     assertEquals(List.of("79x24 is too small: 80x24, please (q quits)"), frame(79, 24));
   }
 
-  private static int shown(Line line, int columns) {
+  private static int shown(ViewLine line, int columns) {
     return line.spans(columns).stream().mapToInt(span -> span.text().length()).sum();
   }
 
@@ -417,7 +418,7 @@ final class ViewTest {
 
   @Test
   void allSymbolsDifferAlsoInAscii() {
-    for (Line.Symbols symbols : Line.Symbols.values()) {
+    for (ViewLine.Symbols symbols : ViewLine.Symbols.values()) {
       assertEquals(
           6,
           List.of(

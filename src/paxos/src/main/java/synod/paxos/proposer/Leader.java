@@ -50,7 +50,7 @@ final class Leader {
   private final LogClock.Source clock;
   private final Stamper stamper;
   private final CommandQueue commands;
-  private final Receipts receipts;
+  private final QueuePositions receipts;
   private final LinearizableReads reads;
   private final QuorumSelector selector;
   private final NetworkDelay delay;
@@ -98,7 +98,7 @@ final class Leader {
         new LinearizableReads(settings, selector, delay, lease::asking)
             .telling(stamper::timeOfRead);
     this.commands = new CommandQueue(settings.sizes().waitingBytes());
-    this.receipts = new Receipts(commands);
+    this.receipts = new QueuePositions(commands);
     this.phase1 = new Phase1(ballot, 1, settings.quorums());
   }
 

@@ -54,7 +54,7 @@ public final class Log implements Journal, AutoCloseable {
   private final Context context;
   private final Segments segments;
   private final BackgroundSync background;
-  private final SyncParts parts = new SyncParts(System::nanoTime);
+  private final SyncSplitter parts = new SyncSplitter(System::nanoTime);
   private final Object disk = new Object();
   private final SlotIndex accepted;
   private final SlotIndex learned;

@@ -45,7 +45,7 @@ public final class Segments implements AutoCloseable {
    * Writes the group and returns its size. It is durable after the next {@link #sync}. With {@code
    * parts}, most of a large group is synced here.
    */
-  int append(RecordGroup group, long number, LogState state, Optional<SyncParts> parts) {
+  int append(RecordGroup group, long number, LogState state, Optional<SyncSplitter> parts) {
     int size = group.finish(state);
     Segment last = inUse.getLast();
     watch.requireInPlace(last.name);
@@ -217,7 +217,8 @@ public final class Segments implements AutoCloseable {
     }
 
     /** Writes the group, and returns its offset. */
-    private long append(ByteBuffer group, long slot, int segmentBytes, Optional<SyncParts> parts) {
+    private long append(
+        ByteBuffer group, long slot, int segmentBytes, Optional<SyncSplitter> parts) {
       long offset = end;
       int size = group.remaining();
       usualGroup = usualGroup == 0 ? size : usualGroup + (size - usualGroup) / RECENT_GROUPS;

@@ -248,7 +248,7 @@ class LogTest extends JournalContractTest {
     for (int parts : List.of(1, 3)) {
       String name = killed("cut" + parts);
       Path last = Segment.path(temporary.resolve(name), 2);
-      Files.write(last, Arrays.copyOf(Files.readAllBytes(last), parts * SyncParts.MIN_BYTES));
+      Files.write(last, Arrays.copyOf(Files.readAllBytes(last), parts * SyncSplitter.MIN_BYTES));
 
       Log restarted = open(name);
       assertEquals(Optional.empty(), restarted.accepted(2));
@@ -263,7 +263,7 @@ class LogTest extends JournalContractTest {
   private Acceptance syncInParts() {
     log.accept(acceptance(1, B1, "before"));
     log.sync();
-    byte[] commands = new byte[4 * SyncParts.MIN_BYTES];
+    byte[] commands = new byte[4 * SyncSplitter.MIN_BYTES];
     new SplittableRandom(1).nextBytes(commands);
     Acceptance large = new Acceptance(2, B1, new Batch(0, Bytes.of(commands)));
     log.accept(large);

@@ -18,7 +18,7 @@ import synod.benchmarks.Options;
 import synod.benchmarks.Workspace;
 import synod.links.CatchUp;
 import synod.links.CatchUp.Follower;
-import synod.links.Line;
+import synod.links.LinkQuality;
 import synod.links.Load;
 import synod.links.Replicas;
 import synod.links.Requests;
@@ -36,8 +36,8 @@ final class LinksBenchmark {
   private static final int KB = 1_000;
   private static final int MB = 1_000_000;
 
-  private static final Line LONG_LINE = Line.of(ofMillis(80), 200);
-  private static final Line FAR_LINE = Line.of(ofMillis(30), 20);
+  private static final LinkQuality LONG_LINE = LinkQuality.of(ofMillis(80), 200);
+  private static final LinkQuality FAR_LINE = LinkQuality.of(ofMillis(30), 20);
 
   /** The timeout of a burst, as a multiple of its limit. */
   private static final int TIMEOUT_FACTOR = 4;
@@ -87,10 +87,10 @@ final class LinksBenchmark {
     MarkdownTable table = MarkdownTable.print("three servers", columns);
     table.row(
         "40 values of 1 MB, 100 Mbit/s",
-        burstRow(Requests.burst(40, MB, 8), Line.of(ofMillis(2), 100)));
+        burstRow(Requests.burst(40, MB, 8), LinkQuality.of(ofMillis(2), 100)));
     table.row(
         "600 values of 20 KB, 20 Mbit/s",
-        burstRow(Requests.burst(600, 20 * KB, 64), Line.of(ofMillis(2), 20)));
+        burstRow(Requests.burst(600, 20 * KB, 64), LinkQuality.of(ofMillis(2), 20)));
     double stream = TcpStream.rateOn(LONG_LINE, directory("tcp"));
     for (int clients : List.of(64, 256)) {
       Requests values = Requests.flood(30 * KB, clients);
@@ -119,7 +119,7 @@ final class LinksBenchmark {
   }
 
   /** The leader's uplink carries each value to both followers. */
-  private List<String> burstRow(Requests values, Line uplink) throws Exception {
+  private List<String> burstRow(Requests values, LinkQuality uplink) throws Exception {
     double limit = uplink.secondsFor(FOLLOWERS * values.totalBytes());
     Duration timeout = ofMillis((long) (1000 * TIMEOUT_FACTOR * limit));
     return row(

@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import synod.links.Line;
+import synod.links.LinkQuality;
 import synod.links.Network;
 import synod.links.Stopwatch;
 
@@ -21,7 +21,7 @@ final class TcpStream {
   private TcpStream() {}
 
   /** The bytes per second after the slow start, between two new hosts. */
-  static double rateOn(Line line, Path directory) throws Exception {
+  static double rateOn(LinkQuality line, Path directory) throws Exception {
     try (Network network = new Network(directory, 2)) {
       network.everywhere(line);
       InetAddress receiver = InetAddress.getByName(network.address(2));

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import synod.benchmarks.Cluster;
 import synod.benchmarks.Placement;
 import synod.benchmarks.Workspace;
-import synod.links.Line;
+import synod.links.LinkQuality;
 import synod.links.Network;
 
 /** Five hosts, with a delay for each packet between two of them. This needs root. */
@@ -14,7 +14,7 @@ final class Zones implements Placement {
 
   Zones(Workspace workspace, Duration roundTrip) throws Exception {
     network = new Network(workspace.newDirectory("zones"), Cluster.SIZE);
-    network.everywhere(new Line(roundTrip, 0, 0));
+    network.everywhere(new LinkQuality(roundTrip, 0, 0));
   }
 
   @Override

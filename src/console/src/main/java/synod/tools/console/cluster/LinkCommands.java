@@ -17,7 +17,7 @@ import synod.tools.console.shell.Screen;
 /**
  * The commands that cut and heal the links between replicas. Each end of a cut link drops the
  * messages of both directions, until it is healed or its process ends. Clients are not affected.
- * {@code heal} also ends {@link SlowCommand}.
+ * {@code heal} also ends {@link SlowDiskCommand}.
  */
 public record LinkCommands(ClusterClient client, Screen screen) {
   private static final int TIMEOUT_MS = 2000;

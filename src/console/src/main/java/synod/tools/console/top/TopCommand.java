@@ -21,9 +21,9 @@ import synod.tools.console.remote.RespConnection;
 import synod.tools.console.shell.Await;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
-import synod.tools.top.Line;
 import synod.tools.top.ReplicaStatus;
 import synod.tools.top.View;
+import synod.tools.top.ViewLine;
 
 /** {@code top}: the live view, or one frame of it. */
 public final class TopCommand {
@@ -87,7 +87,7 @@ public final class TopCommand {
   }
 
   /** The view would show an outage where only the console lacks a route. */
-  private View newView(Line.Symbols symbols) throws ConsoleCommand.Failed {
+  private View newView(ViewLine.Symbols symbols) throws ConsoleCommand.Failed {
     if (!client.replicas().stream().allMatch(Address::hasRoute)) {
       throw new ConsoleCommand.Failed(
           "the live view needs a route to every replica; 'status' needs one");
@@ -96,14 +96,14 @@ public final class TopCommand {
   }
 
   private void printOnce() throws ConsoleCommand.Failed {
-    View view = newView(Line.Symbols.UNICODE);
+    View view = newView(ViewLine.Symbols.UNICODE);
     try (Poller poller = new Poller(client, view, false)) {
       poller.start();
       new Await(ONCE_TIMEOUT, CHECK_MS).until(() -> view.wasPolled(ENOUGH_POLLS));
     }
     int width = Math.max(View.MIN_WIDTH, screen.width() == 0 ? DEFAULT_WIDTH : screen.width());
     view.stateLines(now(width, View.MIN_HEIGHT)).stream()
-        .map(Line::toString)
+        .map(ViewLine::toString)
         .forEach(screen::print);
   }
 

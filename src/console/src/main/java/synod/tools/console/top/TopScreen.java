@@ -13,8 +13,8 @@ import org.jline.utils.AttributedStyle;
 import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.NonBlockingReader;
-import synod.tools.top.Line;
 import synod.tools.top.View;
+import synod.tools.top.ViewLine;
 
 /**
  * Draws the live view on the whole terminal and reads its keys. Restores the terminal at the end,
@@ -65,10 +65,10 @@ final class TopScreen implements AutoCloseable {
         && terminal.getStringCapability(Capability.cursor_address) != null;
   }
 
-  static Line.Symbols symbols(Terminal terminal) {
+  static ViewLine.Symbols symbols(Terminal terminal) {
     return terminal.encoding().equals(StandardCharsets.UTF_8)
-        ? Line.Symbols.UNICODE
-        : Line.Symbols.ASCII;
+        ? ViewLine.Symbols.UNICODE
+        : ViewLine.Symbols.ASCII;
   }
 
   /** Draws the view until a key or Ctrl-C ends it. */
@@ -99,13 +99,13 @@ final class TopScreen implements AutoCloseable {
     display.update(lines, 0);
   }
 
-  private AttributedString styled(Line line, int columns) {
+  private AttributedString styled(ViewLine line, int columns) {
     AttributedStringBuilder text = new AttributedStringBuilder();
     line.spans(columns).forEach(span -> text.append(span.text(), toJline(span.style())));
     return text.toAttributedString();
   }
 
-  private AttributedStyle toJline(Line.Style style) {
+  private AttributedStyle toJline(ViewLine.Style style) {
     AttributedStyle plain = AttributedStyle.DEFAULT;
     return switch (style) {
       case PLAIN -> plain;

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import synod.tools.console.remote.Address;
-import synod.tools.top.Line;
 import synod.tools.top.View;
+import synod.tools.top.ViewLine;
 
 class TopKeysTest {
-  private final View view = new View(List.of(1, 2), Line.Symbols.ASCII);
+  private final View view = new View(List.of(1, 2), ViewLine.Symbols.ASCII);
 
   @TempDir Path directory = Path.of("");
 

@@ -41,16 +41,16 @@ public enum Rush {
     SplittableRandom random = new SplittableRandom(world.settings().seed()).split();
     bed.start();
     int at = random.nextInt(1, 3);
-    new Bystander(bed, at);
+    new StableLeaderCheck(bed, at);
     world.replicas().forEach(replica -> new QueuedBytes(bed, replica.process().orElseThrow()));
     switch (values()[world.settings().number(Knob.OVERLOAD) - 1]) {
-      case SCRIPTS -> new Requests(bed, at, random).scripts();
-      case READS -> new Requests(bed, at, random).reads();
-      case BURST -> new Requests(bed, at, random).burst();
+      case SCRIPTS -> new CostlyRequests(bed, at, random).scripts();
+      case READS -> new CostlyRequests(bed, at, random).reads();
+      case BURST -> new CostlyRequests(bed, at, random).burst();
       case DASHBOARD -> new Crowd(bed, at, random).listedByADashboard();
       case MESSAGES -> new Crowd(bed, at, random).getsMessages();
       case PUBLISHERS -> new Audience(bed, at, random).outrunByPublishers();
-      case RENEWALS -> new Requests(bed, at, random).renewals();
+      case RENEWALS -> new CostlyRequests(bed, at, random).renewals();
     }
     bed.pass(2 * SECOND);
   }

@@ -7,7 +7,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 
 /** {@code slow}: delays the syncs of a replica, until {@code heal} or the end of its process. */
-public record SlowCommand(ClusterClient client, Screen screen) {
+public record SlowDiskCommand(ClusterClient client, Screen screen) {
   private static final String DEFAULT_MS = "200";
   private static final int MAX_MS = 1_000;
 

@@ -16,7 +16,7 @@ import synod.paxos.Slowness;
 import synod.paxos.Slowness.Cause;
 
 /** The first machine of each comparison leads. */
-class WriteTimesTest {
+class LeaderComparisonTest {
   private static final Machine SLOW_DISK = FAST.withSync(200);
 
   private Map<ReplicaId, Integer> priorities = Map.of();
@@ -30,7 +30,7 @@ class WriteTimesTest {
       figures.put(id, machines[id.number() - 1].figures(peers));
     }
     Ring ring = new Ring(all, priorities, Quorums.majority(all.size()));
-    return new WriteTimes(ring, figures.remove(all.get(0))).compare(figures);
+    return new LeaderComparison(ring, figures.remove(all.get(0))).compare(figures);
   }
 
   private static Optional<Slowness> slow(Cause cause, long amount, long leaderMs) {

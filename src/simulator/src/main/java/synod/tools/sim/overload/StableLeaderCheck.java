@@ -8,8 +8,8 @@ import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** Holds a lock at the busy replica, and checks that the leadership does not move. */
-final class Bystander implements Observer {
-  Bystander(Testbed bed, int at) {
+final class StableLeaderCheck implements Observer {
+  StableLeaderCheck(Testbed bed, int at) {
     bed.world().addObserver(this);
     new LockHolder(bed, at);
   }

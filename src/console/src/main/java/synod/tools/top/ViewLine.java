@@ -5,7 +5,7 @@ import java.util.List;
 import synod.base.UserText;
 
 /** One line of the view, built from left to right. */
-public final class Line {
+public final class ViewLine {
   private final List<Span> spans = new ArrayList<>();
   private int width;
 
@@ -72,11 +72,11 @@ public final class Line {
     }
   }
 
-  Line add(String text) {
+  ViewLine add(String text) {
     return add(text, Style.PLAIN);
   }
 
-  Line add(String text, Style style) {
+  ViewLine add(String text, Style style) {
     if (!text.isEmpty()) {
       String shown = UserText.inLine(text);
       spans.add(new Span(shown, style));
@@ -86,12 +86,12 @@ public final class Line {
   }
 
   /** Adds blanks up to a column: at least one, except at the beginning of the line. */
-  Line padTo(int column) {
+  ViewLine padTo(int column) {
     return add(" ".repeat(Math.max(width == 0 ? 0 : 1, column - width)));
   }
 
   /** Adds text so that it ends at a column. */
-  Line addEndingAt(int column, String text, Style style) {
+  ViewLine addEndingAt(int column, String text, Style style) {
     return padTo(column - text.length()).add(text, style);
   }
 
@@ -102,14 +102,14 @@ public final class Line {
    * @param style of the text
    * @param width of a whole line
    */
-  static List<Line> wrapped(Line first, String text, Style style, int width) {
-    List<Line> lines = new ArrayList<>();
-    Line line = first;
+  static List<ViewLine> wrapped(ViewLine first, String text, Style style, int width) {
+    List<ViewLine> lines = new ArrayList<>();
+    ViewLine line = first;
     int begin = first.width;
     for (String word : text.split(" ", -1)) {
       if (line.width > begin && line.width + 1 + word.length() > width) {
         lines.add(line);
-        line = new Line().add(" ".repeat(begin));
+        line = new ViewLine().add(" ".repeat(begin));
       }
       line.add(line.width > begin ? " " + word : word, style);
     }

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Sizes are in MiB, and the rates of the disk in MiB per second. */
-class SyncPartsTest {
+class SyncSplitterTest {
   private static final int MIB = 1 << 20;
 
   private long nanos;
-  private final SyncParts parts = new SyncParts(() -> nanos);
+  private final SyncSplitter parts = new SyncSplitter(() -> nanos);
 
   /** Returns the sizes of the parts of a group, without the last one. */
   private List<Integer> sync(int size, int rate) throws IOException {
@@ -93,7 +93,7 @@ class SyncPartsTest {
 
   @Test
   void aPartThatFailsIsNoProgress() {
-    SyncParts.Part failing =
+    SyncSplitter.Part failing =
         part -> {
           nanos += TimeUnit.SECONDS.toNanos(5);
           throw new IOException("no space left");

@@ -13,10 +13,10 @@ import synod.store.KvStateMachine;
 import synod.store.tables.StateSummary;
 
 /** Makes the snapshots and backups that an operator asks for, unless the state is wrong. */
-final class StateCopies {
+final class SnapshotRequests {
   private final ReplicaParts parts;
 
-  StateCopies(ReplicaParts parts) {
+  SnapshotRequests(ReplicaParts parts) {
     this.parts = parts;
   }
 

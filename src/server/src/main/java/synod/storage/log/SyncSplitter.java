@@ -11,7 +11,7 @@ import synod.paxos.JournalView;
  * Divides the sync of a large group into parts, so that other threads can tell a slow disk from one
  * that hangs. A part takes a quarter to half of a second; on a fast disk, most groups are one part.
  */
-final class SyncParts {
+final class SyncSplitter {
   static final int MIN_BYTES = 1 << 20;
   static final int MAX_BYTES = 16 << 20;
 
@@ -28,7 +28,7 @@ final class SyncParts {
   /** The time of the last part that had half the size. */
   private long nanosOfHalf = Long.MAX_VALUE;
 
-  SyncParts(LongSupplier nanoTime) {
+  SyncSplitter(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 

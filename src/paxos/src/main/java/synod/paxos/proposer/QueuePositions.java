@@ -9,7 +9,7 @@ import synod.paxos.ReplicaId;
  * notes the end of its queue when a question arrives, and names a slot once the queue has passed
  * it.
  */
-final class Receipts {
+final class QueuePositions {
   private final CommandQueue commands;
 
   /** The last question of each gateway. A gateway repeats it until its commands are settled. */
@@ -17,7 +17,7 @@ final class Receipts {
 
   private record Asked(long question, long position, long slot) {}
 
-  Receipts(CommandQueue commands) {
+  QueuePositions(CommandQueue commands) {
     this.commands = commands;
   }
 

@@ -14,7 +14,7 @@ import synod.commands.table.Wait.Source;
  * <p>A worker may poll hundreds of empty queues. So joining and leaving take constant time, unless
  * the client has been picked before.
  */
-final class Line {
+final class WaitingLine {
   final DatabaseKey key;
   final Source source;
 
@@ -56,8 +56,8 @@ final class Line {
       this.waiter = waiter;
     }
 
-    Line line() {
-      return Line.this;
+    WaitingLine line() {
+      return WaitingLine.this;
     }
 
     /** The client keeps its position in the order of arrival. */
@@ -88,7 +88,7 @@ final class Line {
     }
   }
 
-  Line(DatabaseKey key, Source source, long yieldMs) {
+  WaitingLine(DatabaseKey key, Source source, long yieldMs) {
     this.key = key;
     this.source = source;
     this.yieldMs = yieldMs;

@@ -19,7 +19,7 @@ import synod.tools.sim.world.SimulatedLoop;
 import synod.tools.sim.world.SimulatedReplica;
 
 /** {@link ImpatientClients} send costly requests, and then fewer of them. */
-final class Requests {
+final class CostlyRequests {
   private static final double MIN_SHARE_IN_TIME = 0.7;
   private static final double LIGHT_LOAD = 0.5;
   private static final long MAX_UNTIL_TIMEOUT = 10 * SECOND;
@@ -41,7 +41,7 @@ final class Requests {
   /** The time for which one request holds up the others, in microseconds. */
   private final long cost;
 
-  Requests(Testbed bed, int at, SplittableRandom random) {
+  CostlyRequests(Testbed bed, int at, SplittableRandom random) {
     this.bed = bed;
     this.at = at;
     this.random = random;

@@ -25,7 +25,7 @@ import synod.paxos.Slowness.Cause;
  *
  * <p>A write takes two syncs because it first waits for the one that is running.
  */
-final class WriteTimes {
+final class LeaderComparison {
   private static final int FACTOR = 3;
   private static final long MARGIN_MS = 40;
 
@@ -37,7 +37,7 @@ final class WriteTimes {
   private final List<Figures.Loss> losses;
 
   /** {@code own}: the figures of the leader. */
-  WriteTimes(Ring ring, Figures own) {
+  LeaderComparison(Ring ring, Figures own) {
     this.ring = ring;
     this.own = own;
     this.losses =
