@@ -6,7 +6,10 @@ import java.util.Locale;
 record Lag(ReplicaStatus leader, ReplicaStatus follower) {
   private static final String RATE = "slots_per_second";
 
-  /** The replicas answer at different moments, and slots are always in flight. */
+  /**
+   * A lag of up to this many slots is normal, because the replicas report their status at different
+   * moments, and some slots are always in flight.
+   */
   private static final long USUAL_SLOTS = 10;
 
   private static final long USUAL_SECONDS = 2;

@@ -109,7 +109,7 @@ public final class ServerStats {
 
   /** The growth of a counter per second, over the last {@link #SAMPLES} samples. */
   public static final class Rate {
-    /** The server takes a sample every half second. */
+    /** The number of samples that a rate covers. The server takes one every half second. */
     private static final int SAMPLES = 4;
 
     private final Count counter;

@@ -90,7 +90,10 @@ final class SlotCleanup {
     return hasWorkLeft() && addedBytes() > 0 && keys.rules().pacesCleanup();
   }
 
-  /** Runs the rounds after the commands. Their changes get this version. */
+  /**
+   * Runs further rounds of clean-up after the slot's commands. The changes that these rounds make
+   * get the given version.
+   */
   void keepPace(long version) {
     MemoryBudget budget = keys.budget();
     long goal = budget.growth() - 2 * addedBytes();
