@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +25,8 @@ import synod.process.Await;
 import synod.process.Processes;
 
 /**
- * Lets each release that has no archive for {@code LaterReleasesTest} write one. It is a step of a
- * release, and runs only if {@code -Dit.test} names it.
+ * Lets each release write the archives that are missing: one for {@code LaterReleasesTest}, and a
+ * {@link KilledCluster}. It is a step of a release, and runs only if {@code -Dit.test} names it.
  */
 @Tag("full")
 class ReleasedDataMaker {
@@ -33,16 +35,59 @@ class ReleasedDataMaker {
   private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|(\\S+)");
   private static final List<Integer> DATABASES = List.of(0, 3);
   private static final int KEPT_REPLICA = 3;
+  private static final String STEADY_LEADER =
+      "liveness { suspect = 6 s, leader-timeout = 30 s }, ring.hop-timeout = 2 s";
 
   @Test
   void writeTheMissingArchives(@TempDir Path directory) throws Exception {
     for (Release release : Release.all()) {
-      Path archive = RELEASED.resolve(release.shortCommit() + "-all-types.zip");
-      if (!Files.exists(archive)) {
-        Path home = Files.createDirectory(directory.resolve(release.version()));
-        Path content = Files.createDirectory(home.resolve("content"));
-        run(release, home, content);
-        zip(content, archive);
+      make(
+          RELEASED.resolve(release.shortCommit() + "-all-types.zip"),
+          directory,
+          (home, content) -> run(release, home, content));
+      make(
+          KilledCluster.archive(release.level()),
+          directory,
+          (home, content) -> runAndKillAll(release, home, content));
+    }
+  }
+
+  /** Runs replicas in {@code home}, and leaves the files of an archive in {@code content}. */
+  private interface Scenario {
+    void run(Path home, Path content) throws Exception;
+  }
+
+  private static void make(Path archive, Path directory, Scenario scenario) throws Exception {
+    if (!Files.exists(archive)) {
+      Path home = Files.createDirectory(directory.resolve(archive.getFileName()));
+      Path content = Files.createDirectory(home.resolve("content"));
+      scenario.run(home, content);
+      zip(content, archive);
+    }
+  }
+
+  private static void runAndKillAll(Release release, Path home, Path content) throws Exception {
+    Path checkout = ReleaseBuild.of(release);
+    KilledCluster cluster = new KilledCluster(content);
+    try (Processes processes = new Processes()) {
+      Processes.THREE.forEach(id -> processes.useCheckout(id, checkout));
+      cluster.giveTo(processes);
+      processes.startThree(home, STEADY_LEADER);
+      int leader = processes.awaitLeader(Processes.THREE);
+      try (Jedis jedis = processes.connect(leader);
+          Socket socket =
+              new Socket(InetAddress.getLoopbackAddress(), processes.clientPort(leader))) {
+        sendRequests(jedis, release, 1);
+        call(jedis, "synod snapshot");
+        sendRequests(jedis, release, 2);
+        Files.write(content.resolve("replies.txt"), readAll(jedis));
+        jedis.set(KilledCluster.ACKNOWLEDGED, "1");
+        processes.others(leader).forEach(id -> processes.process(id).pause());
+        socket
+            .getOutputStream()
+            .write(("INCR " + KilledCluster.UNCHOSEN + "\r\n").getBytes(ISO_8859_1));
+        Await.until(
+            "the leader has accepted", () -> cluster.hasAccepted(leader), processes::lastLines);
       }
     }
   }
@@ -97,12 +142,16 @@ class ReleasedDataMaker {
       List<String> requests = new ArrayList<>(List.of("dbsize", "function list withcode"));
       jedis.keys("*").stream().sorted().forEach(key -> requests.addAll(readsOf(key, jedis)));
       for (String request : requests) {
-        String reply =
-            call(jedis, request).map(it -> URLEncoder.encode(it, ISO_8859_1)).collect(joining(" "));
-        lines.add(database + "\t" + request + "\t" + reply);
+        lines.add(database + "\t" + request + "\t" + replyTo(jedis, request));
       }
     }
+    jedis.select(0);
     return lines;
+  }
+
+  /** The reply as {@code replies.txt} has it. */
+  static String replyTo(Jedis jedis, String request) {
+    return call(jedis, request).map(it -> URLEncoder.encode(it, ISO_8859_1)).collect(joining(" "));
   }
 
   private static List<String> readsOf(String key, Jedis jedis) {

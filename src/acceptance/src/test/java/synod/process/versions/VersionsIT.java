@@ -70,6 +70,41 @@ class VersionsIT {
     }
   }
 
+  /**
+   * The release runs on the directories of the one before, and its upgrade was never finished. This
+   * version does not serve at that level, and raises it to that of the release.
+   */
+  @Test
+  void anUnfinishedUpgradeToTheReleaseFinishesByItself(@TempDir Path directory) throws Exception {
+    Path checkout = ReleaseBuild.of(RELEASE);
+    Version released = new Version(id -> processes.useCheckout(id, checkout), RELEASE.level());
+    Version current = new Version(processes::useThisVersion, Level.NEWEST);
+    KilledCluster cluster = KilledCluster.unpack(RELEASE.level() - 1, directory);
+
+    try (processes) {
+      Processes.THREE.forEach(released.choice::accept);
+      cluster.giveTo(processes);
+      processes.startThree(directory);
+      assertLevels(1, RELEASE.level() - 1, RELEASE.level());
+      try (Writers writers = new Writers(processes, "versions");
+          var oldClient = new ReleasedClient(checkout, processes.addresses(), "old/");
+          var newClient = new ClientTour(processes.addresses(), "new/")) {
+        load.add(() -> writers.awaitMoreThan(WRITES_PER_STEP));
+        load.add(oldClient);
+        load.add(newClient);
+        load.forEach(Runnable::run);
+
+        int first = new Away(processes).aFollower();
+        restart(first, current);
+        restart(processes.others(first).get(0), released);
+        processes.others(first).forEach(id -> restart(id, current));
+
+        new Away(processes).endEqual(writers);
+      }
+      cluster.assertIsServedBy(processes, 1);
+    }
+  }
+
   /** Until this version has a level of its own, another one takes its place in raising it. */
   private Version withAnotherLevel(Path directory) {
     assertEquals(RELEASE.level(), Level.NEWEST, "a release adds at most one level");
