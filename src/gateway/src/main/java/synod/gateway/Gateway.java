@@ -398,7 +398,10 @@ public final class Gateway implements Role<Message.ToGateway> {
     boolean hasOpened = commands.isOpen() != wasOpen || commands.isHeld() != wasHeld;
     if (isDeferred || hasLostCommands()) {
       sendAgain(out);
-    } else if (window.answeredBelow(commands.answeredBelow()) || sessionChanged || hasOpened) {
+    } else if (window.answeredBelow(commands.answeredBelow())
+        || sessionChanged
+        || hasOpened
+        || isPaused) {
       flush(out);
     }
   }
