@@ -227,8 +227,9 @@ public final class Level {
    * The highest level that this version knows. It stamps its batches with this one.
    *
    * <p>To add a level, raise this number, and set {@link #OLDEST_SPOKEN} to the level of the last
-   * release. {@code storage.Identity} and {@code store.SnapshotWriter} have their own format
-   * numbers: write a new format only once the log has reached the new level.
+   * release, which {@link Levels#OUTDATED} names. {@code storage.Identity} and {@code
+   * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
+   * reached the new level.
    */
   public static final int NEWEST = 14;
 

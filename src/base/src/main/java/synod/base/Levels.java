@@ -9,6 +9,11 @@ public record Levels(int oldest, int newest) {
   /** Those of this version. */
   public static final Levels SPOKEN = new Levels(Level.OLDEST_SPOKEN, Level.NEWEST);
 
+  /** What an operator must do about a replica whose newest level is below those of this version. */
+  public static final String OUTDATED =
+      "runs a version before 0.7.0: stop all replicas once and start them with this version, or"
+          + " first upgrade all to 0.7.0";
+
   /** Whether replicas of the two versions can work together. */
   public boolean overlap(Levels others) {
     return oldest <= others.newest && others.oldest <= newest;

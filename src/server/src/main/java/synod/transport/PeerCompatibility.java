@@ -34,11 +34,6 @@ final class PeerCompatibility {
    */
   private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** Names the release whose level is {@link Level#OLDEST_SPOKEN}. */
-  private static final String OUTDATED =
-      "it runs a version before 0.7.0: stop all replicas once and start them with this version, or"
-          + " first upgrade all to 0.7.0";
-
   private final TransportSettings settings;
   private final Map<ReplicaId, Refusal> refusals = new TreeMap<>();
   private volatile Map<ReplicaId, String> published = Map.of();
@@ -126,7 +121,7 @@ final class PeerCompatibility {
               self.cluster()));
     }
     if (sender.levels().newest() < self.levels().oldest()) {
-      return Optional.of(OUTDATED);
+      return Optional.of("it " + Levels.OUTDATED);
     }
     if (!sender.levels().overlap(self.levels())) {
       return Optional.of(

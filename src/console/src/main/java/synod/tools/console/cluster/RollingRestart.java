@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import synod.base.Levels;
 import synod.tools.console.remote.Address;
 import synod.tools.console.remote.ClusterClient;
 import synod.tools.console.remote.Launcher;
 import synod.tools.console.remote.Poll;
+import synod.tools.console.remote.ReplicaFields;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.Await;
 import synod.tools.console.shell.ConsoleCommand;
@@ -15,8 +17,9 @@ import synod.tools.console.shell.Screen;
 
 /**
  * Restarts one replica after another while the store serves. The next one follows only when the
- * last one votes again, so a majority is there all the time. The leader comes last, after it has
- * handed over.
+ * last one votes again, so a majority is there all the time. The leader is the last voter, and
+ * first hands over. Non-voting members follow: in an upgrade from an old level, they serve only
+ * once a voter has raised it.
  */
 public final class RollingRestart {
   private static final int TIMEOUT_MS = 2000;
@@ -37,6 +40,7 @@ public final class RollingRestart {
 
   public void run() throws ConsoleCommand.Failed {
     requireLines();
+    requireCompatibleVersions();
     ClusterStatus status = ClusterStatus.queryAfterElection(client.replicas());
     int leader =
         status
@@ -55,21 +59,28 @@ public final class RollingRestart {
                 + reason.get());
       }
     }
-    List<Address> order = new ArrayList<>(client.replicas());
-    order.removeIf(replica -> replica.id() == leader);
-    for (Address replica : order) {
-      restart(replica);
-    }
+    List<Address> others = new ArrayList<>(client.replicas());
+    others.removeIf(replica -> replica.id() == leader);
     Address last = client.find(String.valueOf(leader));
-    Optional<Address> successor = successor(order, status);
+    for (Address replica : others) {
+      if (!status.isNonVoting(replica.id())) {
+        restart(replica);
+      }
+    }
+    Optional<Address> successor = successor(others, status);
     if (successor.isPresent()) {
       Address next = successor.get();
       client.callWithoutTimeout(next, "SYNOD", "LEAD");
       screen.print("replica " + next.id() + " leads in the place of replica " + leader);
     }
     restart(last);
+    for (Address replica : others) {
+      if (status.isNonVoting(replica.id())) {
+        restart(replica);
+      }
+    }
     screen.print(
-        order.isEmpty()
+        others.isEmpty()
             ? "ok: the replica runs anew"
             : "ok: all " + client.replicas().size() + " replicas have restarted, and vote");
   }
@@ -87,6 +98,19 @@ public final class RollingRestart {
             "nothing was restarted, since the configuration file does not list "
                 + member
                 + ", which is a member: add its line, with the ports that 'members' shows");
+      }
+    }
+  }
+
+  /** The first restarted replica would refuse its peers, and never vote. */
+  private void requireCompatibleVersions() throws ConsoleCommand.Failed {
+    if (client.replicas().size() == 1) {
+      return;
+    }
+    for (ReplicaFields replica : UpgradeCommand.levels(client).values()) {
+      if (replica.has("version") && replica.number("version") < Levels.SPOKEN.oldest()) {
+        throw new ConsoleCommand.Failed(
+            "nothing was restarted, since replica " + replica.id() + " " + Levels.OUTDATED);
       }
     }
   }

@@ -47,7 +47,7 @@ public final class UpgradeCommand {
 
   /** A replica of an older version would answer OK: it knows no higher level than the log has. */
   private void requireNoOldVersion() throws ConsoleCommand.Failed {
-    for (ReplicaFields replica : levels().values()) {
+    for (ReplicaFields replica : levels(client).values()) {
       if (replica.has("version") && replica.number("version") < Level.NEWEST) {
         throw new ConsoleCommand.Failed(
             "replica " + replica.id() + " runs an older version: upgrade it first");
@@ -56,7 +56,7 @@ public final class UpgradeCommand {
   }
 
   private void show() throws ConsoleCommand.Failed {
-    Map<Integer, ReplicaFields> answers = levels();
+    Map<Integer, ReplicaFields> answers = levels(client);
     Map<Integer, RespReply> infos = client.askAll(TIMEOUT_MS, "INFO", "server");
     TextTable table =
         new TextTable("id", "level of the log", "newest level of the version", "version");
@@ -79,7 +79,7 @@ public final class UpgradeCommand {
   }
 
   /** Of the members that answer, by their ids. */
-  private Map<Integer, ReplicaFields> levels() throws ConsoleCommand.Failed {
+  static Map<Integer, ReplicaFields> levels(ClusterClient client) throws ConsoleCommand.Failed {
     Map<Integer, ReplicaFields> levels = new TreeMap<>();
     client
         .askAll(TIMEOUT_MS, "SYNOD", "UPGRADE")
