@@ -257,7 +257,7 @@ final class Replicas {
                 + Serving.since(began));
   }
 
-  private void tellSlow(String id, long log) throws IOException {
+  private void tellSlow(String id, long log) throws Refused, IOException {
     System.err.printf(
         Locale.ROOT,
         "%s: replica %s does not serve after %s s; its log ends with:%n",
@@ -265,6 +265,9 @@ final class Replicas {
         id,
         startLimit.toSeconds());
     Logs.tailWithRefusals(installation.log(id), log, LAST_WORDS).forEach(System.err::println);
+    Listen at = member(id).listen();
+    Serving.refusal(at.localClientHost(), at.clientPort())
+        .ifPresent(why -> System.err.println("replica " + id + " answers: " + why));
   }
 
   private void tellLastWords(String id, long log) throws IOException {

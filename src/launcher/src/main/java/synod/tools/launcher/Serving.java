@@ -2,6 +2,7 @@ package synod.tools.launcher;
 
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import synod.client.ErrorCode;
 import synod.tools.offline.Ports;
@@ -12,6 +13,7 @@ import synod.tools.offline.Ports;
  */
 final class Serving {
   private static final String YES = "+OK";
+  private static final String QUESTION = "SYNOD READY WHY";
 
   /** What a replica says about itself. */
   enum Answer {
@@ -29,7 +31,7 @@ final class Serving {
 
   static Answer ask(String host, int port) {
     try {
-      String line = Ports.line(host, port, "SYNOD READY WHY");
+      String line = Ports.line(host, port, QUESTION);
       if (line.equals(YES)) {
         return Answer.SERVES;
       }
@@ -40,6 +42,16 @@ final class Serving {
       };
     } catch (IOException e) {
       return Answer.NONE;
+    }
+  }
+
+  /** Why a replica does not serve, in its own words. Empty if it serves, or does not answer. */
+  static Optional<String> refusal(String host, int port) {
+    try {
+      String line = Ports.line(host, port, QUESTION);
+      return line.startsWith("-") ? Optional.of(line.substring(1)) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 

@@ -9,6 +9,8 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +29,19 @@ final class ServingTest {
       new Thread(() -> answer(port, withWhy)).start();
 
       assertEquals(expected, Serving.ask(loopback.getHostAddress(), port.getLocalPort()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"+OK,", "-BUSY in any words, BUSY in any words"})
+  void quotesARefusal(String withWhy, @Nullable String expected) throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try (ServerSocket port = new ServerSocket(0, 1, loopback)) {
+      new Thread(() -> answer(port, withWhy)).start();
+
+      assertEquals(
+          Optional.ofNullable(expected),
+          Serving.refusal(loopback.getHostAddress(), port.getLocalPort()));
     }
   }
 
