@@ -145,12 +145,15 @@ public final class Authority {
     command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12"));
     command.addAll(List.of("-storepass", PASSWORD));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
+      // Its few lines fit into the pipe. A read, unlike this wait, could not be interrupted.
       if (process.waitFor() != 0) {
-        throw new IOException("keytool failed: " + output.strip());
+        byte[] output = process.getInputStream().readAllBytes();
+        throw new IOException(
+            "keytool failed: " + new String(output, StandardCharsets.UTF_8).strip());
       }
     } catch (InterruptedException e) {
+      process.destroyForcibly().onExit().join();
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.storage.files.DurableFiles;
 import synod.system.PrivateFiles;
 import synod.system.ProcessTable;
@@ -92,9 +93,14 @@ record StartedProcesses(Path run) {
     }
   }
 
+  /** Also kills their children. A training has some, and so has a JVM that writes an archive. */
   static void kill(List<ProcessHandle> processes) {
-    processes.forEach(ProcessHandle::destroyForcibly);
-    await(processes, KILL_MS);
+    List<ProcessHandle> all =
+        processes.stream()
+            .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+            .toList();
+    all.forEach(ProcessHandle::destroyForcibly);
+    await(all, KILL_MS);
   }
 
   private static List<ProcessHandle> await(List<ProcessHandle> processes, int milliseconds) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Optional;
 import synod.config.Settings;
 import synod.system.PrivateFiles;
 import synod.system.Signals;
@@ -32,6 +32,9 @@ final class Training implements AutoCloseable {
   private final List<Process> trained = new ArrayList<>();
   private boolean isClosed;
 
+  /** Holds the lock while it waits for {@code keytool}, which can starve at a low priority. */
+  private volatile Optional<Thread> configuring = Optional.empty();
+
   /** {@code directory}: for all its files. It is made by the run, and deleted at the close. */
   Training(Installation installation, List<String> layout, Path directory) {
     this.installation = installation;
@@ -50,13 +53,14 @@ final class Training implements AutoCloseable {
 
   /** Another thread may call this during the run. */
   @Override
-  public synchronized void close() {
+  public void close() {
+    configuring.ifPresent(Thread::interrupt);
+    end();
+  }
+
+  private synchronized void end() {
     isClosed = true;
-    for (Process process : trained) {
-      // Since JDK 25 a child process writes the archive.
-      StartedProcesses.kill(
-          Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList());
-    }
+    StartedProcesses.kill(trained.stream().map(Process::toHandle).toList());
     trained.clear();
     try {
       ClassArchives.delete(directory);
@@ -125,8 +129,13 @@ final class Training implements AutoCloseable {
 
   private synchronized void configure(String settings) throws IOException {
     requireOpen();
-    PrivateFiles.createDirectories(directory);
-    PrivateFiles.write(directory.resolve("two.conf"), settings + tlsSettings());
+    configuring = Optional.of(Thread.currentThread());
+    try {
+      PrivateFiles.createDirectories(directory);
+      PrivateFiles.write(directory.resolve("two.conf"), settings + tlsSettings());
+    } finally {
+      configuring = Optional.empty();
+    }
   }
 
   /** Clusters on several hosts use TLS. The links load the same classes as its clients would. */
