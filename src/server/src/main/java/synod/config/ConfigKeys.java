@@ -201,14 +201,18 @@ final class ConfigKeys {
     }
   }
 
-  /** The valid keys of the same group as an unknown one, or all if there are none. */
+  /** The valid keys of the group of an unknown one, or else those of its name, or else all. */
   private String alternatives(String key) {
     String group = key.substring(0, key.indexOf('.') + 1);
+    String name = "." + key.substring(group.length());
     List<String> all =
         effective.keySet().stream()
             .filter(known -> known.startsWith(prefix) && known.indexOf('[') <= prefix.indexOf('['))
             .toList();
     List<String> near = all.stream().filter(known -> known.startsWith(prefix + group)).toList();
+    if (near.isEmpty() || group.isEmpty()) {
+      near = all.stream().filter(known -> known.endsWith(name)).toList();
+    }
     return String.join(", ", near.isEmpty() ? all : near);
   }
 

@@ -130,6 +130,8 @@ final class SettingsTest {
         "ring { hop = 1 ms }         | ring.hop is no key; allowed: one of ring.hop-timeout,"
             + " ring.ping",
         "link.hop = 1 ms             | link.hop is no key; allowed: one of cluster, listen.host",
+        "client.max-key = 1 KiB      | client.max-key is no key; allowed: one of clients.max-key",
+        "max-key = 1 KiB             | max-key is no key; allowed: one of clients.max-key",
         "liveness = 3                | liveness is no key",
         "liveness.tack = 1 ms        | liveness.tack is no key; allowed: one of",
         "proposer.window = 0         | proposer.window = 0; allowed: a whole number from 1 to 128",
