@@ -98,7 +98,7 @@ final class PemText {
         file,
         "holds no "
             + kind
-            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16 or DER");
+            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16, DER or PKCS #7");
   }
 
   boolean hasKey() {

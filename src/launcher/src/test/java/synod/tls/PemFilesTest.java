@@ -257,7 +257,7 @@ class PemFilesTest {
     String notPem =
         "holds no "
             + kind
-            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16 or DER";
+            + " in the PEM format: that is text in ASCII or UTF-8, not UTF-16, DER or PKCS #7";
 
     Files.writeString(file, "\ufeff" + pem, UTF_16LE);
     assertRefused(file, notPem, files);
