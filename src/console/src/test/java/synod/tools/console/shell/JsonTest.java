@@ -132,10 +132,10 @@ final class JsonTest {
   @Test
   void keepsLettersAndEscapesWhatCouldSteerATerminal() {
     assertEquals(
-        "[\"Grüße\\u007f\\u202e\", [], {}, true, null, \"PT1S\"]",
+        "[\"Grüße\\u001b\\u007f\\u202e\", [], {}, true, null, \"PT1S\"]",
         Json.write(
             List.of(
-                "Grüße\u007f\u202e",
+                "Grüße\u001b\u007f\u202e",
                 List.of(),
                 Map.of(),
                 Optional.of(true),
