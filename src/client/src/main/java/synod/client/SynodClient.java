@@ -112,7 +112,7 @@ public final class SynodClient implements AutoCloseable {
    * Runs a command or a script exactly once, for example {@code call("LPUSH", "jobs", job)}. The
    * store refuses commands that block, that change the connection or that administer the store,
    * such as {@code BLPOP}, {@code SELECT} and {@code CONFIG SET}. In place of {@code MULTI}, use a
-   * {@link Transaction}. This needs replicas of version 0.5 or later.
+   * {@link Transaction}.
    *
    * <p>The command runs as a transaction, in which {@code SCRIPT KILL} finds no script. Send that
    * with a Redis client.
@@ -164,10 +164,7 @@ public final class SynodClient implements AutoCloseable {
         .begin((core, events) -> core.watch(target, events));
   }
 
-  /**
-   * Reads the strings whose keys have this prefix, and keeps the result up to date. This needs
-   * replicas of version 0.5 or later.
-   */
+  /** Reads the strings whose keys have this prefix, and keeps the result up to date. */
   public CompletableFuture<LiveMap> liveMap(String prefix) {
     return LiveMap.open(context, Objects.requireNonNull(prefix));
   }

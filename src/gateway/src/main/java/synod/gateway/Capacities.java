@@ -47,7 +47,7 @@ public final class Capacities {
 
   /**
    * Returns the command that announces this replica's capacity. It is empty if the state already
-   * records that capacity or if this replica is not a member.
+   * records that capacity, or if this replica is not a member.
    */
   Optional<Command> announcement(ReplicaId self, MemberView view) {
     Capacity own = own();

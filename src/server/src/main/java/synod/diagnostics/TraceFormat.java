@@ -40,7 +40,7 @@ public final class TraceFormat {
 
   private TraceFormat() {}
 
-  /** Writes {@code happened} for an event, as programs for earlier versions expect. */
+  /** Writes {@code happened} for an event, and not its fields. */
   public static String write(Entry entry) {
     List<String> fields = header(entry);
     add(fields, entry.fact());

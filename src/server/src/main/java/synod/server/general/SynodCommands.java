@@ -168,7 +168,7 @@ public final class SynodCommands {
     follow(call, fields -> EventFeed.ofTrace(replica, fields, dropped, call.connection()));
   }
 
-  /** Without {@code FIELDS}, a client gets the sentences that earlier versions sent. */
+  /** Without {@code FIELDS}, a client gets each event as a sentence. */
   private static void follow(Call call, Function<Boolean, Feed> source) {
     boolean fields = call.size() == 3 && call.is(2, "fields");
     if (call.size() > 2 && !fields) {

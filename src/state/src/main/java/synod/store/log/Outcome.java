@@ -92,7 +92,6 @@ public sealed interface Outcome {
             + " version has led: upgrade a voter, or ask another replica"),
     SCRIPT_DROPPED(Code.BUSY, "the script takes long and its client has left; nothing has changed"),
     STOPPING(Code.BUSY, "this replica is stopping; the command was not sent. Try another"),
-    /** The launcher and the console of version 0.1.0 compare this sentence. */
     NO_MEMBER(
         Code.BUSY, "this replica is no member of the cluster and only learns: ask another one"),
     DIVERGED(Code.BUSY, "the state of this replica differs from the others: ask another one"),
