@@ -4,6 +4,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import synod.paxos.flow.Budget;
+import synod.paxos.flow.FairQueue;
 import synod.store.log.Outcome;
 
 /**
@@ -13,7 +14,7 @@ import synod.store.log.Outcome;
  * {@link WorkWindow} does the same for scripts and other writes that keep the processors busy.
  *
  * <ol>
- *   <li>Waiting connections get equal shares: see {@link WaitingWrites}.
+ *   <li>Waiting connections get equal shares: see {@link FairQueue}.
  *   <li>A write with little work waits only for bytes. Behind the scripts of a thousand clients,
  *       the renewals of locks would come too late.
  *   <li>Small writes do not ask, and could use the whole budget. So a waiting connection goes on at
@@ -52,10 +53,10 @@ public final class WriteBudget {
 
   private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS, MAX_ROUND_TRIP_MS);
   private final WorkWindow window;
-  private final WaitingWrites<Share> waiting = new WaitingWrites<>();
+  private final FairQueue<Share> waiting = FairQueue.bySize();
 
   /** Those of the waiting connections whose writes need no part of the {@link WorkWindow}. */
-  private final WaitingWrites<Share> light = new WaitingWrites<>();
+  private final FairQueue<Share> light = FairQueue.bySize();
 
   private final LongSupplier clock;
 
@@ -105,8 +106,8 @@ public final class WriteBudget {
   public final class Share {
     private final Runnable wake;
     private final BooleanSupplier hasLeft;
-    private WaitingWrites.@Nullable Entry<Share> place;
-    private WaitingWrites.@Nullable Entry<Share> lightPlace;
+    private FairQueue.@Nullable Place<Share> place;
+    private FairQueue.@Nullable Place<Share> lightPlace;
     private long credit;
     private long reserved;
     private long wanted;
@@ -206,6 +207,8 @@ public final class WriteBudget {
    */
   public void setOverloaded(boolean overloaded) {
     isOverloaded = overloaded;
+    waiting.setOverloaded(overloaded);
+    light.setOverloaded(overloaded);
   }
 
   public boolean isOverloaded() {
@@ -284,7 +287,7 @@ public final class WriteBudget {
 
   private void grant() {
     while (!waiting.isEmpty() && mayGrant()) {
-      Share share = (takesWork() || light.isEmpty() ? waiting : light).take(isOverloaded);
+      Share share = (takesWork() || light.isEmpty() ? waiting : light).take();
       awaited = begun + 1;
       granted += share.wanted;
       grantedSteps += share.wantedSteps;

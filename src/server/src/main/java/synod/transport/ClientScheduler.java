@@ -5,14 +5,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import synod.paxos.flow.FairQueue;
 
 /**
  * Shares the event loop between the protocol and the clients, and among the clients (rule 46). All
@@ -42,9 +40,6 @@ public final class ClientScheduler {
   /** A connection counts as busy until it sends a request so long after its start. */
   static final long NEW_NANOS = SECONDS.toNanos(1);
 
-  /** While the newest go first, one in so many slices goes to the oldest, so none starves. */
-  private static final int OLDEST_EVERY = 16;
-
   private final Executor nextPass;
   private final LongSupplier clock;
   private final Runnable beginPass = this::beginPass;
@@ -56,7 +51,6 @@ public final class ClientScheduler {
   private final List<Lane> lanes = List.of(light, shared, busy, subscribers);
   private int waiting;
   private long arrivals;
-  private long picks;
 
   /** The time that the last lane had used when it was picked. */
   private long laneTime;
@@ -68,12 +62,9 @@ public final class ClientScheduler {
   private long yieldedAt;
   private @Nullable Job running;
   private boolean isPassPlanned;
-  private boolean servesNewestFirst;
 
   private static final class Lane {
-    private final NavigableSet<Job> jobs =
-        new TreeSet<>(
-            Comparator.<Job>comparingLong(job -> job.due).thenComparingLong(job -> job.number));
+    private final FairQueue<Job> jobs = FairQueue.byTime();
     private final long minSlice;
     private long used;
 
@@ -108,9 +99,9 @@ public final class ClientScheduler {
     return running != null && now() >= sliceEnd;
   }
 
-  /** Under overload, the oldest work is that of clients which are about to give up. */
+  /** Under overload, the newest of the busy connections go first. */
   public void serveNewestFirst(boolean on) {
-    servesNewestFirst = on;
+    busy.jobs.setOverloaded(on);
   }
 
   private long now() {
@@ -127,8 +118,7 @@ public final class ClientScheduler {
     private long cost;
 
     private long lastSlice;
-    private long due;
-    private long number;
+    private long arrival;
     private boolean isWaiting;
     private boolean isNew = true;
     private boolean isSubscriber;
@@ -188,15 +178,12 @@ public final class ClientScheduler {
     boolean isLight = !job.isNew && job.cost < MIN_SLICE;
     Lane ofHeavy = job.isShared ? shared : job.isSubscriber ? subscribers : busy;
     Lane lane = isLight ? light : ofHeavy;
-    boolean isDelayed = lane == busy && !servesNewestFirst;
-    // A job that goes on with its backlog is not new. Its client will give up as soon as others.
-    boolean keepsPlace = lane == busy && servesNewestFirst && job.equals(running);
-    long delay = isDelayed ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0;
-    job.due = keepsPlace ? job.due : now + delay;
-    job.number = arrivals++;
+    long delay = lane == busy ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0;
+    boolean goesOnWithBacklog = lane == busy && job.equals(running) && job.arrival > 0;
+    job.arrival = goesOnWithBacklog ? job.arrival : ++arrivals;
     job.isWaiting = true;
     lane.used = Math.max(lane.used, laneTime);
-    lane.jobs.add(job);
+    lane.jobs.add(job, now + delay, job.arrival);
     waiting++;
     planPass(now);
   }
@@ -223,9 +210,7 @@ public final class ClientScheduler {
 
   private void runNext() {
     Lane lane = leastServed();
-    boolean takesNewest = lane == busy && servesNewestFirst && ++picks % OLDEST_EVERY != 0;
-    Job job = Objects.requireNonNull(takesNewest ? lane.jobs.pollLast() : lane.jobs.pollFirst());
-    job.due = takesNewest ? job.due : now(); // or the oldest would keep this share to itself
+    Job job = lane.jobs.take();
     job.isWaiting = false;
     long length = Math.max(lane.minSlice, MIN_PASS / waiting);
     waiting--;

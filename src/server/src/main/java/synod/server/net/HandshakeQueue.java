@@ -3,19 +3,19 @@ package synod.server.net;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import synod.paxos.flow.FairQueue;
 
 /**
  * Orders the steps of TLS handshakes that wait for one thread. Times are in ns.
  *
  * <ol>
  *   <li>A handshake that has begun precedes all new ones, since its costly part is done.
- *   <li>New handshakes start in their order while the thread keeps up.
- *   <li>Under overload the newest starts first (adaptive LIFO). The oldest is the closest to the
- *       timeout of its client. In the order of arrival, all handshakes could finish just too late,
- *       and their retries would keep the queue full.
+ *   <li>New handshakes wait in a {@link FairQueue}.
  *   <li>Overload begins when a client gives up, or has waited for {@link #OVERLOAD_NANOS}. It ends
  *       when no new handshake waits.
  *   <li>No handshake starts while {@link #MAX_RUNNING} steps have not {@linkplain #ended ended}. If
@@ -38,14 +38,17 @@ final class HandshakeQueue<T> {
   private record Waiting<T>(T step, long since) {}
 
   private final Deque<T> begun = new ArrayDeque<>();
-  private final Deque<Waiting<T>> fresh = new ArrayDeque<>();
-  private boolean isOverloaded;
+  private final FairQueue<Waiting<T>> fresh = FairQueue.byTime();
+  private final Map<T, FairQueue.Place<Waiting<T>>> places = new HashMap<>();
+  private long arrivals;
   private int running;
 
   /** Adds the first step of a handshake. */
   void addNew(T step, long now) {
-    isOverloaded &= !fresh.isEmpty();
-    fresh.add(new Waiting<>(step, now));
+    if (fresh.isEmpty()) {
+      fresh.setOverloaded(false);
+    }
+    places.put(step, fresh.add(new Waiting<>(step, now), now, ++arrivals));
   }
 
   /** Adds a later step. */
@@ -55,23 +58,22 @@ final class HandshakeQueue<T> {
 
   /** Removes a step whose client has given up. Returns false if it no longer waits. */
   boolean abandon(T step) {
-    // Clients mostly give up in their order, so the search is short.
-    for (var all = fresh.iterator(); all.hasNext(); ) {
-      if (all.next().step().equals(step)) {
-        all.remove();
-        isOverloaded = true;
-        return true;
-      }
+    FairQueue.Place<Waiting<T>> place = places.remove(step);
+    if (place == null) {
+      return begun.remove(step);
     }
-    return begun.remove(step);
+    fresh.remove(place);
+    fresh.setOverloaded(true);
+    return true;
   }
 
   /** Removes the new handshakes that have waited for too long. */
   List<T> expire(long now) {
     List<T> expired = new ArrayList<>();
     while (longestWait(now) > MAX_WAIT_NANOS) {
-      expired.add(fresh.remove().step());
-      isOverloaded = true;
+      T step = fresh.oldest().orElseThrow().step();
+      abandon(step);
+      expired.add(step);
     }
     return expired;
   }
@@ -90,14 +92,18 @@ final class HandshakeQueue<T> {
   }
 
   private Optional<T> nextNew(long now) {
-    if (running >= MAX_RUNNING) {
+    if (running >= MAX_RUNNING || fresh.isEmpty()) {
       return Optional.empty();
     }
-    isOverloaded |= longestWait(now) > OVERLOAD_NANOS;
-    return Optional.ofNullable(isOverloaded ? fresh.pollLast() : fresh.poll()).map(Waiting::step);
+    if (longestWait(now) > OVERLOAD_NANOS) {
+      fresh.setOverloaded(true);
+    }
+    T step = fresh.take().step();
+    places.remove(step);
+    return Optional.of(step);
   }
 
   private long longestWait(long now) {
-    return fresh.isEmpty() ? 0 : now - fresh.element().since();
+    return fresh.oldest().map(oldest -> now - oldest.since()).orElse(0L);
   }
 }

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
  * <em>abandoned</em> requests. In the order of arrival, it would then work only for clients that
  * have left.
  *
- * <p>Meanwhile the replica serves the newest requests first, and drops abandoned ones. Source:
- * Maurer, Fail at Scale, 2015, "Adaptive LIFO".
+ * <p>Meanwhile the replica drops abandoned requests, and each {@link synod.paxos.flow.FairQueue}
+ * serves the newest ones first.
  */
 public final class Overload {
   private static final Logger LOG = LoggerFactory.getLogger(Overload.class);
