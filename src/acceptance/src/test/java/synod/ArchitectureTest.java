@@ -426,6 +426,8 @@ class ArchitectureTest {
           "server/monitoring/EventFeed",
           // The queue of TLS handshakes, with the thread that runs them.
           "server/net/HandshakeWorker",
+          // The state of a connection, with the threads that work for its client.
+          "server/net/Lifecycle",
           // Whether a trial is cancelled, with the thread that runs it.
           "server/scripts/Trials",
           // The queue of tasks for its thread.

@@ -10,11 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import synod.replica.api.Replica;
+import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.ServerSettings;
 import synod.server.call.ServerSettings.Encryption;
 import synod.server.net.ConnectionHandler;
 import synod.server.net.HandshakeWorker;
+import synod.server.net.Shared;
 import synod.server.net.TlsDetector;
 import synod.server.net.TlsHandshake;
 import synod.server.settings.Host;
@@ -82,9 +84,10 @@ public final class ClientService {
     accept(channel, sentinel.orElseThrow().shared());
   }
 
-  private void accept(Channel channel, ConnectionHandler.Shared shared) {
+  private void accept(Channel channel, Shared shared) {
     channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
-    ConnectionHandler connection = new ConnectionHandler(channel, shared);
+    ConnectionHandler handler = new ConnectionHandler(channel, shared);
+    Connection connection = handler.connection();
     Optional<String> refusal = shared.executor().greet(connection.client());
     if (tls.isEmpty() && refusal.isPresent()) {
       refuse(channel, refusal.get());
@@ -95,7 +98,7 @@ public final class ClientService {
             () -> new TlsHandshake(engines, handshakes.orElseThrow(), connection::guarded);
         channel.pipeline().addLast(new TlsDetector(handshake, connection.client()));
       }
-      channel.pipeline().addLast(connection);
+      channel.pipeline().addLast(handler);
     } else {
       refuse(channel, Connections.FULL);
     }
@@ -123,7 +126,7 @@ public final class ClientService {
     sentinel.ifPresent(port -> sweep(port.shared(), now));
   }
 
-  private static void sweep(ConnectionHandler.Shared shared, long now) {
+  private static void sweep(Shared shared, long now) {
     shared.connections().all().forEach(connection -> connection.sweep(now));
     shared.accounts().sweep();
   }

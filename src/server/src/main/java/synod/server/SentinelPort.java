@@ -20,9 +20,9 @@ import synod.server.call.StoreEvents;
 import synod.server.discovery.CutOffHold;
 import synod.server.discovery.SentinelCommands;
 import synod.server.general.SentinelPortCommands;
-import synod.server.net.ConnectionHandler;
 import synod.server.net.Dispatcher;
 import synod.server.net.PipelineLimits;
+import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.PubSub;
@@ -41,12 +41,12 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   /** The user of all its clients. Without a user, they would be closed by the login timeout. */
   private static final Optional<User> GUEST = Optional.of(User.create(User.DEFAULT));
 
-  private final ConnectionHandler.Shared shared;
+  private final Shared shared;
   private final SentinelCommands sentinel;
   private final List<Subscription> followers;
 
   /** {@code settings} are those of this port. It shares the event loop with the client port. */
-  SentinelPort(ServerSettings settings, Replica replica, ConnectionHandler.Shared clientPort) {
+  SentinelPort(ServerSettings settings, Replica replica, Shared clientPort) {
     StoreEvents events = clientPort.events();
     var stats = new ServerStats(events.loop());
     var connections = new Connections(replica.self(), settings.limits(), stats, events.loop());
@@ -65,7 +65,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
     commands.add(
         new SentinelPortCommands(replica, settings, sentinel, connections, events.loop()).specs());
     this.shared =
-        new ConnectionHandler.Shared(
+        new Shared(
             settings,
             connections,
             commands,
@@ -87,7 +87,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             new CutOffHold(replica, connections, holds, Call::reject).follow());
   }
 
-  ConnectionHandler.Shared shared() {
+  Shared shared() {
     return shared;
   }
 

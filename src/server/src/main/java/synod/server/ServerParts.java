@@ -67,10 +67,10 @@ import synod.server.monitoring.MonitoringCommands;
 import synod.server.monitoring.ReplicaInfo;
 import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
-import synod.server.net.ConnectionHandler;
 import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
 import synod.server.net.PipelineLimits;
+import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.NotificationSetting;
@@ -117,7 +117,7 @@ final class ServerParts implements AutoCloseable {
   private final StoreAccess store;
   private final Trials trials;
   private final ScriptWrites writes;
-  private final ConnectionHandler.Shared shared;
+  private final Shared shared;
   private final StoreEvents events;
   private final BlockedClients blocked;
   private final ClientLists lists;
@@ -203,7 +203,7 @@ final class ServerParts implements AutoCloseable {
     addRedisCommands(replica, pubSub, monitor, transactions);
     addSynodCommands(replica, pubSub, locks);
     this.shared =
-        new ConnectionHandler.Shared(
+        new Shared(
             settings,
             connections,
             commands,
@@ -229,7 +229,7 @@ final class ServerParts implements AutoCloseable {
     followers.add(new CutOffHold(replica, connections, holds, blocked::refuse).follow());
     followers.add(replica.followBacklogs(publishers::heard));
     holds.addPermanent(rightsHold);
-    var afterPauses = new WakeupHold(replica.wakeup(), connections, loop);
+    var afterPauses = new WakeupHold(replica.wakeup(), connections, holds, loop);
     holds.addPermanent(afterPauses);
     followers.add(afterPauses.follow());
     followers.add(replica.followCuts(() -> giveUpScriptsIfCutOff(replica)));
@@ -354,7 +354,7 @@ final class ServerParts implements AutoCloseable {
         .map(directory -> new MetricsFile(directory, metrics, loop));
   }
 
-  ConnectionHandler.Shared shared() {
+  Shared shared() {
     return shared;
   }
 

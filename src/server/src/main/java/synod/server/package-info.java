@@ -3,10 +3,10 @@
  * It does not depend on Akka or on the consensus protocol.
  *
  * <pre>{@code
- * bytes -> ConnectionHandler -> ConnectionReader -> Admission -> RequestQueue
- *                                                                      |
- *                            CommandSpec.handler <- CommandExecutor <--+
- *                                    | Call.answer
+ * bytes -> ConnectionReader -> Admission --(no WaitReason)--> RequestQueue
+ *                                                                  |
+ *                        CommandSpec.handler <- CommandExecutor <--+
+ *                                | Call.answer
  * bytes <- ReplyEncoder <- ConnectionWriter
  * }</pre>
  *

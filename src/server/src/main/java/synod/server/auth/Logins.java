@@ -135,7 +135,7 @@ public final class Logins implements AutoCloseable {
 
     @Override
     public boolean isAbandoned() {
-      return attempts.stream().allMatch(each -> each.call().connection().hasEnded());
+      return attempts.stream().allMatch(each -> each.call().connection().state().hasEnded());
     }
   }
 
@@ -211,7 +211,7 @@ public final class Logins implements AutoCloseable {
     Map<String, User> known = users.all();
     Optional<User> user = userOf(check.guess);
     Bytes fingerprint = fingerprint(check.guess);
-    if (check.attempts.stream().noneMatch(each -> each.call().connection().isOpen())) {
+    if (check.attempts.stream().allMatch(each -> each.call().connection().state().isClosed())) {
       fail(check);
     } else if (isKnown(check.guess)) {
       decide(check, user, known);
@@ -288,7 +288,7 @@ public final class Logins implements AutoCloseable {
     for (Check check : queue.takeOverdue()) {
       for (Attempt attempt : check.attempts) {
         Connection connection = attempt.call().connection();
-        if (connection.isOpen()) {
+        if (!connection.state().isClosed()) {
           connection.guarded(Guard.LOGIN);
           attempt.call().afterAnswer(connection.endInput());
           attempt.call().answer(new Reply.Failure(TOO_MANY));
@@ -311,7 +311,7 @@ public final class Logins implements AutoCloseable {
     if (!entered) {
       failures.log(origin);
     }
-    if (!entered && connection.isOpen()) {
+    if (!entered && !connection.state().isClosed()) {
       var refusal = new AccessLog.Refusal("auth", "toplevel", "AUTH", origin.user());
       access.log().add(refusal, connection.describe());
     }

@@ -15,6 +15,7 @@ import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
+import synod.server.call.WaitReason;
 import synod.transport.Clock;
 
 /**
@@ -94,7 +95,7 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
     }
 
     boolean isClosing() {
-      return isRefused || connection.isClosing();
+      return isRefused || connection.state().isClosing();
     }
 
     boolean isIdle() {
@@ -211,9 +212,9 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
   // ---------------------------------------------------------------- requests
 
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
     if (!call.client().isInReserve() || call.answered()) {
-      return true;
+      return WaitReason.NONE;
     }
     long id = call.client().id();
     Entry entry = entries.get(id);
@@ -225,7 +226,7 @@ public final class ReserveConnections implements Connections.Reserve, Hold {
       entry.activeAt = clock.now();
       admitOrRefuse(entry, call);
     }
-    return true;
+    return WaitReason.NONE;
   }
 
   private void admitOrRefuse(Entry entry, Call call) {

@@ -14,6 +14,7 @@ import synod.server.call.Client;
 import synod.server.call.Connection;
 import synod.server.call.Hold;
 import synod.server.call.StoreEvents;
+import synod.server.call.WaitReason;
 import synod.store.log.Outcome;
 import synod.transport.EventLoop;
 
@@ -79,7 +80,11 @@ public final class RightsHold implements Hold, AutoCloseable {
   // ---------------------------------------------------------------- requests
 
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
+    return admits(call) ? WaitReason.NONE : WaitReason.RIGHTS;
+  }
+
+  private boolean admits(Call call) {
     Freshness missing = missing(call);
     if (missing == Freshness.ANY || failureOf(call).isPresent()) {
       return true;

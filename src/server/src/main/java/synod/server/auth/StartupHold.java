@@ -9,9 +9,9 @@ import synod.diagnostics.TakeoverOutcome;
 import synod.replica.api.Administration;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
-import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.StoreEvents;
+import synod.server.call.WaitReason;
 import synod.store.log.Outcome;
 
 /**
@@ -63,22 +63,22 @@ public final class StartupHold implements Hold {
   }
 
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
+    if (admits(call)) {
+      return WaitReason.NONE;
+    }
+    // Catching up may outlast the timeout of a client, and Valkey refuses requests while it loads.
+    // But only a request repeats a failed attempt, so the replica may be healthy by then.
+    boolean isStarting = failure.isEmpty() || replica.leader().isEmpty();
+    return isStarting ? WaitReason.STARTUP : WaitReason.CATCH_UP;
+  }
+
+  private boolean admits(Call call) {
     if (isDone || needsNoOther(call) || failureOf(call).isPresent()) {
       return true;
     }
     // A replica that serves no client refuses at once, and a running connection is not woken.
     return tryAgain() || failureOf(call).isPresent();
-  }
-
-  /**
-   * Catching up may outlast the timeout of a client, and Valkey refuses requests while it loads.
-   * But only a request repeats a failed attempt, so the replica may be healthy by then.
-   */
-  @Override
-  public Optional<Guard> blocks(Call call) {
-    boolean isStarting = !isDone && (failure.isEmpty() || replica.leader().isEmpty());
-    return isStarting && !needsNoOther(call) ? Optional.of(Guard.OUTAGE) : Optional.empty();
   }
 
   private static boolean needsNoOther(Call call) {

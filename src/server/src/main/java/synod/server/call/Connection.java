@@ -39,23 +39,11 @@ public interface Connection {
     return line.toString();
   }
 
-  /**
-   * Whether its requests still run. Requests that have arrived still run after the client has reset
-   * the connection. Thread-safe.
-   */
-  boolean isOpen();
-
-  /**
-   * Whether its socket is open. Thread-safe, so that a worker can skip a read for a client that has
-   * gone.
-   */
-  boolean takesReplies();
+  /** Thread-safe, so that a worker can skip the work for a client that has gone. */
+  ConnectionState state();
 
   /** Records that a guard acts on this connection. A repeat by the same guard is not counted. */
   void guarded(Guards.Guard guard);
-
-  /** Whether no further requests come: the client has closed its side, or the server ends. */
-  boolean hasEnded();
 
   /**
    * A started request is about to be answered after it has waited in vain, for a key or a quorum.
@@ -65,9 +53,6 @@ public interface Connection {
 
   /** The requests that have no reply yet, started or not. */
   Stream<Call> unanswered();
-
-  /** Whether the last reply has been written, and only the socket is left. */
-  boolean isClosing();
 
   /** Shortens the interval of TCP keep-alive probes: see {@code KeepAlive}. */
   void probeAsWorker();

@@ -104,7 +104,7 @@ public final class Connections {
 
   /** The connections that lists and counts show. Closing ones are omitted, as after QUIT. */
   public Stream<Connection> present() {
-    return all().stream().filter(connection -> !connection.isClosing());
+    return all().stream().filter(connection -> !connection.state().isClosing());
   }
 
   /** The number of {@link #present} connections. */
@@ -112,7 +112,7 @@ public final class Connections {
     return open.size() - closing.size();
   }
 
-  /** The connection {@linkplain Connection#isClosing is closing} from now on. */
+  /** The connection {@linkplain ConnectionState#isClosing is closing} from now on. */
   public void markClosing(Connection connection) {
     if (open.containsKey(connection.client().id())) {
       closing.add(connection);

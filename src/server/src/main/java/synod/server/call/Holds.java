@@ -2,13 +2,13 @@ package synod.server.call;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import synod.server.call.Guards.Guard;
 import synod.store.log.Outcome;
 
 /** The active holds. The arrays are copy-on-write, since a hold may end during an iteration. */
 public final class Holds implements Hold {
   private Hold[] all = {};
   private Hold[] permanent = {};
+  private boolean isWakingUp;
 
   /**
    * Adds a hold that sees each request which the others neither hold nor refuse. It must be quick.
@@ -25,20 +25,29 @@ public final class Holds implements Hold {
     all = Stream.of(all).filter(other -> !other.equals(hold)).toArray(Hold[]::new);
   }
 
-  @Override
-  public boolean admits(Call call) {
-    return all.length == 0
-        ? admits(permanent, call)
-        : admits(all, call) && (refusal(all, call).isPresent() || admits(permanent, call));
+  /** While the replica wakes from a pause, all connections read ahead to find their ends. */
+  public void setWakingUp(boolean isInProgress) {
+    isWakingUp = isInProgress;
   }
 
-  private static boolean admits(Hold[] holds, Call call) {
-    for (Hold hold : holds) {
-      if (!hold.admits(call)) {
-        return false;
-      }
+  public boolean isWakingUp() {
+    return isWakingUp;
+  }
+
+  @Override
+  public WaitReason reasonToWait(Call call) {
+    WaitReason first = reasonToWait(all, call);
+    return first != WaitReason.NONE || refusal(all, call).isPresent()
+        ? first
+        : reasonToWait(permanent, call);
+  }
+
+  private static WaitReason reasonToWait(Hold[] holds, Call call) {
+    WaitReason found = WaitReason.NONE;
+    for (int i = 0; i < holds.length && found == WaitReason.NONE; i++) {
+      found = holds[i].reasonToWait(call);
     }
-    return true;
+    return found;
   }
 
   @Override
@@ -53,22 +62,5 @@ public final class Holds implements Hold {
       found = holds[i].refusal(call);
     }
     return found;
-  }
-
-  @Override
-  public Optional<Guard> blocks(Call call) {
-    return Stream.concat(Stream.of(all), Stream.of(permanent))
-        .flatMap(hold -> hold.blocks(call).stream())
-        .findFirst();
-  }
-
-  @Override
-  public boolean needsInput() {
-    for (Hold hold : permanent) {
-      if (hold.needsInput()) {
-        return true;
-      }
-    }
-    return false;
   }
 }

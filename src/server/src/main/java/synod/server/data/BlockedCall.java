@@ -36,8 +36,8 @@ final class BlockedCall implements WaitingClient {
   @Override
   public Presence presence() {
     Connection connection = call.connection();
-    if (connection.hasEnded()) {
-      return connection.isOpen() ? Presence.LEAVING : Presence.GONE;
+    if (connection.state().hasEnded()) {
+      return connection.state().isClosed() ? Presence.GONE : Presence.LEAVING;
     }
     return Presence.PRESENT;
   }
@@ -45,7 +45,7 @@ final class BlockedCall implements WaitingClient {
   @Override
   public boolean isSilent() {
     Connection connection = call.connection();
-    return !connection.hasEnded() && (connection.isSilent() || isPaused.getAsBoolean());
+    return !connection.state().hasEnded() && (connection.isSilent() || isPaused.getAsBoolean());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package synod.server.discovery;
 
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
@@ -16,6 +15,7 @@ import synod.server.call.Connections;
 import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
+import synod.server.call.WaitReason;
 
 /**
  * Disconnects clients while this replica is cut off. To programs it then looks like a replica that
@@ -87,22 +87,15 @@ public final class CutOffHold implements Hold {
   }
 
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
     if (call.answered() || !belongsElsewhere(call)) {
-      return call.connection().isOpen();
+      return WaitReason.NONE;
     }
     if (replica.contact() == Contact.CUT_OFF) {
       sendAway(call);
-      return call.answered();
+      return call.answered() ? WaitReason.NONE : WaitReason.CUT_OFF;
     }
-    return call.connection().isOpen() && !getsError(call);
-  }
-
-  @Override
-  public Optional<Guard> blocks(Call call) {
-    return belongsElsewhere(call) && getsError(call)
-        ? Optional.of(Guard.CUT_OFF)
-        : Optional.empty();
+    return getsError(call) ? WaitReason.CUT_OFF : WaitReason.NONE;
   }
 
   private void sendAway(Call call) {

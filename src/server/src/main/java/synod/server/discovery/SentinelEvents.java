@@ -64,7 +64,7 @@ final class SentinelEvents {
   }
 
   void publishChanges(Topology now) {
-    misled.removeIf(connection -> !connection.isOpen());
+    misled.removeIf(connection -> connection.state().isClosed());
     if (now.hasLeader()) {
       announce(now.master());
     }

@@ -2,7 +2,6 @@ package synod.server.discovery;
 
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
@@ -14,6 +13,8 @@ import synod.server.call.Connection;
 import synod.server.call.Connections;
 import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
+import synod.server.call.Holds;
+import synod.server.call.WaitReason;
 import synod.transport.EventLoop;
 
 /**
@@ -22,7 +23,7 @@ import synod.transport.EventLoop;
  *
  * <p>The end of a connection comes after its requests. So during a {@link Wakeup} writes wait, and
  * the connections keep reading. That works with any kind of socket. A client that has only closed
- * its side looks like one that has gone, so this hold {@linkplain #blocks blocks} its next write.
+ * its side looks like one that has gone, so this hold drops its next write.
  *
  * <p>A large request may take longer to arrive than the wake-up lasts. So the next large write of a
  * connection that was sending then waits once more, to see whether the end follows it.
@@ -38,6 +39,7 @@ public final class WakeupHold implements Hold {
 
   private final Wakeup wakeup;
   private final Connections connections;
+  private final Holds holds;
   private final EventLoop loop;
 
   /** The ids of the clients that were sending during the last wake-up. */
@@ -46,10 +48,10 @@ public final class WakeupHold implements Hold {
   /** The connections whose large write waits. */
   private final Set<Connection> doubted = new HashSet<>();
 
-  private boolean isWakingUp;
   private long wokeAt;
 
-  public WakeupHold(Wakeup wakeup, Connections connections, EventLoop loop) {
+  public WakeupHold(Wakeup wakeup, Connections connections, Holds holds, EventLoop loop) {
+    this.holds = holds;
     this.wakeup = wakeup;
     this.connections = connections;
     this.loop = loop;
@@ -60,8 +62,8 @@ public final class WakeupHold implements Hold {
   }
 
   private void update() {
-    isWakingUp = wakeup.isInProgress(loop.now());
-    wokeAt = isWakingUp ? loop.now() : wokeAt;
+    holds.setWakingUp(wakeup.isInProgress(loop.now()));
+    wokeAt = holds.isWakingUp() ? loop.now() : wokeAt;
     senders.clear();
     for (Connection each : connections.all()) {
       if (each.readAt() - wokeAt >= 0) {
@@ -72,7 +74,7 @@ public final class WakeupHold implements Hold {
   }
 
   private static void resume(Connection connection) {
-    if (connection.hasEnded()) {
+    if (connection.state().hasEnded()) {
       connection.pipeline().abandon();
       if (connection.unanswered().anyMatch(WakeupHold::mayWrite)) {
         connection.guarded(Guard.PAUSE);
@@ -81,36 +83,23 @@ public final class WakeupHold implements Hold {
     connection.wake();
   }
 
-  @Override
-  public boolean needsInput() {
-    return isWakingUp || !doubted.isEmpty();
-  }
-
   /** It reads no clock. The gateway stops a write that was read just before the pause. */
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
     Connection connection = call.connection();
     boolean isEarly = wakeup.isInProgress(connection.readAt());
     if (!(isEarly || connection.pipeline().isAbandoned())) {
-      return call.request().bytes() < LONG_INPUT_BYTES || admitsLarge(call);
+      boolean mayStart = call.request().bytes() < LONG_INPUT_BYTES || admitsLarge(call);
+      return mayStart ? WaitReason.NONE : WaitReason.WAKEUP;
     }
     if (call.answered() || !mayWrite(call)) {
-      return true;
+      return WaitReason.NONE;
     }
     boolean hasLongInput = call.client().memory().held(Account.INPUT) >= LONG_INPUT_BYTES;
-    if (isEarly && (connection.hasEnded() || hasLongInput)) {
+    if (isEarly && (connection.state().hasEnded() || hasLongInput)) {
       wakeup.extend(connection.readAt());
     }
-    return false;
-  }
-
-  /** The wake-up has found the end of the connection, and is over. */
-  @Override
-  public Optional<Guard> blocks(Call call) {
-    Connection connection = call.connection();
-    boolean isStale =
-        connection.pipeline().isAbandoned() && !wakeup.isInProgress(connection.readAt());
-    return isStale && mayWrite(call) ? Optional.of(Guard.PAUSE) : Optional.empty();
+    return isEarly ? WaitReason.WAKEUP : WaitReason.LEFT_IN_PAUSE;
   }
 
   private boolean admitsLarge(Call call) {

@@ -34,7 +34,7 @@ public final class ClientLists {
     String ownLine = call.connection().describe();
     call.reservation().addAnswer(REFERENCE_BYTES * found.size());
     Supplier<Reply> list =
-        () -> call.connection().takesReplies() ? lines(found, call, ownLine) : Reply.NIL;
+        () -> call.connection().state().takesReplies() ? lines(found, call, ownLine) : Reply.NIL;
     Reply pending = new Reply.Pending(then -> enqueue(call, () -> then.accept(list.get())));
     return new Reply.Deferred(() -> pending);
   }

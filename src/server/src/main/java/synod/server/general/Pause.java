@@ -22,11 +22,11 @@ import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Connections;
-import synod.server.call.Guards.Guard;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
 import synod.server.call.Outcomes;
 import synod.server.call.StoreEvents;
+import synod.server.call.WaitReason;
 import synod.store.keys.ClientOrders;
 import synod.store.log.Command.OfClients;
 import synod.store.log.Outcome;
@@ -107,9 +107,12 @@ public final class Pause implements Hold, StoreEvents.Listener {
     this.connections = connections;
   }
 
-  /** The commands that show or end a pause are never held. */
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
+    return admits(call) ? WaitReason.NONE : WaitReason.CLIENT_PAUSE;
+  }
+
+  private boolean admits(Call call) {
     return call.answered()
         || passes(call)
         || (isOfWrites() && !mayWrite(call))
@@ -119,11 +122,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
         || (ownNanos() <= 0 && lacksQuorum.getAsBoolean());
   }
 
-  @Override
-  public Optional<Guard> blocks(Call call) {
-    return admits(call) ? Optional.empty() : Optional.of(Guard.BLOCKED);
-  }
-
+  /** The commands that show or end a pause are never held. */
   private static boolean passes(Call call) {
     return call.has(Trait.PASSES_PAUSE)
         || (call.kind() == Kind.LOCAL && call.command().name().startsWith("synod|"));
@@ -224,7 +223,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
     if (remainingNanos() > 0) {
       if (!wasOn) {
         connections.all().stream()
-            .filter(Connection::hasEnded)
+            .filter(each -> each.state().hasEnded())
             .forEach(left -> exempt.add(left.client().id()));
       }
       if (ofCluster.filter(ClientOrders.Pause::isEnforced).isPresent()) {

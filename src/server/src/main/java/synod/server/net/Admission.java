@@ -1,6 +1,5 @@
 package synod.server.net;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
@@ -10,7 +9,9 @@ import synod.gateway.WriteBudget;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
+import synod.server.call.Connection;
 import synod.server.call.Hold;
+import synod.server.call.WaitReason;
 import synod.server.net.Demand.Effort;
 import synod.server.net.Demand.Order;
 import synod.server.pubsub.PubSubCommands;
@@ -48,13 +49,13 @@ final class Admission {
   private static final int MAX_ARGUMENTS = 1024;
 
   /**
-   * A request up to this size skips {@link Gate#COMMAND_MEMORY} and {@link Gate#THROUGHPUT} if no
-   * other is in flight.
+   * A request up to this size skips {@link WaitReason#COMMAND_MEMORY} and {@link
+   * WaitReason#THROUGHPUT} if no other is in flight.
    */
   private static final int SMALL_REQUEST = 2048;
 
   /**
-   * Timeout of {@link Gate#ANSWER_MEMORY}. Without a quorum, its queue advances only once per
+   * Timeout of {@link WaitReason#ANSWER_MEMORY}. Without a quorum, its queue advances only once per
    * command timeout.
    */
   private static final long MAX_QUEUED_NANOS = 3 * RequestReader.MEMORY_TIMEOUT_NANOS;
@@ -78,40 +79,20 @@ final class Admission {
   /** The reads and writes that {@link #isOnlyOfKeys} applies to. */
   private int onlyOfKeys;
 
-  /** Since when the next request has waited for {@link Gate#ANSWER_MEMORY}. */
+  /** Since when the next request has waited for {@link WaitReason#ANSWER_MEMORY}. */
   private @Nullable Long queuedSince;
 
-  /** The last write was short enough to skip {@link Gate#THROUGHPUT}. */
+  /** The last write was short enough to skip {@link WaitReason#THROUGHPUT}. */
   private boolean followsShortWrite;
 
   private WriteBudget.@Nullable Share share;
-  private @Nullable Gate closed;
-
-  /** What a request can wait for. Each is a row of the manual's page on flow control. */
-  enum Gate {
-    IN_FLIGHT,
-    COMMAND_MEMORY,
-    LONG_COMMANDS,
-    ORDER,
-    HOLD,
-    ANSWER_MEMORY,
-    THROUGHPUT;
-
-    /** Whether it opens as soon as the replica has done the work before it. */
-    boolean isOfCapacity() {
-      return this != ORDER && this != HOLD;
-    }
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
+  private WaitReason reason = WaitReason.NONE;
 
   /**
    * An admitted request.
    *
    * @param steps its expected cost for {@link LongCommands}
-   * @param hasQueued whether it has waited at {@link Gate#THROUGHPUT}
+   * @param hasQueued whether it has waited at {@link WaitReason#THROUGHPUT}
    */
   record Ticket(Call call, Demand demand, long steps, boolean hasQueued) {}
 
@@ -123,27 +104,28 @@ final class Admission {
     this.longCommands = new LongCommands(shared);
   }
 
-  /** The gate at which the next request waits; null if none waits. */
-  @Nullable Gate closedGate() {
-    return closed;
+  /** Why the last call of {@link #admit} has returned null. */
+  WaitReason reason() {
+    return reason;
   }
 
   /** Counts the request as in flight, or returns null if it has to wait. */
   @Nullable Ticket admit(Call call, Demand demand) {
-    boolean hasQueued = closed == Gate.THROUGHPUT;
+    boolean hasQueued = reason == WaitReason.THROUGHPUT;
     boolean isPlain = demand.effort() == Effort.PLAIN;
     long steps = isPlain ? 0 : longCommands.expected(demand);
     long answer = isPlain || isOverdue(call) ? 0 : longCommands.expectedAnswer(call, demand);
-    closed = requests == 0 ? gateOfFirst(demand) : gateOfPipelined(call, demand, steps);
-    if (closed == null && !holds.admits(call)) {
-      closed = Gate.HOLD;
-    } else if (closed == null && answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
-      closed = Gate.ANSWER_MEMORY;
-      queuedSince = queuedSince == null ? call.connection().loop().now() : queuedSince;
-    } else if (closed == null && !fitsTheLog(call, demand)) {
-      closed = Gate.THROUGHPUT;
+    reason = requests == 0 ? reasonOfFirst(demand) : reasonOfPipelined(call, demand, steps);
+    if (reason == WaitReason.NONE) {
+      reason = holds.reasonToWait(call);
     }
-    if (closed != null) {
+    if (reason == WaitReason.NONE && answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
+      reason = WaitReason.ANSWER_MEMORY;
+      queuedSince = queuedSince == null ? call.connection().loop().now() : queuedSince;
+    } else if (reason == WaitReason.NONE && !fitsTheLog(call, demand)) {
+      reason = WaitReason.THROUGHPUT;
+    }
+    if (reason != WaitReason.NONE) {
       return null;
     }
     queuedSince = null;
@@ -166,7 +148,8 @@ final class Admission {
   }
 
   /**
-   * Whether the request skips {@link Gate#ANSWER_MEMORY}: it was refused, or its wait timed out.
+   * Whether the request skips {@link WaitReason#ANSWER_MEMORY}: it was refused, or its wait timed
+   * out.
    */
   private boolean isOverdue(Call call) {
     return call.answered()
@@ -174,7 +157,7 @@ final class Admission {
   }
 
   /**
-   * A connection with a short write and few bytes in flight delays no other, so it skips the gate.
+   * A connection with a short write and few bytes in flight delays no other, so it need not ask.
    */
   private boolean fitsTheLog(Call call, Demand demand) {
     if (demand.order() != Order.WRITE || call.answered()) {
@@ -188,7 +171,8 @@ final class Admission {
       return true;
     }
     if (share == null) {
-      share = shared.writeBudget().newShare(call.connection()::wake, call.connection()::hasEnded);
+      Connection connection = call.connection();
+      share = shared.writeBudget().newShare(connection::wake, () -> connection.state().hasEnded());
     }
     boolean mayFollow = followsShortWrite && writes > 0 && isSmall;
     followsShortWrite = false;
@@ -202,34 +186,34 @@ final class Admission {
     }
   }
 
-  /** The next request no longer waits for {@link Gate#THROUGHPUT}. */
+  /** The next request no longer waits for {@link WaitReason#THROUGHPUT}. */
   void withdraw() {
     if (share != null) {
       share.withdraw();
     }
   }
 
-  private @Nullable Gate gateOfFirst(Demand demand) {
+  private WaitReason reasonOfFirst(Demand demand) {
     boolean fits =
         demand.bytes() <= SMALL_REQUEST
             || !demand.isForReplica()
             || memory.admitOrQueue(Account.COMMANDS, demand.bytes());
-    return fits ? null : Gate.COMMAND_MEMORY;
+    return fits ? WaitReason.NONE : WaitReason.COMMAND_MEMORY;
   }
 
-  private @Nullable Gate gateOfPipelined(Call call, Demand demand, long steps) {
+  private WaitReason reasonOfPipelined(Call call, Demand demand, long steps) {
     if (bytes + demand.bytes() + memory.held(Account.ANSWERS) > shared.maxBytes()
         || arguments + demand.arguments() > MAX_ARGUMENTS) {
-      return Gate.IN_FLIGHT;
+      return WaitReason.IN_FLIGHT;
     }
     if (!memory.isAdmitted(Account.COMMANDS, 0)
         || !memory.accounts().hasCapacity(Account.REQUESTS, 0)) {
-      return Gate.COMMAND_MEMORY;
+      return WaitReason.COMMAND_MEMORY;
     }
     if (!longCommands.admits(steps)) {
-      return Gate.LONG_COMMANDS;
+      return WaitReason.LONG_COMMANDS;
     }
-    return mayOverlap(call, demand.order()) ? null : Gate.ORDER;
+    return mayOverlap(call, demand.order()) ? WaitReason.NONE : WaitReason.ORDER;
   }
 
   /**

@@ -13,6 +13,7 @@ import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
+import synod.server.call.Connection;
 import synod.server.call.Request;
 import synod.server.net.RequestDecoder.ProtocolError;
 
@@ -28,8 +29,9 @@ final class ConnectionReader {
   private static final int CHUNK_BYTES = 32 * 1024;
 
   private final ClientMemory memory;
-  private final ConnectionHandler connection;
-  private final ConnectionHandler.Shared shared;
+  private final Connection connection;
+  private final Lifecycle life;
+  private final Shared shared;
   private final RequestReader reader;
   private final RequestDecoder decoder;
   private final Deque<ByteBuf> backlog = new ArrayDeque<>(0);
@@ -38,21 +40,21 @@ final class ConnectionReader {
   /** When the first bytes of each chunk in the backlog were read. */
   private final Deque<Long> readTimes = new ArrayDeque<>(0);
 
+  private long readAt;
   private long parsedInputReadAt;
 
   /** The decoder has got input, and has not been asked for a request since. */
   private boolean isFresh;
 
-  /** The server ignores all further input. */
-  private boolean hasEnded;
-
   /** A synthetic call that follows the last request and closes the connection. */
   private @Nullable Call last;
 
-  ConnectionReader(ConnectionHandler connection, ConnectionHandler.Shared shared) {
+  ConnectionReader(Connection connection, Lifecycle life, Shared shared) {
     this.connection = connection;
+    this.life = life;
     this.shared = shared;
-    this.parsedInputReadAt = connection.readAt();
+    this.readAt = connection.client().connectedAt();
+    this.parsedInputReadAt = readAt;
     this.memory = connection.client().memory();
     this.reader =
         new RequestReader(
@@ -107,17 +109,23 @@ final class ConnectionReader {
     return hasBacklog() || waitsForMemory() || isFresh;
   }
 
+  /** See {@link Connection#readAt}. */
+  long readAt() {
+    return readAt;
+  }
+
   /** Takes ownership of the buffer. {@code isWanted}: the decoder is ready for more input. */
-  void add(ByteBuf bytes, boolean isWanted) {
+  void add(ByteBuf bytes, long now, boolean isWanted) {
+    readAt = now;
     if (isWanted && backlog.isEmpty()) {
-      parsedInputReadAt = connection.readAt();
+      parsedInputReadAt = now;
       append(bytes);
       return;
     }
     if (backlog.isEmpty()
         || backlog.getLast().writerIndex() + bytes.readableBytes() > CHUNK_BYTES) {
       backlog.add(Unpooled.buffer(0));
-      readTimes.add(connection.readAt());
+      readTimes.add(now);
     }
     ByteBuf last = backlog.getLast();
     backlogBytes -= last.capacity();
@@ -129,6 +137,7 @@ final class ConnectionReader {
     backlogBytes -= backlog.element().capacity();
     parsedInputReadAt = readTimes.remove();
     append(backlog.remove());
+    readAt = shared.events().loop().now();
   }
 
   private void append(ByteBuf bytes) {
@@ -139,10 +148,6 @@ final class ConnectionReader {
   /** Frees the parsed bytes, and charges the rest to the client's account. */
   void trim() {
     memory.set(Account.INPUT, backlogBytes + decoder.trim());
-  }
-
-  boolean hasEnded() {
-    return hasEnded;
   }
 
   void endWithError(Throwable cause) {
@@ -156,16 +161,16 @@ final class ConnectionReader {
 
   /** Queues a reply after all requests that have arrived, and returns its call. */
   Call endAfter(Reply reply) {
-    hasEnded = true;
+    life.endInput();
     last = new Call(connection, new Request(List.of(), 0, Optional.empty()), Optional.empty());
-    last.afterAnswer(connection::beginClose);
+    last.afterAnswer(life::endOutput);
     last.answer(reply);
     return last;
   }
 
   /** Drops all input, and ignores what follows. */
   void clear() {
-    hasEnded = true;
+    life.endInput();
     last = null;
     isFresh = false;
     backlog.clear();

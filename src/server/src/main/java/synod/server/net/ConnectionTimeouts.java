@@ -16,6 +16,7 @@ final class ConnectionTimeouts {
   /** How long a client may take to read its last reply and close the connection. */
   private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private final Lifecycle life;
   private final Channel channel;
   private final Client client;
   private final RequestQueue requests;
@@ -32,8 +33,9 @@ final class ConnectionTimeouts {
   }
 
   ConnectionTimeouts(
-      Channel channel, Client client, RequestQueue requests, ConnectionWriter writer) {
-    this.channel = channel;
+      Lifecycle life, Client client, RequestQueue requests, ConnectionWriter writer) {
+    this.life = life;
+    this.channel = life.channel();
     this.client = client;
     this.requests = requests;
     this.writer = writer;
@@ -61,7 +63,7 @@ final class ConnectionTimeouts {
     if (waitsForMessages || !requests.isIdle()) {
       lastWaitedAt = now;
     }
-    if (writer.hasEnded()
+    if (life.state().isClosing()
         && writer.unsentBytes() == 0
         && now - writer.lastProgressAt() > CLOSE_NANOS) {
       return Optional.of(Timeout.CLOSE);

@@ -12,6 +12,7 @@ import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
+import synod.server.call.ConnectionState;
 import synod.server.call.Feed;
 import synod.transport.EventLoop;
 
@@ -45,8 +46,9 @@ final class ConnectionWriter {
   private static final Reply FAULT = Reply.error("a fault of Synod, see its log file");
 
   private final Channel channel;
+  private final Lifecycle life;
   private final ClientMemory memory;
-  private final ConnectionHandler.Shared shared;
+  private final Shared shared;
   private final EventLoop loop;
   private final Runnable goOn;
   private final Receipts receipts;
@@ -80,15 +82,12 @@ final class ConnectionWriter {
   /** Present if the pieces are of a message. */
   private @Nullable Feed source;
 
-  /** The last reply has been written. */
-  private boolean hasEnded;
-
   private boolean hasFailed;
 
   /** {@code goOn} gives the connection another time slice. */
-  ConnectionWriter(
-      Channel channel, ClientMemory memory, ConnectionHandler.Shared shared, Runnable goOn) {
-    this.channel = channel;
+  ConnectionWriter(Lifecycle life, ClientMemory memory, Shared shared, Runnable goOn) {
+    this.life = life;
+    this.channel = life.channel();
     this.memory = memory;
     this.shared = shared;
     this.loop = shared.events().loop();
@@ -134,7 +133,7 @@ final class ConnectionWriter {
 
   /** The size of the next buffer; 0 if none may be written now. */
   private int nextBufferSize() {
-    if (hasEnded || hasFailed || !channel.isActive()) {
+    if (hasFailed || !life.state().takesReplies()) {
       return 0;
     }
     if (memory.accounts().hasCapacity(Account.OUTPUT, BUFFER_BYTES)) {
@@ -159,7 +158,7 @@ final class ConnectionWriter {
     while (call != null
         && out.readableBytes() < bufferSize
         && !(any && call.client().hasInvalidationsDue())
-        && !hasEnded
+        && !life.state().isClosing()
         && !hasYielded
         && writeReply(out, call, requests, bufferSize)) {
       any = true;
@@ -271,7 +270,7 @@ final class ConnectionWriter {
     frozenBytes = slow.frozenBytes();
     call.compute(
         shared.slowReads(),
-        () -> call.connection().takesReplies() ? slow.read().get() : Reply.NIL,
+        () -> call.connection().state().takesReplies() ? slow.read().get() : Reply.NIL,
         read -> endSlowRead(call, read));
   }
 
@@ -337,7 +336,8 @@ final class ConnectionWriter {
     long bytes = out.readableBytes();
     long held = (long) out.capacity() + OVERHEAD;
     shared.stats().bytesOut.add(bytes);
-    if (bytes == 0 && !hasEnded && !receipts.areInBuffer()) { // the last reply may be empty
+    boolean isLast = life.state() == ConnectionState.CLOSING;
+    if (bytes == 0 && !isLast && !receipts.areInBuffer()) { // the last reply may be empty
       out.release();
       return;
     }
@@ -348,7 +348,7 @@ final class ConnectionWriter {
     ChannelFuture written =
         channel.write(out).addListener(done -> sent(bytes, held, done.isSuccess()));
     receipts.follow(written);
-    if (hasEnded) {
+    if (isLast) {
       written.addListener(done -> receipts.afterAll(() -> LingeringClose.begin(channel)));
     }
   }
@@ -362,15 +362,6 @@ final class ConnectionWriter {
       waitsForNetwork = false;
       goOn.run();
     }
-  }
-
-  /** The reply that is being written is the last one: the connection closes after it. */
-  void end() {
-    hasEnded = true;
-  }
-
-  boolean hasEnded() {
-    return hasEnded;
   }
 
   /** Whether a write has failed, so that the client gets nothing more. */

@@ -6,7 +6,7 @@ import synod.commands.Reply;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Guards.Guard;
-import synod.server.call.Hold;
+import synod.server.call.WaitReason;
 
 /**
  * Decides which requests of a client still run after it has left. A close, a half-close and a reset
@@ -18,9 +18,9 @@ import synod.server.call.Hold;
  * blocks, and frees the client when a read finds the end ({@code processInputBuffer} and {@code
  * handleReadResult} in its networking.c).
  *
- * <p>A request blocks if it finds its keys empty, if a hold {@linkplain Hold#blocks blocks} it, or
- * if it fails in an outage. A wait for flow control or for a working quorum does not count: it ends
- * by itself, and Valkey would have run the request at once. The exception is an {@link Overload}.
+ * <p>A request blocks if it finds its keys empty, if it fails in an outage, or if its {@link
+ * WaitReason} says so. A wait for flow control or for a working quorum does not count: it ends by
+ * itself, and Valkey would have run the request at once. The exception is an {@link Overload}.
  */
 final class Departure {
   /** A client that has closed only its side reads this. */
@@ -34,14 +34,10 @@ final class Departure {
           "BUSY the client had closed while this replica was overloaded; this request and later"
               + " ones have changed nothing");
 
-  /** Beyond this much input, a queued client gets backpressure, and its end is seen later. */
-  private static final int MAX_READ_AHEAD = 128 << 10;
-
   private final Connection connection;
   private final ConnectionReader input;
   private final RequestQueue requests;
   private final ConnectionWriter writer;
-  private final Hold holds;
   private final Overload overload;
 
   /** Present once the client has left. */
@@ -58,16 +54,15 @@ final class Departure {
       ConnectionReader input,
       RequestQueue requests,
       ConnectionWriter writer,
-      ConnectionHandler.Shared shared) {
+      Shared shared) {
     this.connection = connection;
     this.input = input;
     this.requests = requests;
     this.writer = writer;
-    this.holds = shared.holds();
     this.overload = shared.overload();
   }
 
-  /** No further input comes from the client. A later reset calls it again. */
+  /** The client has left. A later reset calls it again. */
   void begin() {
     if (leaver == null) {
       long readAt = input.parsedInputReadAt();
@@ -77,35 +72,14 @@ final class Departure {
       progressBefore = writer.lastProgressAt();
     }
     report(leaver); // by the next sweep, the request that it has waited for may have run
-    if (!input.hasEnded()) {
-      input.endAfter(Reply.NOTHING);
-    }
     connection.unanswered().toList().forEach(Call::inputEnded);
     connection.wake();
   }
 
-  /**
-   * Whether the connection must keep reading without parsing, to find the end behind the unread
-   * input.
-   */
-  boolean needsInput() {
-    boolean isQueued =
-        requests.waitsForThroughput() || (overload.isLasting() && requests.waitsForCapacity());
-    return connection.client().isWaiting()
-        || holds.needsInput()
-        || (isQueued && input.unreadBytes() < MAX_READ_AHEAD)
-        || blockingHold().isPresent();
-  }
-
-  private Optional<Guard> blockingHold() {
-    Call held = requests.held();
-    return held == null ? Optional.empty() : holds.blocks(held);
-  }
-
   /** Applies the rule to the request that starts next. */
   void checkNext() {
-    Optional<Guard> guard = leaver != null ? blockingHold() : Optional.empty();
-    if (guard.isPresent()) {
+    Optional<Guard> guard = leaver == null ? Optional.empty() : requests.reason().droppedBy();
+    if (guard.isPresent() && !connection.state().isClosing()) {
       drop(guard.get(), DROPPED);
       requests.start();
     }
@@ -137,7 +111,7 @@ final class Departure {
   private void report(Overload.Leaver left) {
     boolean isLone = requests.size() == 1 && !input.hasUnparsed();
     boolean isSilent =
-        !connection.takesReplies() || left.nanosSinceLeaving() >= Overload.GRACE_NANOS;
+        !connection.state().takesReplies() || left.nanosSinceLeaving() >= Overload.GRACE_NANOS;
     boolean isAbandoned =
         isLone ? hasQueuedWork() || requests.hasStartedLate() : isSilent && hasQueuedWork();
     if (isAbandoned && !stillReads()) {
@@ -162,7 +136,7 @@ final class Departure {
 
   /** A client that has closed both sides answers the first bytes of a reply with a reset. */
   private boolean stillReads() {
-    return connection.takesReplies()
+    return connection.state().takesReplies()
         && (writer.unsentBytes() > 0
             || writer.isInPieces()
             || writer.lastProgressAt() != progressBefore
@@ -171,22 +145,20 @@ final class Departure {
 
   /** Whether a request waits for nothing but its share of the replica. */
   private boolean hasQueuedWork() {
-    return connection.isOpen()
-        && (requests.waitsForCapacity()
-            || (requests.takesAnother() && input.hasUnparsed())
-            || requests.hasReadToRun());
+    return !connection.state().isClosed()
+        && (requests.reason().isShed() || requests.hasReadToRun());
   }
 
   /** Applies the rule to a started request that has blocked, and is about to be answered. */
   void hasBlocked(Guard guard) {
-    if (leaver == null || !connection.isOpen()) {
+    if (leaver == null || connection.state().isClosed()) {
       return;
     }
     if (connection.unanswered().count() > 1 || input.hasBacklog() || input.waitsForMemory()) {
       connection.guarded(guard);
     }
     Runnable end = connection.endInput();
-    if (connection.takesReplies()) {
+    if (connection.state().takesReplies()) {
       requests.lastStarted().ifPresentOrElse(last -> last.afterAnswer(end), connection::close);
     } else {
       connection.close();

@@ -11,8 +11,8 @@ import io.netty.util.ReferenceCountUtil;
 /**
  * Closes a connection without losing its last reply. A close while input is unread would reset the
  * connection, and the client would lose the reply. So the server closes only its own direction, and
- * discards up to {@link #MAX_BYTES} of input until the client closes. {@link
- * ConnectionHandler#sweep} bounds the time.
+ * discards up to {@link #MAX_BYTES} of input until the client closes. {@link ConnectionTimeouts}
+ * bounds the time.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
 final class LingeringClose extends ChannelInboundHandlerAdapter {

@@ -10,6 +10,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
 import synod.server.call.CommandTable;
+import synod.server.call.WaitReason;
 import synod.server.net.Admission.Ticket;
 import synod.transport.ClientScheduler;
 
@@ -46,7 +47,7 @@ final class RequestQueue {
 
   private long finished;
 
-  RequestQueue(ConnectionReader source, Admission admission, ConnectionHandler.Shared shared) {
+  RequestQueue(ConnectionReader source, Admission admission, Shared shared) {
     this.source = source;
     this.admission = admission;
     this.commands = shared.commands();
@@ -60,6 +61,9 @@ final class RequestQueue {
     boolean mayStop = false;
     isInterrupted = false;
     for (Call call = peek(); call != null; call = peek()) {
+      if (call.connection().state().isClosing()) {
+        break;
+      }
       if (mayStop && scheduler.isSliceOver()) {
         isInterrupted = true;
         break;
@@ -110,10 +114,13 @@ final class RequestQueue {
     return isInterrupted;
   }
 
-  /** Whether the next request waits only for its share of the replica's capacity. */
-  boolean waitsForCapacity() {
-    Admission.Gate gate = admission.closedGate();
-    return waiting != null && !waiting.answered() && (gate == null || gate.isOfCapacity());
+  /** Why the next request has not started. One that has its reply already is no work. */
+  WaitReason reason() {
+    if (waiting == null) {
+      return source.hasUnparsed() ? WaitReason.SLICE : WaitReason.NONE;
+    }
+    WaitReason reason = isInterrupted ? WaitReason.SLICE : admission.reason();
+    return waiting.answered() && reason.isShed() ? WaitReason.ORDER : reason;
   }
 
   /** Whether the next reply is that of a read, which runs only when its reply is written. */
@@ -141,19 +148,9 @@ final class RequestQueue {
     return finished;
   }
 
-  /** Whether the next request waits until the log takes more bytes. */
-  boolean waitsForThroughput() {
-    return waiting != null && admission.closedGate() == Admission.Gate.THROUGHPUT;
-  }
-
   /** Whether a further request could be parsed. */
   boolean takesAnother() {
     return waiting == null;
-  }
-
-  /** The next request if it waits for a hold, and otherwise null. */
-  @Nullable Call held() {
-    return admission.closedGate() == Admission.Gate.HOLD ? waiting : null;
   }
 
   boolean isIdle() {
@@ -182,6 +179,16 @@ final class RequestQueue {
     admission.end(ended);
     executor.answered(ended.call());
     ended.call().finish();
+  }
+
+  /** Finishes the oldest request without writing its reply. Returns false if it has none yet. */
+  boolean discardReply() {
+    Call call = ready();
+    if (call != null) {
+      call.afterSending().ifPresent(receipt -> receipt.accept(false));
+      finish();
+    }
+    return call != null;
   }
 
   void dropWaiting() {

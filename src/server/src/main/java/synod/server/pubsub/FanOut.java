@@ -20,6 +20,7 @@ import synod.heap.Accounts;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Hold;
+import synod.server.call.WaitReason;
 import synod.server.pubsub.MessageQueue.Message;
 import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
@@ -151,7 +152,11 @@ public final class FanOut implements Hold {
   // ---------------------------------------------------------------- requests
 
   @Override
-  public boolean admits(Call call) {
+  public WaitReason reasonToWait(Call call) {
+    return admits(call) ? WaitReason.NONE : WaitReason.MESSAGES;
+  }
+
+  private boolean admits(Call call) {
     if (size() == 0) {
       return true;
     }

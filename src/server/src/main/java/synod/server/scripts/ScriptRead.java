@@ -28,7 +28,7 @@ final class ScriptRead extends ScriptRequest {
 
   @Override
   Optional<ScriptTrial> beginTrial(ScriptGrant grant) {
-    if (!call.connection().takesReplies()) {
+    if (!call.connection().state().takesReplies()) {
       return Optional.empty();
     }
     Optional<ScriptTrial> trial = read.trial(state, grant);
@@ -45,7 +45,7 @@ final class ScriptRead extends ScriptRequest {
 
   @Override
   void refuse(Cause cause) {
-    if (cause == Cause.SCRIPT_DROPPED && call.connection().isOpen()) {
+    if (cause == Cause.SCRIPT_DROPPED && !call.connection().state().isClosed()) {
       call.connection().guarded(Guards.Guard.SCRIPT);
     }
     then.accept(Outcomes.notDone(NotDone.of(cause)));

@@ -23,7 +23,7 @@ abstract sealed class ScriptRequest permits ScriptRead, ScriptWrite {
 
   /** A client that has closed only its side counts too: the server cannot tell them apart. */
   final boolean hasClientLeft() {
-    return call.connection().hasEnded();
+    return call.connection().state().hasEnded();
   }
 
   /** With other arguments, the same script may well end. */

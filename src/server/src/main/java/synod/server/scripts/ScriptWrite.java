@@ -210,7 +210,7 @@ final class ScriptWrite extends ScriptRequest {
     if (cause == Cause.SCRIPT_DROPPED) {
       call.connection().guarded(Guards.Guard.SCRIPT);
       order.abandon();
-      if (call.connection().isOpen()) {
+      if (!call.connection().state().isClosed()) {
         call.afterAnswer(call.connection().endInput());
       }
     }

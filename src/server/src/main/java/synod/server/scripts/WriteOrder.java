@@ -81,7 +81,7 @@ final class WriteOrder {
       isHeld = true;
     } else if (write.needsTrial()) {
       write.obtainGrant();
-    } else if (isAbandoned || !connection.isOpen()) {
+    } else if (isAbandoned || connection.state().isClosed()) {
       write.refuse(Cause.SCRIPT_DROPPED);
     } else if (isHeld) {
       shared.firstAttempts.add(write);
