@@ -79,6 +79,7 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             Runnable::run,
             clientPort.scheduler(),
             clientPort.overload(),
+            clientPort.departedWrites(),
             new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             accounts);
     this.followers =

@@ -67,6 +67,7 @@ import synod.server.monitoring.MonitoringCommands;
 import synod.server.monitoring.ReplicaInfo;
 import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
+import synod.server.net.DepartedWrites;
 import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
 import synod.server.net.PipelineLimits;
@@ -217,6 +218,7 @@ final class ServerParts implements AutoCloseable {
             loop.worker("slow-reads"),
             scheduler,
             overload,
+            new DepartedWrites(scheduler, memory),
             new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
             memory);
     List.of(monitor, users, pause, kills, blocked, pubSub, tracking).forEach(events::add);
@@ -231,6 +233,7 @@ final class ServerParts implements AutoCloseable {
     holds.addPermanent(rightsHold);
     var afterPauses = new WakeupHold(replica.wakeup(), connections, holds, loop);
     holds.addPermanent(afterPauses);
+    holds.addPermanent(shared.departedWrites());
     followers.add(afterPauses.follow());
     followers.add(replica.followCuts(() -> giveUpScriptsIfCutOff(replica)));
     access.users().skipped();

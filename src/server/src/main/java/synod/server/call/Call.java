@@ -54,6 +54,7 @@ public final class Call {
 
   private Optional<Numbering> numbering = Optional.empty();
   private final long arrivedAt;
+  private final long earlierDepartures;
   private boolean rejected;
   private boolean isSilent;
   private int protocol;
@@ -78,6 +79,7 @@ public final class Call {
     this.connection = connection;
     this.client = connection.client();
     this.arrivedAt = connection.readAt();
+    this.earlierDepartures = connection.departuresAtRead();
     this.request = request;
     this.arguments = request.arguments();
     this.spec = spec;
@@ -331,6 +333,11 @@ public final class Call {
   /** The arrival of the request, by the clock of the loop. */
   public long arrivedAt() {
     return arrivedAt;
+  }
+
+  /** How many clients had left this replica when the request arrived. */
+  public long earlierDepartures() {
+    return earlierDepartures;
   }
 
   /**

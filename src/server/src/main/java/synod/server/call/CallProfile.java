@@ -14,6 +14,7 @@ public final class CallProfile {
   private long steps;
   private List<Clearing> clearings = List.of();
   private boolean isConfirmed;
+  private boolean hasPlaceInLog;
   private String note = "";
 
   CallProfile(long arrivedAt) {
@@ -44,6 +45,15 @@ public final class CallProfile {
 
   public void writes(Command command) {
     written = written.isPresent() ? written : Optional.of(command);
+  }
+
+  /** The gateway has its write for good, and sends all later writes of this replica behind it. */
+  public void takePlaceInLog() {
+    hasPlaceInLog = true;
+  }
+
+  public boolean hasPlaceInLog() {
+    return hasPlaceInLog;
   }
 
   void hasRun(Outcome.Done done) {

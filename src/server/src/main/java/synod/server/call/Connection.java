@@ -28,6 +28,9 @@ public interface Connection {
   /** The time of the last socket read. Every request parsed so far had arrived by then. */
   long readAt();
 
+  /** How many clients had left this replica when the socket was last read. */
+  long departuresAtRead();
+
   Client.Traffic traffic();
 
   /** Appends its line of CLIENT LIST, without the line break. */

@@ -23,6 +23,9 @@ public enum WaitReason {
   /** It must not overlap earlier requests of its connection. Their replies end the wait. */
   ORDER(ReadAhead.NOTHING, null),
 
+  /** A client has left with an unfinished write to one of its keys. That write ends the wait. */
+  DEPARTED_CLIENT(ReadAhead.SOME, Guard.OVERLOAD),
+
   // ---------------------------------------------------------------- the replica's capacity
 
   /** The event loop serves others. The connection's next time slice ends the wait. */

@@ -73,7 +73,7 @@ public final class CommandList {
     return list;
   }
 
-  private static List<List<Bytes>> split(List<Bytes> words) {
+  static List<List<Bytes>> split(List<Bytes> words) {
     List<List<Bytes>> commands = new ArrayList<>();
     int at = 2;
     do {

@@ -179,34 +179,52 @@ public final class DoCommand {
 
   /** The carried command with its arguments; empty if the request is not {@code SYNOD DO}. */
   static List<Bytes> carried(Call call) {
-    if (!isNumbered(call)) {
+    return isNumbered(call) ? carried(call.arguments()) : List.of();
+  }
+
+  private static List<Bytes> carried(List<Bytes> request) {
+    int at = placeOfNumber(request);
+    return request.subList(at + (isAcked(request, at) ? 3 : 1), request.size());
+  }
+
+  /** The commands that a request carries, or else the request itself. None if it is malformed. */
+  public static List<List<Bytes>> commandsIn(List<Bytes> request) {
+    Arguments words = new Arguments(request);
+    if (request.size() <= FIRST_ARGUMENT + 1 || !words.is(0, "SYNOD") || !words.is(1, "DO")) {
+      return List.of(request);
+    }
+    List<Bytes> carried = carried(request);
+    try {
+      return isCall(carried)
+          ? CommandList.split(carried)
+          : carried.isEmpty() ? List.of() : List.of(carried);
+    } catch (CommandError malformed) {
       return List.of();
     }
-    int at = placeOfNumber(call);
-    return call.from(at + (isAcked(call, at) ? 3 : 1));
   }
 
   static CommandId id(Call call) {
-    int at = placeOfNumber(call);
+    int at = placeOfNumber(call.arguments());
     long session =
         at > FIRST_ARGUMENT ? nonNegative(call.argument(FIRST_ARGUMENT)) : call.client().session();
     if (session == 0) {
       throw CommandError.of("no session on this connection: SYNOD SESSION OPEN, or name one");
     }
     long number = number(call.argument(at));
-    long below = isAcked(call, at) ? nonNegative(call.argument(at + 2)) : 0;
+    long below = isAcked(call.arguments(), at) ? nonNegative(call.argument(at + 2)) : 0;
     if (below > number) {
       throw CommandError.of("a number that is not answered yet cannot be acknowledged");
     }
     return new CommandId(session, number, below);
   }
 
-  private static int placeOfNumber(Call call) {
-    return FIRST_ARGUMENT + (Decimal.parse(call.argument(FIRST_ARGUMENT + 1)).isPresent() ? 1 : 0);
+  private static int placeOfNumber(List<Bytes> request) {
+    return FIRST_ARGUMENT + (Decimal.parse(request.get(FIRST_ARGUMENT + 1)).isPresent() ? 1 : 0);
   }
 
-  private static boolean isAcked(Call call, int placeOfNumber) {
-    return call.size() > placeOfNumber + 3 && call.is(placeOfNumber + 1, "ACKED");
+  private static boolean isAcked(List<Bytes> request, int placeOfNumber) {
+    return request.size() > placeOfNumber + 3
+        && new Arguments(request).is(placeOfNumber + 1, "ACKED");
   }
 
   static long nonNegative(Bytes argument) {

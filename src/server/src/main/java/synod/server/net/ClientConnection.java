@@ -122,6 +122,11 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
   }
 
   @Override
+  public long departuresAtRead() {
+    return input.departuresAtRead();
+  }
+
+  @Override
   public Client.Traffic traffic() {
     int patterns = pushes.subscriptionCount(Topic.Kind.PATTERN);
     int shards = pushes.subscriptionCount(Topic.Kind.SHARD);
@@ -332,6 +337,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
   }
 
   private void release() {
+    departure.end();
     input.clear();
     unanswered().toList().forEach(Call::inputEnded);
     requests.clear();

@@ -1,7 +1,11 @@
 package synod.server.net;
 
+import java.util.List;
 import java.util.Optional;
+import synod.base.Bytes;
+import synod.commands.Arguments;
 import synod.commands.Reply;
+import synod.commands.table.RedisCommands;
 import synod.server.audit.AuditLog;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
@@ -96,6 +100,14 @@ public final class CommandExecutor implements Dispatcher {
     }
     Optional<Reply> denial = access.refusal(call);
     return denial.isPresent() ? denial : PubSubCommands.refusal(call);
+  }
+
+  @Override
+  public boolean mayRun(Client client, List<Bytes> command) {
+    return RedisCommands.find(new Arguments(command))
+            .filter(known -> known.usage().accepts(command.size()))
+            .isPresent()
+        && access.mayRun(client, command);
   }
 
   @Override

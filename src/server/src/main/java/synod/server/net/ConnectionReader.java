@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.commands.Reply;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
@@ -41,6 +42,7 @@ final class ConnectionReader {
   private final Deque<Long> readTimes = new ArrayDeque<>(0);
 
   private long readAt;
+  private long departuresAtRead;
   private long parsedInputReadAt;
 
   /** The decoder has got input, and has not been asked for a request since. */
@@ -73,11 +75,12 @@ final class ConnectionReader {
     }
     shared.events().deliver();
     try {
-      Request request = decoder.decode();
-      if (request != null) {
+      if (decoder.decode()) {
+        Request request = reader.take();
         shared.stats().commands.increment();
         return new Call(connection, request, shared.commands().find(request.arguments().get(0)));
       }
+      reader.countUnfinished();
     } catch (ProtocolError error) {
       clear();
       endWithError(error);
@@ -85,6 +88,25 @@ final class ConnectionReader {
     Call end = last == null || hasBacklog() || waitsForMemory() ? null : last;
     last = end == null ? last : null;
     return end;
+  }
+
+  /** The words of the requests that {@link #next} will return, as far as {@link LookAhead} goes. */
+  List<List<Bytes>> lookAhead() {
+    LookAhead ahead = reader.lookAhead(shared.settings().limits().maxKeyBytes());
+    RequestDecoder fork = decoder.fork(ahead);
+    try {
+      for (var chunks = backlog.iterator(); !fork.decode() && chunks.hasNext(); ) {
+        fork.append(chunks.next().retainedSlice());
+      }
+    } catch (ProtocolError invalid) {
+      // No request behind it will run.
+    }
+    return ahead.requests();
+  }
+
+  /** Whether all input is parsed. */
+  boolean isEmpty() {
+    return decoder.isEmpty() && backlog.isEmpty();
   }
 
   boolean waitsForMemory() {
@@ -114,9 +136,15 @@ final class ConnectionReader {
     return readAt;
   }
 
+  /** See {@link Connection#departuresAtRead}. */
+  long departuresAtRead() {
+    return departuresAtRead;
+  }
+
   /** Takes ownership of the buffer. {@code isWanted}: the decoder is ready for more input. */
   void add(ByteBuf bytes, long now, boolean isWanted) {
     readAt = now;
+    departuresAtRead = shared.departedWrites().departures();
     if (isWanted && backlog.isEmpty()) {
       parsedInputReadAt = now;
       append(bytes);

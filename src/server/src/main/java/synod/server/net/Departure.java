@@ -38,10 +38,16 @@ final class Departure {
   private final ConnectionReader input;
   private final RequestQueue requests;
   private final ConnectionWriter writer;
+  private final Shared shared;
   private final Overload overload;
 
   /** Present once the client has left. */
   private Overload.@Nullable Leaver leaver;
+
+  private @Nullable UnfinishedWrites unfinished;
+
+  /** At the last sweep, the client took no replies although its socket was open. */
+  private boolean wasBlocked;
 
   /** The replies that had been written by then. */
   private long finishedBefore;
@@ -59,6 +65,7 @@ final class Departure {
     this.input = input;
     this.requests = requests;
     this.writer = writer;
+    this.shared = shared;
     this.overload = shared.overload();
   }
 
@@ -70,6 +77,7 @@ final class Departure {
       leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
       finishedBefore = requests.finished();
       progressBefore = writer.lastProgressAt();
+      unfinished = new UnfinishedWrites(connection, input, requests, shared);
     }
     report(leaver); // by the next sweep, the request that it has waited for may have run
     connection.unanswered().toList().forEach(Call::inputEnded);
@@ -83,6 +91,17 @@ final class Departure {
       drop(guard.get(), DROPPED);
       requests.start();
     }
+    if (unfinished != null) {
+      unfinished.update();
+    }
+  }
+
+  /** No other write waits for those of this client any more. */
+  void end() {
+    if (unfinished != null) {
+      unfinished.close();
+      unfinished = null;
+    }
   }
 
   private void drop(Guard guard, Reply last) {
@@ -90,12 +109,21 @@ final class Departure {
     input.clear();
     requests.dropWaiting();
     input.endAfter(last);
+    if (unfinished != null) {
+      unfinished.update();
+    }
   }
 
   void sweep() {
     if (leaver != null) {
       report(leaver);
       shed();
+      // A client that had timed out would have reset the connection. This one may read for ever.
+      boolean isBlocked = connection.state().takesReplies() && writer.isBlocked();
+      if (isBlocked && wasBlocked) {
+        end();
+      }
+      wasBlocked = isBlocked;
     }
   }
 
@@ -123,15 +151,21 @@ final class Departure {
    * Under overload, drops the requests that have not run, unless the client still takes replies.
    */
   void shed() {
-    if (leaver == null || !overload.isLasting()) {
+    if (leaver == null || connection.state().isClosing() || stillReads() || !hasQueuedWork()) {
       return;
     }
-    if (!stillReads() && hasQueuedWork() && leaver.isShed()) {
+    if (leaver.isShed() || crowdsOutOthers()) {
       drop(Guard.OVERLOAD, SHED);
       if (requests.hasReadToRun()) {
         connection.close();
       }
     }
+  }
+
+  /** Retries that wait behind an endless script, and time out, could take all connections. */
+  private boolean crowdsOutOthers() {
+    return requests.reason() == WaitReason.DEPARTED_CLIENT
+        && shared.departedWrites().size() > shared.connections().free();
   }
 
   /** A client that has closed both sides answers the first bytes of a reply with a reset. */

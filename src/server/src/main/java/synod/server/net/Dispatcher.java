@@ -1,6 +1,8 @@
 package synod.server.net;
 
+import java.util.List;
 import java.util.Optional;
+import synod.base.Bytes;
 import synod.server.call.Call;
 import synod.server.call.Client;
 
@@ -14,6 +16,11 @@ public interface Dispatcher {
 
   /** Executes or refuses a request. */
   void execute(Call call);
+
+  /** Whether the client's present user may run this command of the store. */
+  default boolean mayRun(Client client, List<Bytes> command) {
+    return false;
+  }
 
   /** The reply of a call has been written. */
   default void answered(Call call) {}

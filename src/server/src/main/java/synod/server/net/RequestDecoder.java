@@ -5,13 +5,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.DecoderException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
-import synod.server.call.Request;
 
 /**
- * Tokenizes the input of a client, as Redis does (networking.c), and returns each request that the
- * {@link RequestReader} assembles. The decoder of netty-codec-redis is stricter: it refuses arrays
- * of less than -1 elements, which Redis ignores, and lines that end with LF alone, which nc sends.
+ * Tokenizes the input of a client, as Redis does (networking.c), and passes the pieces to an {@link
+ * Assembler}. The decoder of netty-codec-redis is stricter: it refuses arrays of less than -1
+ * elements, which Redis ignores, and lines that end with LF alone, which nc sends.
  */
 final class RequestDecoder {
   private static final int MAX_INLINE = 64 * 1024;
@@ -52,32 +50,57 @@ final class RequestDecoder {
     }
   }
 
-  private final RequestReader reader;
+  /** Takes the pieces of requests. Each method may throw a {@link ProtocolError}. */
+  interface Assembler {
+    void beginRequest(long length);
+
+    void beginArgument(int length);
+
+    /** Appends bytes to the current argument. Returns false, and takes none, if it must wait. */
+    boolean readContent(byte[] content, int from, int length);
+
+    void endArgument();
+
+    void readInline(String line);
+
+    /** Whether it has all that it wants for now. */
+    boolean isComplete();
+  }
+
+  private final Assembler reader;
   private byte[] in = NOTHING;
   private int position;
 
   /** The missing bytes of the current bulk string, or {@link #NONE} between strings. */
   private int missing = NONE;
 
-  RequestDecoder(RequestReader reader) {
+  RequestDecoder(Assembler reader) {
     this.reader = reader;
   }
 
+  /** Returns a decoder that goes on from the same place, and leaves this one unchanged. */
+  RequestDecoder fork(Assembler other) {
+    RequestDecoder fork = new RequestDecoder(other);
+    fork.in = in;
+    fork.position = position;
+    fork.missing = missing;
+    return fork;
+  }
+
   /**
-   * Reads until a request is complete. Null if the bytes end before that.
+   * Reads until the assembler is complete. Returns false if the bytes end before that.
    *
    * @throws ProtocolError if the input is invalid; decoding cannot continue
    */
-  @Nullable Request decode() {
+  boolean decode() {
     boolean goesOn = true;
     while (goesOn && position < in.length) {
       goesOn = missing == NONE ? decodeLine() : decodeString();
       if (reader.isComplete()) {
-        return reader.take();
+        return true;
       }
     }
-    reader.countUnfinished();
-    return null;
+    return false;
   }
 
   /** Copies and releases the buffer. An array is much cheaper to parse. */

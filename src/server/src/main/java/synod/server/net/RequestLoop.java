@@ -154,6 +154,9 @@ final class RequestLoop {
     job.setSubscriber(pushes.isListening());
     inBatch = false;
     boolean isClosing = life.state().isClosing();
+    if (isClosing) {
+      departure.end();
+    }
     if (writer.unsentBytes() > 0 || isClosing) {
       channel.flush();
     }

@@ -158,7 +158,16 @@ final class RequestQueue {
   }
 
   Stream<Call> all() {
-    return Stream.concat(started.stream().map(Ticket::call), Stream.ofNullable(waiting));
+    return Stream.concat(started(), Stream.ofNullable(waiting));
+  }
+
+  Stream<Call> started() {
+    return started.stream().map(Ticket::call);
+  }
+
+  /** The request of the client that is parsed, and has not started. */
+  Optional<Call> next() {
+    return Optional.ofNullable(waiting).filter(call -> call.size() > 0);
   }
 
   Optional<Call> lastStarted() {

@@ -29,7 +29,7 @@ import synod.transport.Clock;
  * is too large is read and discarded, and the connection stays open; 4. an incomplete request
  * counts in {@link Account#REQUESTS}.
  */
-final class RequestReader {
+final class RequestReader implements RequestDecoder.Assembler {
   private static final Bytes RESTORE = Bytes.utf8("restore");
 
   /** A refused request keeps this many arguments, so that {@code SYNOD DO} can find its number. */
@@ -75,7 +75,8 @@ final class RequestReader {
     return bytes;
   }
 
-  void beginRequest(long length) {
+  @Override
+  public void beginRequest(long length) {
     if (missingArguments > 0) {
       throw new ProtocolError("expected '$', got '*'");
     }
@@ -86,7 +87,8 @@ final class RequestReader {
     missingArguments = (int) Math.max(0, length);
   }
 
-  void beginArgument(int length) {
+  @Override
+  public void beginArgument(int length) {
     if (missingArguments == 0) {
       throw new ProtocolError("expected '*', got '$'");
     }
@@ -175,8 +177,8 @@ final class RequestReader {
     }
   }
 
-  /** Appends bytes to the current argument. Returns false, and takes none, if it must wait. */
-  boolean readContent(byte[] content, int from, int length) {
+  @Override
+  public boolean readContent(byte[] content, int from, int length) {
     if (refusal.isEmpty() && (filled + length > argument.length || announced == 0)) {
       grow(length);
     }
@@ -197,7 +199,8 @@ final class RequestReader {
     charged = size;
   }
 
-  void endArgument() {
+  @Override
+  public void endArgument() {
     Bytes read = Bytes.of(argument);
     argument = NOTHING;
     if (refusal.isEmpty() || arguments.size() < KEPT_IF_REFUSED) {
@@ -208,7 +211,8 @@ final class RequestReader {
     isComplete = missingArguments == 0;
   }
 
-  void readInline(String line) {
+  @Override
+  public void readInline(String line) {
     if (missingArguments > 0) {
       throw new ProtocolError("expected '$', got '" + (line + " ").charAt(0) + "'");
     }
@@ -235,8 +239,17 @@ final class RequestReader {
     return request || arguments[0].indexOf(':') >= 0;
   }
 
-  boolean isComplete() {
+  @Override
+  public boolean isComplete() {
     return isComplete;
+  }
+
+  /** Returns an assembler that continues the incomplete request. */
+  LookAhead lookAhead(int maxKeyBytes) {
+    LookAhead ahead = new LookAhead(arguments, missingArguments, maxKeyBytes);
+    ahead.beginArgument(announced);
+    ahead.readContent(argument, 0, Math.min(filled, argument.length));
+    return ahead;
   }
 
   Request take() {

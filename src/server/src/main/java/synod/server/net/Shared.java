@@ -28,5 +28,6 @@ public record Shared(
     Executor slowReads,
     ClientScheduler scheduler,
     Overload overload,
+    DepartedWrites departedWrites,
     PipelineLimits pipelines,
     Accounts accounts) {}

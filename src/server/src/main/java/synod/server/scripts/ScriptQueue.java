@@ -64,7 +64,7 @@ final class ScriptQueue<T extends ScriptRequest> {
   void dropAbandoned() {
     Set<ScriptRecord> unproven = new HashSet<>();
     for (T request : waiting.stream().filter(this::isAbandoned).sorted(this::compare).toList()) {
-      boolean isFutile = request.script.failures() > request.failuresBefore;
+      boolean isFutile = request.script.hasFailedAfter(request.call.arrivedAt());
       boolean isSurplus =
           request.script.maxSteps() == 0
               && unproven.add(request.script)

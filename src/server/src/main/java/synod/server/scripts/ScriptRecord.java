@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.acl.User;
 import synod.store.log.ScriptGrant;
 
@@ -13,7 +14,7 @@ final class ScriptRecord {
   static final Duration GRANT_LIFETIME = Duration.ofHours(1);
 
   private Standing standing = Standing.UNKNOWN;
-  private long failures;
+  private OptionalLong failedAt = OptionalLong.empty();
   private long maxSteps;
   private long lastSteps;
 
@@ -57,9 +58,9 @@ final class ScriptRecord {
     }
   }
 
-  void failed() {
+  void failed(long now) {
     standing = Standing.FAILED;
-    failures++;
+    failedAt = OptionalLong.of(now);
     maxSteps = 0;
     lastSteps = 0;
   }
@@ -72,8 +73,9 @@ final class ScriptRecord {
     return standing.compareTo(Standing.LONG) >= 0;
   }
 
-  long failures() {
-    return failures;
+  /** {@code time} is by the clock of the loop. */
+  boolean hasFailedAfter(long time) {
+    return failedAt.isPresent() && failedAt.getAsLong() - time > 0;
   }
 
   /** The steps of the longest run that has ended since the last failure, or 0. */

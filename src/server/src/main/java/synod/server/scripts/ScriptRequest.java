@@ -12,13 +12,9 @@ abstract sealed class ScriptRequest permits ScriptRead, ScriptWrite {
   final Call call;
   final ScriptRecord script;
 
-  /** {@link ScriptRecord#failures} when it began. */
-  final long failuresBefore;
-
   ScriptRequest(Call call, ScriptRecord script) {
     this.call = call;
     this.script = script;
-    this.failuresBefore = script.failures();
   }
 
   /** A client that has closed only its side counts too: the server cannot tell them apart. */

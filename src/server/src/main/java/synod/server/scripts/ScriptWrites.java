@@ -48,6 +48,7 @@ public final class ScriptWrites {
       orders.put(call.connection(), order);
     }
     if (order == null) {
+      call.profile().takePlaceInLog();
       send(call, command, call.connection().pipeline().piggybacked(), then);
     } else {
       order.add(new ScriptWrite.Started(call, command, script, then));

@@ -110,7 +110,7 @@ public final class Trials implements AutoCloseable {
     if (victim == null) {
       return false;
     }
-    victim.script.failed();
+    victim.script.failed(events.loop().now());
     for (Stage stage : List.of(shortTrials, longTrials)) {
       stage.cancel(victim::isSameAs).forEach(request -> request.endTrial(ScriptTrial.KILLED));
       stage.runNext();
@@ -205,7 +205,7 @@ public final class Trials implements AutoCloseable {
       if (result.end() != ScriptTrial.End.FAILED) {
         request.script.ended(result.steps());
       } else if (isLong) {
-        request.script.failed();
+        request.script.failed(events.loop().now());
       } else {
         request.script.exceeded(true);
         longTrials.add(request);

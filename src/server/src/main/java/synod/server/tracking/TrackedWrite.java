@@ -40,17 +40,10 @@ final class TrackedWrite {
     this.earlierReadShows = earlierReadShows;
     this.call = call;
     this.command = command;
-    callsOf(command).forEach(arguments -> addKeys(new Arguments(arguments)));
+    command.calls().forEach(arguments -> addKeys(new Arguments(arguments)));
     if (call.commandId().isPresent()) { // a repeat gets the first answer, however old that is
       reads.forEach(key -> changes.put(key, SEVERAL));
     }
-  }
-
-  static List<List<Bytes>> callsOf(Command command) {
-    if (command instanceof Command.Call single) {
-      return List.of(single.arguments());
-    }
-    return command instanceof Command.Transaction transaction ? transaction.calls() : List.of();
   }
 
   private void addKeys(Arguments arguments) {

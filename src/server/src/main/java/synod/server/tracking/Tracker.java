@@ -227,7 +227,7 @@ final class Tracker implements ClientTracker {
     }
     Set<Bytes> read = tracksReads() ? write.reads() : Set.of();
     call.afterAnswer(() -> answered(write, read));
-    followIndirect(call, TrackedWrite.callsOf(command).stream());
+    followIndirect(call, command.calls().stream());
   }
 
   private void answered(TrackedWrite write, Set<Bytes> read) {

@@ -39,7 +39,7 @@ final class ScriptHistoryTest {
     ScriptRecord failed = of("fcall", "failed");
     brief.ended(100);
     grown.ended(3_000_000);
-    failed.failed();
+    failed.failed(0);
 
     runOthers(3 * ScriptHistory.MAX_RECENT, other -> other.ended(100));
 
@@ -51,9 +51,9 @@ final class ScriptHistoryTest {
   @Test
   void costlyRecordsAreBoundedToo() {
     ScriptRecord first = of("fcall", "first");
-    first.failed();
+    first.failed(0);
 
-    runOthers(ScriptHistory.MAX_RECENT + ScriptHistory.MAX_COSTLY, ScriptRecord::failed);
+    runOthers(ScriptHistory.MAX_RECENT + ScriptHistory.MAX_COSTLY, script -> script.failed(0));
 
     assertNotSame(first, of("fcall", "first"));
   }

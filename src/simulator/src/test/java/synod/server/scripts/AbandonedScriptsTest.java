@@ -31,6 +31,7 @@ final class AbandonedScriptsTest extends SimulatedFixture {
     EVAL("EVAL \"" + COUNT + "\" 0 1e15"),
     NEW_ARGUMENT("EVAL \"" + COUNT + "\" 0 1e15 #"),
     NEW_TEXT("EVAL \"" + COUNT + " -- #\" 0 1e15"),
+    WITH_KEY("EVAL \"" + COUNT + "\" 1 n 1e15 #"),
     EVAL_RO("EVAL_RO \"" + LOOP + "\" 0 1e15"),
     FCALL("FCALL f 0"),
     TRANSACTION("MULTI\r\nEVAL \"" + COUNT + "\" 0 1e15\r\nEXEC"),
@@ -91,7 +92,31 @@ final class AbandonedScriptsTest extends SimulatedFixture {
       retry(retry.requests.replace("SESSION", session), 80, resets);
       assertServes(10);
     }
-    assertFalse(ask("INFO", "stats").contains("guard_script:0\r"));
+    String guard = retry == Retry.WITH_KEY ? "guard_overload" : "guard_script";
+    assertFalse(ask("INFO", "stats").contains(guard + ":0\r"));
+  }
+
+  @Test
+  void retriesThatWaitForTheKeyOfAnEndlessScriptEndWithItsFailure() {
+    holdTrials();
+    retry(Retry.WITH_KEY.requests, 10, false);
+    TestClient next = connect().call("SET", "n", "7");
+
+    assertEquals("+OK", ask("SCRIPT", "KILL"));
+
+    assertEquals("+OK", next.reply());
+    assertTrue(ask("INFO", "stats").contains("guard_script:9\r"));
+  }
+
+  @Test
+  void scriptsOfOneKeyRunAlthoughTheirClientsHaveLeft() {
+    holdTrials();
+    retry(frame("EVAL", COUNT, "1", "n", "10000"), 20, false);
+
+    releaseTrials();
+    pass(1_000);
+
+    assertEquals("20", ask("GET", "n"));
   }
 
   @ParameterizedTest

@@ -20,6 +20,11 @@ import synod.store.log.Answer.SessionAnswer;
  * ({@link Answer.Refused}). A refused command changes nothing.
  */
 public sealed interface Command {
+  /** The arguments of each command of a call or a transaction. Other commands have none. */
+  default List<List<Bytes>> calls() {
+    return List.of();
+  }
+
   /** A command with its id, as the log holds it. */
   record Numbered(CommandId id, Command command) {}
 
@@ -31,6 +36,11 @@ public sealed interface Command {
     /** A call without limits. */
     public static Call of(String... arguments) {
       return new Call(Stream.of(arguments).map(Bytes::utf8).toList(), CallLimits.NONE);
+    }
+
+    @Override
+    public List<List<Bytes>> calls() {
+      return List.of(arguments);
     }
   }
 

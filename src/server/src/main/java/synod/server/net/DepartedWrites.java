@@ -1,0 +1,233 @@
+package synod.server.net;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import synod.base.Bytes;
+import synod.commands.Arguments;
+import synod.commands.table.RedisCommands;
+import synod.commands.usage.Category;
+import synod.commands.usage.Keys;
+import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Usage;
+import synod.heap.Account;
+import synod.heap.Accounts;
+import synod.heap.ClientMemory;
+import synod.server.call.Call;
+import synod.server.call.Connection;
+import synod.server.call.Hold;
+import synod.server.call.WaitReason;
+import synod.store.tables.Hash64;
+import synod.transport.ClientScheduler;
+
+/**
+ * Keeps a write behind the unfinished writes to its keys that other clients had sent before they
+ * left. A client that times out connects again, and its old write must not replace the new one.
+ *
+ * <ol>
+ *   <li>A departed client <em>claims</em> the keys that its writes name, until each write has its
+ *       place in the log, has been answered, or is dropped. It claims only what it may write.
+ *   <li>A request waits only for clients that had left when it was read. So no two clients wait for
+ *       each other, and later departures starve nobody.
+ *   <li>The claims of a client are collected when the first write asks, in that write's time
+ *       slices.
+ *   <li>A claim is a hash of the key's name, whatever its database. A collision only causes a wait.
+ * </ol>
+ */
+public final class DepartedWrites implements Hold {
+  /** A claim and its entry in the tree. */
+  private static final int CLAIM_BYTES = 96;
+
+  /** So many claims of a client need no free memory. */
+  private static final int FREE_CLAIMS = 16;
+
+  private static final long ALL_KEYS = 0;
+
+  private final ClientScheduler scheduler;
+  private final Accounts accounts;
+  private final NavigableSet<Claim> claims =
+      new TreeSet<>(
+          Comparator.comparingLong(Claim::key)
+              .thenComparingLong(Claim::departure)
+              .thenComparingLong(Claim::request));
+  private final Map<Claim, Set<Connection>> waiting = new HashMap<>();
+
+  /** Both are in the order of departure. */
+  private final Set<Claims> uncollected = new LinkedHashSet<>();
+
+  private final Set<Claims> collected = new LinkedHashSet<>();
+  private long departures;
+
+  /** {@code request} counts the requests of the connection, from 0. */
+  private record Claim(long key, long departure, long request) {}
+
+  public DepartedWrites(ClientScheduler scheduler, Accounts accounts) {
+    this.scheduler = scheduler;
+    this.accounts = accounts;
+  }
+
+  /** The number of clients that have left so far. */
+  long departures() {
+    return departures;
+  }
+
+  /** The number of those that may still have unfinished writes. */
+  int size() {
+    return uncollected.size() + collected.size();
+  }
+
+  /** A client has left. {@code collect} will be asked to {@link Claims#add} its writes. */
+  Claims leaves(ClientMemory memory, Consumer<Claims> collect) {
+    Claims own = new Claims(++departures, memory, collect);
+    uncollected.add(own);
+    return own;
+  }
+
+  @Override
+  public WaitReason reasonToWait(Call call) {
+    if ((uncollected.isEmpty() && collected.isEmpty()) || call.answered()) {
+      return WaitReason.NONE;
+    }
+    List<Long> keys = new ArrayList<>();
+    UnfinishedWrites.commandsOf(call).forEach(command -> keys.addAll(keysOf(command)));
+    if (keys.isEmpty()) {
+      return WaitReason.NONE;
+    }
+    Connection connection = call.connection();
+    if (!collectUpTo(call.earlierDepartures())) {
+      connection.loop().post(connection::wake);
+      return WaitReason.DEPARTED_CLIENT;
+    }
+    Claim claim = claimOn(keys, call.earlierDepartures());
+    if (claim == null) {
+      return WaitReason.NONE;
+    }
+    waiting.computeIfAbsent(claim, first -> new LinkedHashSet<>()).add(connection);
+    return WaitReason.DEPARTED_CLIENT;
+  }
+
+  /** A claim on one of the keys, by a client that has left up to this departure. */
+  private @Nullable Claim claimOn(List<Long> keys, long departure) {
+    Claim found = lastClaim(ALL_KEYS, departure);
+    for (int i = 0; i < keys.size() && found == null; i++) {
+      found = keys.get(i) == ALL_KEYS ? anyClaim(departure) : lastClaim(keys.get(i), departure);
+    }
+    return found;
+  }
+
+  /** Returns false if the time slice has ended before that. */
+  private boolean collectUpTo(long departure) {
+    for (int done = 0; !uncollected.isEmpty(); done++) {
+      Claims next = uncollected.iterator().next();
+      if (next.departure > departure) {
+        break;
+      }
+      if (done > 0 && scheduler.isSliceOver()) {
+        return false;
+      }
+      uncollected.remove(next);
+      collected.add(next);
+      next.collect.accept(next);
+    }
+    return true;
+  }
+
+  private @Nullable Claim lastClaim(long key, long departure) {
+    Claim last = claims.floor(new Claim(key, departure, Long.MAX_VALUE));
+    return last != null && last.key() == key ? last : null;
+  }
+
+  private @Nullable Claim anyClaim(long departure) {
+    return collected.stream()
+        .takeWhile(each -> each.departure <= departure)
+        .filter(each -> !each.own.isEmpty())
+        .findFirst()
+        .map(each -> each.own.getLast())
+        .orElse(null);
+  }
+
+  /** The hashes of the keys that a command may write. A script must declare its keys. */
+  private static List<Long> keysOf(List<Bytes> command) {
+    Arguments arguments = new Arguments(command);
+    Usage usage = RedisCommands.find(arguments).map(RedisCommand::usage).orElse(null);
+    if (usage == null || !usage.kind().isWrite() || !usage.accepts(command.size())) {
+      return List.of();
+    }
+    if (usage.keys() == Keys.NONE && usage.isIn(Category.KEYSPACE)) {
+      return List.of(ALL_KEYS);
+    }
+    return usage.keys().of(arguments).stream().map(key -> Hash64.mix(0, key) | 1).toList();
+  }
+
+  /** The claims of one departed client. */
+  final class Claims {
+    private final long departure;
+    private final ClientMemory memory;
+    private final Consumer<Claims> collect;
+
+    /** In the order of their requests. */
+    private final Deque<Claim> own = new ArrayDeque<>(0);
+
+    private Claims(long departure, ClientMemory memory, Consumer<Claims> collect) {
+      this.departure = departure;
+      this.memory = memory;
+      this.collect = collect;
+    }
+
+    /** Claims the keys of a command. Call it in the order of the requests. */
+    void add(long request, List<Bytes> command) {
+      for (long key : keysOf(command)) {
+        Claim claim = new Claim(key, departure, request);
+        if (hasMemory() && claims.add(claim)) {
+          own.add(claim);
+          memory.add(Account.REQUESTS, CLAIM_BYTES);
+        }
+      }
+    }
+
+    private boolean hasMemory() {
+      return own.size() < FREE_CLAIMS
+          || (long) claims.size() * CLAIM_BYTES < accounts.own(Account.REQUESTS) / 2;
+    }
+
+    boolean isEmpty() {
+      return own.isEmpty();
+    }
+
+    /** Ends the claims of all requests but those from {@code first} to before {@code end}. */
+    void keepOnly(long first, long end) {
+      while (!own.isEmpty() && own.getFirst().request() < first) {
+        end(own.removeFirst());
+      }
+      while (!own.isEmpty() && own.getLast().request() >= end) {
+        end(own.removeLast());
+      }
+    }
+
+    /** Ends all claims, and makes no further ones. */
+    void close() {
+      keepOnly(0, 0);
+      uncollected.remove(this);
+      collected.remove(this);
+    }
+
+    private void end(Claim claim) {
+      claims.remove(claim);
+      memory.add(Account.REQUESTS, -CLAIM_BYTES);
+      Set<Connection> woken = waiting.remove(claim);
+      if (woken != null) {
+        woken.forEach(Connection::wake);
+      }
+    }
+  }
+}
