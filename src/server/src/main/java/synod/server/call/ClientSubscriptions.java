@@ -46,6 +46,6 @@ public interface ClientSubscriptions {
   /** The database of all watches. */
   int watchedDatabase();
 
-  /** Ends all subscriptions and drops all messages. */
-  void close();
+  /** Ends all subscriptions and watches, and answers the call as {@link #confirm} does. */
+  void endAll(Call call, Reply confirmation);
 }

@@ -122,6 +122,12 @@ public record CommandSpec(
     return (traits & bit(Trait.AUDITED)) != 0 && !isQuestion.test(arguments);
   }
 
+  /** Whether this local command has the same effect before and after a read or write. */
+  public boolean ignoresData() {
+    return usage.has(Trait.IGNORES_DATA)
+        || (usage.isIn(Category.CONNECTION) && !usage.isIn(Category.ADMIN));
+  }
+
   public Collection<CommandSpec> below() {
     return subcommands.map(each -> each.table().all()).orElse(List.of());
   }

@@ -30,7 +30,7 @@ public final class CacheReads {
   /** Records the keys of a read for cache eviction, since reads bypass the log. */
   void count(Call call, Query query) {
     Caches caches = replica.state().caches();
-    if (caches.isEmpty() || !call.client().touchesKeys()) {
+    if (caches.isEmpty()) {
       return;
     }
     for (Query.Single command : query.commands()) {

@@ -104,16 +104,12 @@ public final class CommandList {
     }
     if (usage(command).kind() != Kind.EXCLUSIVE && RedisCommands.find(arguments).isPresent()) {
       ofStore.add(words);
-    } else if (isRepeatable(usage(command)) && !command.isAct()) {
+    } else if (QueuedServerCommands.onlyAsks(usage(command)) && !command.isAct()) {
       ofServer.add(new OfServer(all.size(), command.request(), command.spec()));
     } else {
       throw refusal(command, "the log cannot apply it exactly once");
     }
     all.add(command);
-  }
-
-  private static boolean isRepeatable(Usage usage) {
-    return usage.kind() == Kind.LOCAL || usage.kind() == Kind.READ || usage.has(Trait.ONLY_ASKS);
   }
 
   private static Usage usage(Call command) {
@@ -153,8 +149,8 @@ public final class CommandList {
         && ofServer.isEmpty();
   }
 
-  /** Whether a command of the server reads the store, and so must not see a later write. */
-  public boolean readsAfterSlot() {
-    return ofServer.stream().anyMatch(each -> all.get(each.place()).kind() != Kind.LOCAL);
+  /** Whether a command of the server may see the store, and so must overlap no other request. */
+  public boolean asksTheServer() {
+    return ofServer.stream().anyMatch(each -> !all.get(each.place()).command().ignoresData());
   }
 }

@@ -109,13 +109,11 @@ public final class NumberedTransactions {
   private void write(Call call, CommandList commands, List<Watched> watched) {
     CallLimits limits = store.databases().limitsOf(commands.ofStore(), store.limits(call));
     var transaction = new Command.Transaction(watched, commands.ofStore(), limits);
-    if (!commands.ofServer().isEmpty()) {
-      call.continueWith(
-          new QueuedServerCommands(call, commands.ofServer(), events, store.access())::runAfter);
-    }
+    var parts = new QueuedServerCommands.Commands(commands.ofStore(), commands.ofServer());
+    StoreAccess.Prelude questions = QueuedServerCommands.around(call, parts, events, store);
     try {
       check(call, commands);
-      store.write(call, transaction, reply -> reply);
+      store.write(call, transaction, questions, reply -> reply);
     } catch (CommandError refusal) {
       new NumberedCommand(replica, store.access(), call, call.reservation()::keep)
           .refuse(transaction, refusal.text(), false);

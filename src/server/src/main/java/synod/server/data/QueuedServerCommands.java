@@ -1,72 +1,159 @@
 package synod.server.data;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Deque;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import synod.base.Bytes;
+import synod.commands.Arguments;
 import synod.commands.Reply;
-import synod.server.auth.AccessControl;
+import synod.commands.table.RedisCommands;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
+import synod.server.call.CommandSpec;
 import synod.server.call.StoreEvents;
 import synod.server.call.Transaction.OfServer;
+import synod.store.log.Outcome;
 
 /**
  * The commands of a transaction that concern one server or connection, such as {@code INFO}. They
- * are not in the log. They run one after the other once the log has applied the rest, and their
- * replies take their places among the others.
+ * are not in the log, and their replies take their places among the others.
+ *
+ * <p>Questions that precede the first write run before the log gets the transaction. All others run
+ * once it is applied, because a transaction that is aborted or refused must change nothing.
  */
 final class QueuedServerCommands {
   private final Call exec;
-  private final Iterator<OfServer> commands;
   private final StoreEvents events;
-  private final AccessControl access;
-  private final List<Reply> replies = new ArrayList<>();
+  private final StoreAccess store;
+  private final Deque<Queued> before = new ArrayDeque<>();
+  private final Deque<Queued> after = new ArrayDeque<>();
+  private final SortedMap<Integer, Reply> replies = new TreeMap<>();
 
-  QueuedServerCommands(
-      Call exec, List<OfServer> commands, StoreEvents events, AccessControl access) {
+  /** {@code database}: the one that the transaction has selected at the place of the command. */
+  private record Queued(OfServer command, int database) {}
+
+  private QueuedServerCommands(Call exec, StoreEvents events, StoreAccess store) {
     this.exec = exec;
-    this.commands = commands.iterator();
     this.events = events;
-    this.access = access;
+    this.store = store;
   }
 
-  /** Gets the reply of the log. Nothing runs unless the transaction was applied. */
-  void runAfter(Reply ofStore) {
+  /**
+   * Has the commands run around the write of their transaction. Returns the step that must precede
+   * that write.
+   */
+  static StoreAccess.Prelude around(
+      Call exec, Commands commands, StoreEvents events, StoreAccess store) {
+    if (commands.ofServer().isEmpty()) {
+      return Runnable::run;
+    }
+    QueuedServerCommands queued = new QueuedServerCommands(exec, events, store);
+    queued.divide(commands.ofStore(), commands.ofServer());
+    exec.continueWith(queued::runAfter);
+    return queued.before.isEmpty() ? Runnable::run : queued::runBefore;
+  }
+
+  /** The two parts of a transaction. */
+  record Commands(List<List<Bytes>> ofStore, List<OfServer> ofServer) {}
+
+  private void divide(List<List<Bytes>> ofStore, List<OfServer> ofServer) {
+    int firstWrite = (int) ofStore.stream().takeWhile(call -> !isWrite(call)).count();
+    boolean isLeading = firstWrite < ofStore.size();
+    int database = exec.database();
+    int passed = 0;
+    for (OfServer command : ofServer) {
+      for (; passed + before.size() + after.size() < command.place(); passed++) {
+        database = store.databases().selectedBy(ofStore.get(passed)).orElse(database);
+      }
+      List<Bytes> words = command.request().arguments();
+      CommandSpec spec = command.spec().orElseThrow().resolve(words);
+      isLeading &= passed <= firstWrite && !spec.isAct(words);
+      boolean runsBefore = isLeading && !spec.ignoresData() && onlyAsks(spec.usage());
+      (runsBefore ? before : after).add(new Queued(command, database));
+    }
+  }
+
+  private static boolean isWrite(List<Bytes> call) {
+    return RedisCommands.find(new Arguments(call)).orElseThrow().usage().kind().isWrite();
+  }
+
+  /** Whether a command of the server that is no act of an operator changes nothing. */
+  static boolean onlyAsks(Usage usage) {
+    return !usage.has(Trait.OF_CONNECTION)
+        && (usage.kind() == Kind.LOCAL || usage.kind() == Kind.READ || usage.has(Trait.ONLY_ASKS));
+  }
+
+  /** Like the rest of the transaction, the questions see every acknowledged write. */
+  private void runBefore(Runnable write) {
+    store.confirm(events.after(outcome -> exec.run(() -> confirmed(outcome, write))));
+  }
+
+  private void confirmed(Outcome outcome, Runnable write) {
+    if (outcome instanceof Outcome.Done) {
+      run(
+          before,
+          () -> {
+            if (!exec.connection().state().isClosed()) {
+              write.run();
+            }
+          });
+    } else {
+      exec.noteOutage(outcome);
+      exec.answer(DoCommand.refusal(exec, outcome));
+    }
+  }
+
+  /** Gets the reply of the log. Nothing more runs unless the transaction was applied. */
+  private void runAfter(Reply ofStore) {
     if (ofStore instanceof Reply.Array applied) {
-      replies.addAll(applied.items());
-      events.post(() -> exec.run(this::runNext));
+      List<Reply> all = new ArrayList<>(applied.items());
+      events.post(() -> exec.run(() -> run(after, () -> answer(all))));
     } else {
       exec.answer(ofStore);
     }
   }
 
-  private void runNext() {
-    if (!commands.hasNext()) {
-      exec.answer(new Reply.Array(replies));
+  private void answer(List<Reply> all) {
+    replies.forEach(all::add);
+    exec.answer(new Reply.Array(all));
+  }
+
+  /** Runs the commands one after the other. */
+  private void run(Deque<Queued> commands, Runnable then) {
+    if (commands.isEmpty()) {
+      then.run();
       return;
     }
-    OfServer next = commands.next();
-    Call call = exec.part(next.request(), next.spec(), reply -> postAnswer(next.place(), reply));
-    if (exec.commandId().isEmpty()) { // a numbered one has no SELECT, but may overlap a later one
-      call.useDatabase(exec.client().database());
-    }
+    Queued next = commands.remove();
+    OfServer command = next.command();
+    Runnable rest = () -> run(commands, then);
+    Call call =
+        exec.part(command.request(), command.spec(), reply -> keep(command.place(), reply, rest));
+    call.useDatabase(next.database());
     call.run(
         () ->
-            access
+            store
+                .access()
                 .refusalOfQueued(call)
                 .ifPresentOrElse(call::answer, () -> call.command().handler().accept(call)));
   }
 
-  private void postAnswer(int place, Reply reply) {
-    events.post(() -> exec.run(() -> answered(place, reply)));
+  private void keep(int place, Reply reply, Runnable then) {
+    events.post(() -> exec.run(() -> answered(place, reply, then)));
   }
 
-  private void answered(int place, Reply reply) {
+  private void answered(int place, Reply reply, Runnable then) {
     Reply value = reply instanceof Reply.Deferred later ? later.read().get() : reply;
     if (value instanceof Reply.Pending pending) {
-      pending.start().accept(result -> postAnswer(place, result));
+      pending.start().accept(result -> keep(place, result, then));
     } else {
-      replies.add(place, exec.reservation().keep(value));
-      runNext();
+      replies.put(place, exec.reservation().keep(value));
+      then.run();
     }
   }
 }

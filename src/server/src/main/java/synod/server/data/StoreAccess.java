@@ -224,11 +224,25 @@ public final class StoreAccess {
 
   /** {@code done} converts the reply of the command. */
   public void write(Call call, Command command, UnaryOperator<Reply> done) {
+    write(call, command, Runnable::run, done);
+  }
+
+  /** A step before a write goes to the log. It runs the write, or answers the call instead. */
+  interface Prelude {
+    void precede(Runnable write);
+  }
+
+  /** No later request of the connection may start during the prelude. */
+  void write(Call call, Command command, Prelude prelude, UnaryOperator<Reply> done) {
     UnaryOperator<Reply> held = reply -> done.apply(call.reservation().keep(reply));
     call.profile().writes(command);
     if (call.client().tracker().isPresent()) {
       call.client().tracker().get().writes(call, command);
     }
+    prelude.precede(() -> send(call, command, held));
+  }
+
+  private void send(Call call, Command command, UnaryOperator<Reply> held) {
     if (call.commandId().isPresent()) {
       new NumberedCommand(replica, access, call, held).execute(command, writes);
     } else {

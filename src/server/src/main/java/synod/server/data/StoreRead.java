@@ -36,6 +36,7 @@ public final class StoreRead {
   private final Query query;
   private final Starter shared;
   private final Optional<ClientTracker> tracker;
+  private final boolean touchesKeys;
   private final Pipeline.Read read;
 
   private final User admitted;
@@ -49,6 +50,7 @@ public final class StoreRead {
     this.query = query;
     this.shared = starter;
     this.tracker = call.client().tracker().filter(ClientTracker::tracksReads);
+    this.touchesKeys = call.client().touchesKeys();
     Consumer<Outcome> then = Outcomes.to(call, confirmed -> new Reply.Deferred(this::reply));
     this.read = call.connection().pipeline().read(query, limits, then);
   }
@@ -82,7 +84,9 @@ public final class StoreRead {
     if (tracker.isPresent()) {
       tracker.get().track(query.keys());
     }
-    shared.cacheReads.count(call, query);
+    if (touchesKeys) {
+      shared.cacheReads.count(call, query);
+    }
     long began = clock.now();
     Reply reply =
         call.has(Trait.RUNS_SCRIPT)

@@ -176,10 +176,9 @@ public final class TransactionCommands {
       return;
     }
     call.afterAnswer(() -> DatabaseSelection.closeIfUnsure(call, calls));
-    if (!ofServer.isEmpty()) {
-      call.continueWith(new QueuedServerCommands(call, ofServer, events, store.access())::runAfter);
-    }
-    store.write(call, command, reply -> replies(call, calls, reply));
+    var commands = new QueuedServerCommands.Commands(calls, ofServer);
+    StoreAccess.Prelude questions = QueuedServerCommands.around(call, commands, events, store);
+    store.write(call, command, questions, reply -> replies(call, calls, reply));
   }
 
   private static Reply replies(Call exec, List<List<Bytes>> calls, Reply reply) {

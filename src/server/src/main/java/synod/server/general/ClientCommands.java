@@ -60,7 +60,7 @@ public final class ClientCommands {
                     -3,
                     "redirect: no client is ever redirected",
                     call -> call.answer(Reply.OK)),
-                ofAll("list", -2, "[filters]: connections", this::list),
+                ofAll("list", -2, "[filters]: connections", this::list).with(Trait.IGNORES_DATA),
                 ofAll("kill", -3, "address, or filters: closes connections", this::kill)
                     .with(Trait.AUDITED),
                 CommandSpec.exclusive("pause", -3, "ms [WRITE|ALL]: all clients wait", this::pause)

@@ -37,7 +37,7 @@ public final class ConnectionCommands {
   public List<CommandSpec> specs() {
     CommandSpec reset =
         CommandSpec.basic("reset", 1, "Resets the connection", this::reset)
-            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS)
+            .with(Trait.NEEDS_NO_LOGIN, Trait.NOT_QUEUED, Trait.FOR_SUBSCRIBERS, Trait.SUBSCRIBES)
             .in(Category.FAST);
     return Stream.concat(basicSpecs().stream(), Stream.of(reset)).toList();
   }
@@ -64,10 +64,7 @@ public final class ConnectionCommands {
     tracking.stop(call.client());
     access.begin(call.client());
     call.connection().endFeed();
-    call.connection().subscriptions().close();
-    call.useProtocol(2);
-    call.setSilent(false);
-    call.answer(new Reply.Simple("RESET"));
+    call.connection().subscriptions().endAll(call, new Reply.Simple("RESET"));
   }
 
   private static void quit(Call call) {

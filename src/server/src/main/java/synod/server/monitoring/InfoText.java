@@ -49,6 +49,11 @@ public final class InfoText {
     sections.put(name, call -> section.get());
   }
 
+  /** Whether the request is an {@code INFO} that no read or write affects. */
+  public static boolean ignoresData(Call call) {
+    return call.size() == 2 && call.is(0, "info") && call.is(1, "server");
+  }
+
   /** Answers {@code INFO [section...]}. */
   public void answer(Call call) {
     List<String> names =

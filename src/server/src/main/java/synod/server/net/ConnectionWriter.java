@@ -157,7 +157,7 @@ final class ConnectionWriter {
     boolean any = false;
     while (call != null
         && out.readableBytes() < bufferSize
-        && !(any && call.client().hasInvalidationsDue())
+        && !(any && (call.client().hasInvalidationsDue() || PushMessages.precede(call)))
         && !life.state().isClosing()
         && !hasYielded
         && writeReply(out, call, requests, bufferSize)) {

@@ -13,6 +13,7 @@ import synod.server.call.Transaction;
 import synod.server.data.CommandList;
 import synod.server.data.DoCommand;
 import synod.server.data.TransactionCommands;
+import synod.server.monitoring.InfoText;
 import synod.server.pubsub.WatchCommands;
 
 /**
@@ -26,7 +27,7 @@ import synod.server.pubsub.WatchCommands;
 record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
   /** How a request is kept in order with the others. */
   enum Order {
-    /** It concerns only the connection or the server. */
+    /** It concerns the connection or the server, and notices no read or write. */
     LOCAL,
     /** A read of the store. It sees the writes before it, and is piggybacked on the next write. */
     PIGGYBACKED_READ,
@@ -85,7 +86,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     if (commands.onlyReads()) {
       return plain(Order.PIGGYBACKED_READ, call);
     }
-    if (commands.readsAfterSlot()) {
+    if (commands.asksTheServer()) {
       return plain(Order.EXCLUSIVE, call);
     }
     return commands.all().stream().allMatch(Demand::isPlainWrite)
@@ -113,8 +114,18 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
       case READ -> call.has(Trait.RIDES) ? Order.PIGGYBACKED_READ : Order.READ;
       case ADD, REMOVE -> Order.WRITE;
       case EXCLUSIVE -> orderOfExclusive(call);
-      case LOCAL -> Order.LOCAL;
+      case LOCAL -> orderOfLocal(call);
     };
+  }
+
+  /** A local command runs at once, so it would overtake the earlier requests that it can notice. */
+  private static Order orderOfLocal(Call call) {
+    if (call.has(Trait.SUBSCRIBES)) {
+      return Order.SUBSCRIPTION;
+    }
+    boolean ignoresData =
+        call.spec().isEmpty() || call.command().ignoresData() || InfoText.ignoresData(call);
+    return ignoresData && !PushMessages.precede(call) ? Order.LOCAL : Order.EXCLUSIVE;
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Topic;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage.Kind;
 import synod.server.call.Call;
 import synod.server.call.Client;
 import synod.server.call.Feed;
@@ -104,6 +105,14 @@ final class PushMessages {
     if (subscriptions != null) {
       subscriptions.sliceEnded(goesOn && requests.ready() == null);
     }
+  }
+
+  /** Whether the request is a subscriber's PING or QUIT, whose reply follows earlier messages. */
+  static boolean precede(Call call) {
+    return call.kind() == Kind.LOCAL
+        && call.has(Trait.FOR_SUBSCRIBERS)
+        && call.connection().isSubscriber()
+        && (call.is(0, "ping") || call.is(0, "quit"));
   }
 
   /** A subscriber's PING or QUIT is answered after the messages that it has got so far. */

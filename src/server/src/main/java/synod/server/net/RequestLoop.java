@@ -144,6 +144,7 @@ final class RequestLoop {
     long finished = requests.finished();
     boolean hasReplied;
     do {
+      pushes.writeInvalidations(); // the next request may end RESP3
       startRequests();
       pushes.writeInvalidations();
       pushes.writeEarlierMessages();

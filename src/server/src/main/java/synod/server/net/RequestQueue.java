@@ -104,7 +104,7 @@ final class RequestQueue {
    */
   private static void countReply(Call call) {
     Kind kind = call.kind();
-    boolean isOther = kind == Kind.LOCAL || (kind == Kind.EXCLUSIVE && !call.has(Trait.SUBSCRIBES));
+    boolean isOther = (kind == Kind.LOCAL || kind == Kind.EXCLUSIVE) && !call.has(Trait.SUBSCRIBES);
     if (isOther && call.answered() && call.reservation().answerBytes() == 0) {
       call.reservation().addAnswer(Reply.memoryOf(call.reply()));
     }

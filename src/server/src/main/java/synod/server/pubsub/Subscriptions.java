@@ -203,6 +203,21 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
 
   @Override
   public void confirm(Call call, List<Reply> confirmations) {
+    confirm(call, confirmations, !namesOnlySentinelEvents(call));
+  }
+
+  @Override
+  public void endAll(Call call, Reply confirmation) {
+    boolean isInLog = !topics.stream().allMatch(SentinelEvent::isChannel);
+    List.copyOf(topics).forEach(this::unsubscribe);
+    watches.all().forEach(this::unwatch);
+    List<Reply> last = watches.takeRest();
+    last.add(confirmation);
+    call.afterAnswer(watches::written);
+    confirm(call, last, isInLog);
+  }
+
+  private void confirm(Call call, List<Reply> confirmations, boolean awaitsLog) {
     List<Reply> replies = new ArrayList<>();
     call.setSilent(false); // as in Redis, CLIENT REPLY OFF does not concern messages
     while (!messages.isEmpty()) {
@@ -217,10 +232,10 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
           messages.written(taken);
         });
     Runnable answer = () -> call.answer(new Reply.Sequence(replies));
-    if (namesOnlySentinelEvents(call)) {
-      answer.run();
-    } else {
+    if (awaitsLog) {
       pubSub.counter().whenCounted(answer);
+    } else {
+      answer.run();
     }
   }
 

@@ -1,5 +1,6 @@
 package synod.server.pubsub;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -263,6 +264,16 @@ final class WatchStream {
 
   void written() {
     ready.written();
+  }
+
+  /** Takes the messages that are ready. Call it after all watches have ended. */
+  List<Reply> takeRest() {
+    behind = Optional.empty();
+    List<Reply> rest = new ArrayList<>();
+    while (!ready.isEmpty()) {
+      rest.add(next());
+    }
+    return rest;
   }
 
   /** Call it after all watches have ended. */

@@ -69,7 +69,8 @@ public final class ConfigCommands {
 
   public List<CommandSpec> belowConfig() {
     return List.of(
-        CommandSpec.admin("get", -3, "pattern...: settings by name", this::get),
+        CommandSpec.admin("get", -3, "pattern...: settings by name", this::get)
+            .with(Trait.IGNORES_DATA),
         CommandSpec.exclusive(
                 "set", -4, "name value...: changes this replica's settings", this::set)
             .with(Trait.AUDITED)

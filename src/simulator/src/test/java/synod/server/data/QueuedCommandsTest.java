@@ -3,6 +3,10 @@ package synod.server.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
+import synod.store.log.Outcome;
 
 /** What {@code MULTI} takes, and what {@code WATCH} notices. */
 final class QueuedCommandsTest extends SimulatedFixture {
@@ -36,6 +41,53 @@ final class QueuedCommandsTest extends SimulatedFixture {
   void runsTheCommandsOfTheServerInTheirPlaces(String requests, String last) {
     TestClient client = connect();
     assertEquals(last, ask(client, requests));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "multi; info keyspace; del a; exec                            | keys=2",
+        "multi; strlen a; info keyspace; del a; info keyspace; exec   | keys=2 keys=1",
+        "multi; client setname n; info keyspace; del a; exec          | keys=2",
+        "multi; info keyspace; eval redis.call('del','a') 0; exec     | keys=2",
+        "multi; select 1; info keyspace; flushall; exec               | keys=2",
+        "watch a; del a; multi; info keyspace; del b; exec            | ''",
+        "multi; acl setuser old; acl users; del a; exec               | old",
+        "multi; client setname old; client list; del a; exec          | old",
+        "synod session open; multi; info keyspace; del a; synod do 1 exec          | keys=2",
+        "synod session open; synod do 1 synod call 2 info keyspace 2 del a         | keys=2"
+      })
+  void aQuestionSeesTheStateAtItsPlace(String requests, String seen) {
+    TestClient client = connect();
+    ask(client, "mset a old b 1");
+
+    String reply = ask(client, requests);
+
+    Stream<MatchResult> found = Pattern.compile("keys=\\d|\\bold\\b").matcher(reply).results();
+    assertEquals(seen, found.map(MatchResult::group).collect(Collectors.joining(" ")), reply);
+  }
+
+  @Test
+  void aTransactionWhoseQuestionGetsNoQuorumChangesNothing() {
+    TestClient client = connect();
+    ask(client, "multi; info keyspace; incr n");
+    tap.endWith(Outcome.NotDone.of(Outcome.Cause.NO_QUORUM));
+
+    assertTrue(ask(client, "exec").startsWith("-BUSY"));
+    tap.resume();
+    assertEquals("nil", ask(client, "get n"));
+  }
+
+  @Test
+  void aLeadingQuestionLeavesTheReadsOfItsTransactionTracked() {
+    TestClient client = connect();
+    ask(client, "hello 3; client tracking on optin; client caching yes");
+    ask(client, "multi; info keyspace; get a; incr n; exec");
+
+    ask("SET", "a", "1");
+
+    assertEquals("push[invalidate, [a]]", client.reply());
   }
 
   @ParameterizedTest

@@ -166,6 +166,11 @@ class CacheCommandsTest extends SimulatedFixture {
     say("CLIENT NO-TOUCH ON");
     say("GET untouched");
     say("CLIENT NO-TOUCH OFF");
+    TestClient pipelining = connect();
+    pipelining.send("CLIENT NO-TOUCH ON\r\nGET untouched\r\nCLIENT NO-TOUCH OFF\r\n");
+    for (int replies = 0; replies < 3; replies++) {
+      pipelining.reply();
+    }
     say("EXISTS seen");
     say("GET read");
     await("the read is counted", () -> !say("OBJECT FREQ read").equals(":5"));

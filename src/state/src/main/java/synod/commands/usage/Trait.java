@@ -36,6 +36,8 @@ public enum Trait {
   OF_CONNECTION,
   /** It changes nothing, although its kind is {@code EXCLUSIVE}. */
   ONLY_ASKS,
+  /** A local command that need not wait for the reads and writes before it. */
+  IGNORES_DATA,
   /** It opens, ends or asks a session. The log does not check the right to it. */
   USES_SESSION,
   /** It works without a user. */
