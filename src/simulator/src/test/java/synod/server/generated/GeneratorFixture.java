@@ -29,7 +29,7 @@ import synod.tools.sim.world.SimulatedReplica;
  * </pre>
  */
 abstract class GeneratorFixture extends SimulatedFixture {
-  private static final long SEED = Long.getLong("generated.seed", 1);
+  static final long SEED = Long.getLong("generated.seed", 1);
 
   private static final Pattern COUNTERS =
       Pattern.compile(
@@ -48,7 +48,7 @@ abstract class GeneratorFixture extends SimulatedFixture {
     return ExampleSettings.DEFAULTS.limits();
   }
 
-  void repeat(int usualRounds, Runnable round) {
+  static void repeat(int usualRounds, Runnable round) {
     int rounds = Integer.getInteger("generated.rounds", usualRounds);
     for (int number = 1; number <= rounds; number++) {
       try {
@@ -75,7 +75,7 @@ abstract class GeneratorFixture extends SimulatedFixture {
   // ---------------------------------------------------------------- clients
 
   FrameClient client(SimulatedReplica at) {
-    return new FrameClient(network().connect(at, anyLine()));
+    return new FrameClient(network().connect(at, anyLine(random)));
   }
 
   List<FrameClient> clientOfEachReplica() {
@@ -83,8 +83,9 @@ abstract class GeneratorFixture extends SimulatedFixture {
   }
 
   /** Small segments make a pipeline arrive in parts. */
-  Line anyLine() {
-    return new Line(64 << 10, pick(List.of(40, 1_460, 64 << 10)), pick(List.of(20, 20, 500)), 0);
+  static Line anyLine(Random from) {
+    int segment = List.of(40, 1_460, 64 << 10).get(from.nextInt(3));
+    return new Line(64 << 10, segment, List.of(20, 20, 500).get(from.nextInt(3)), 0);
   }
 
   // ---------------------------------------------------------------- chance
