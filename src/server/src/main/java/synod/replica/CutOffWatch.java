@@ -12,11 +12,16 @@ import synod.paxos.Members;
 import synod.paxos.ReplicaId;
 import synod.replica.peers.Isolation;
 
-/** Logs a warning and notifies the server when this replica is {@linkplain Isolation cut off}. */
+/**
+ * Notifies the server when this replica is {@linkplain Isolation cut off}, and logs a warning. It
+ * resets the links first. The server then sends its clients away, and their writes in the links
+ * must not arrive after those that they make elsewhere.
+ */
 final class CutOffWatch {
   private static final Logger LOG = LoggerFactory.getLogger(CutOffWatch.class);
 
   private final Isolation isolation;
+  private final Runnable resetLinks;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private Contact last = Contact.IN_TOUCH;
 
@@ -53,6 +58,7 @@ final class CutOffWatch {
   }
 
   CutOffWatch(ReplicaParts parts, StatusBoard board, MessageRouter router) {
+    this.resetLinks = () -> parts.membership().others().forEach(router::resetLink);
     var peers = new Peers(parts, board, router);
     this.isolation = new Isolation(parts.self(), peers, parts.settings().liveness().suspect());
   }
@@ -85,6 +91,9 @@ final class CutOffWatch {
     last = contact();
     if (last == before) {
       return;
+    }
+    if (last == Contact.CUT_OFF) {
+      resetLinks.run();
     }
     listeners.forEach(Runnable::run);
     if (last == Contact.CUT_OFF) {

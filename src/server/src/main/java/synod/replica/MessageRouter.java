@@ -328,6 +328,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return refused;
   }
 
+  /** See {@link Links#reset}. */
+  void resetLink(ReplicaId peer) {
+    links.reset(peer);
+  }
+
   /** See {@link Links#hasEnded}. */
   boolean hasEnded(ReplicaId peer) {
     return links.hasEnded(peer);

@@ -169,6 +169,11 @@ final class RemoteLinks implements Links, AutoCloseable {
   }
 
   @Override
+  public void reset(ReplicaId peer) {
+    network.reset(peer);
+  }
+
+  @Override
   public void setMembers(List<Settings.Member> members) {
     network.setMembers(addresses(members));
     resolveElectors();

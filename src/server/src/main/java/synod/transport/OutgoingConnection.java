@@ -36,6 +36,10 @@ import synod.transport.PeerTrust.Standing;
  *
  * <p>It also reconnects if the peer shows no sign of life. After a network partition, the kernel
  * would retry on the old connection for minutes.
+ *
+ * <p>A connection always ends with a reset, also if this process is killed. After an orderly close
+ * the kernel would deliver its buffer once a partition ends. An old write in that buffer would then
+ * replace what its client has written elsewhere since.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed, and opened again
 final class OutgoingConnection {
@@ -201,6 +205,7 @@ final class OutgoingConnection {
         .group(loop)
         .channel(sockets.clientChannel())
         .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_LINGER, 0)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MS)
         .option(
             ChannelOption.WRITE_BUFFER_WATER_MARK,
@@ -370,16 +375,27 @@ final class OutgoingConnection {
 
   /** Called once a second: closes the connection if the peer shows no sign of life. */
   void check() {
-    if (channel != null && System.nanoTime() - lastSignOfLife > PEER_TIMEOUT_NANOS) {
-      channel.close();
+    if (System.nanoTime() - lastSignOfLife > PEER_TIMEOUT_NANOS) {
+      abort();
     }
+  }
+
+  /** Discards all bytes that have not left this machine, and connects again. */
+  void reset() {
+    attempts = QUICK_ATTEMPTS; // a refusal that follows may be that of a firewall
+    abort();
   }
 
   void close() {
     closed = true;
     lookups.close();
-    if (channel != null) {
-      channel.close();
+    abort();
+  }
+
+  /** Closes below the first handler, since TLS would wait for its {@code close_notify} to leave. */
+  private void abort() {
+    if (channel != null && channel.isOpen()) {
+      channel.pipeline().firstContext().close();
     }
   }
 

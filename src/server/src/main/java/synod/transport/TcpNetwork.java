@@ -321,6 +321,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
     peers.forEach(connection -> connection.link().ifPresent(Link::mark));
   }
 
+  /**
+   * Discards the messages for a peer that have not left this machine, and connects again. Only the
+   * event loop may call it.
+   */
+  public void reset(ReplicaId peer) {
+    peers.to(peer).ifPresent(OutgoingConnection::reset);
+  }
+
   private void sendOnLoop(Envelope<?> envelope) {
     Optional<TransportSettings.Member> side = sideAddress(envelope);
     if (side.isPresent()) {

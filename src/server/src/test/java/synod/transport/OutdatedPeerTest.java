@@ -1,6 +1,7 @@
 package synod.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static synod.fixtures.Waits.awaitUntil;
 
 import ch.qos.logback.classic.Logger;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -95,7 +97,8 @@ class OutdatedPeerTest extends NetworkFixture {
         RawPeer two = new RawPeer(socket)) {
       two.read();
       two.write(RawPeer.bytesOf(oldGreeting()));
-      assertEquals(-1, socket.getInputStream().read());
+      assertThrows(
+          SocketException.class, socket.getInputStream()::read, "a link ends with a reset");
     }
   }
 

@@ -3,6 +3,8 @@ package synod.transport;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
 import static synod.transport.RawPeer.ECHO;
@@ -22,15 +24,19 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
@@ -82,6 +88,42 @@ class PiecesTest extends NetworkFixture {
   }
 
   // ---------------------------------------------------------------- the sender
+
+  /** The peer reads nothing, so the kernel keeps the end of the messages, as in a partition. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bytesThatHaveNotLeftTheMachineEndWithTheirConnection(boolean stops) throws IOException {
+    int count = 10_000;
+    try (ServerSocket port = listen()) {
+      port.setReceiveBufferSize(4 << 10);
+      TcpNetwork one = open(1, atOne);
+      try (RawPeer two = accept(port)) {
+        two.write(signal(ECHO, 0));
+        one.send(toTwo(submit(1)));
+        assertArrayEquals(frameOf(submit(1)), two.read());
+
+        EventLoopThread loop = loops.get(0);
+        loop.run(() -> IntStream.range(0, count).forEach(i -> one.send(toTwo(PING))));
+        loop.run(() -> one.flush(List.of(TWO)));
+        if (stops) {
+          one.close();
+        } else {
+          loop.run(() -> one.reset(TWO));
+          accept(port).close();
+        }
+
+        IOException end =
+            assertThrows(
+                IOException.class,
+                () -> {
+                  for (int i = 0; i < count; i++) {
+                    two.read();
+                  }
+                });
+        assertInstanceOf(SocketException.class, end);
+      }
+    }
+  }
 
   @Test
   void theSenderStopsAtItsBudgetUntilItsMarksAreEchoed() throws IOException {

@@ -63,6 +63,12 @@ public interface Links {
   /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
   default void mark() {}
 
+  /**
+   * Discards the messages for a peer that have not left this machine, but for those of the ring.
+   * Only the event loop may call it.
+   */
+  default void reset(ReplicaId peer) {}
+
   /** Sets the replicas to which links are maintained. */
   default void setMembers(List<Settings.Member> members) {}
 

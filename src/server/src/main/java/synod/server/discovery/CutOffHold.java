@@ -81,7 +81,7 @@ public final class CutOffHold implements Hold {
             .ifPresent(this::sendAway);
       }
       // Sent again after the cut, their commands would overwrite what they have written elsewhere
-      // since. A copy that has left already may still be chosen.
+      // since. A copy that has left this machine may still be chosen.
       replica.giveUpPending();
     }
   }

@@ -253,6 +253,7 @@ public final class LivenessCheck {
       case 6 -> comesBack(others.get(0), others.get(1));
       case 8 -> new PauseCheck(clients.network(), random).acrossChangesOfUsers();
       case 9 -> new PauseCheck(clients.network(), random).besideClientsThatGiveUp();
+      case 10 -> new WriteOrderCheck(clients.network(), random).acrossCuts();
       default -> operatorChangesLeader(leader, others.get(0));
     }
   }

@@ -126,7 +126,8 @@ public enum Knob {
    * acceptor and dies, 4: one replica cannot reach the leader for a while, or 5: an operator asks
    * another replica to lead. 6: a replica must come back that needs a snapshot, which takes long to
    * write. 7: a replica that is cut off must send its clients away. Replicas pause 8: across
-   * changes of users, or 9: beside clients that give up.
+   * changes of users, or 9: beside clients that give up. The writes of a client must keep their
+   * order 10: across cuts.
    */
   ORDEAL(0),
 

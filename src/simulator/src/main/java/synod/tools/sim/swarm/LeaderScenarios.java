@@ -21,6 +21,12 @@ final class LeaderScenarios {
     return script.with(script.settings().with(Knob.TIMEOUT, 10_000));
   }
 
+  /** The links are TCP connections, whose unsent bytes outlast a short cut. */
+  static Script onConnections(long seed, int fault) {
+    Script script = pauses(seed, fault);
+    return script.with(script.settings().with(Knob.BANDWIDTH, 2_000));
+  }
+
   static Script slowSnapshot(long seed) {
     Script script = ordeal(seed, 6);
     return script.with(script.settings().with(Knob.RETAIN, 3));

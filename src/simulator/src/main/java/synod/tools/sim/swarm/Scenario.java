@@ -94,6 +94,8 @@ public enum Scenario {
   OLD_RIGHTS(seed -> LeaderScenarios.pauses(seed, 8)),
   /** Clients give up at a paused replica, and write elsewhere. */
   LATE_WRITES(seed -> LeaderScenarios.pauses(seed, 9)),
+  /** Clients leave a replica whose TCP connections are cut, and write elsewhere. */
+  WRITES_ACROSS_CUTS(seed -> LeaderScenarios.onConnections(seed, 10)),
   /** A replica needs a snapshot that takes long to write. */
   SLOW_SNAPSHOT(LeaderScenarios::slowSnapshot),
   /** Ballots follow each other while answers to the earlier ones are in flight. */

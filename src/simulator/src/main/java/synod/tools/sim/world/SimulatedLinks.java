@@ -82,6 +82,11 @@ final class SimulatedLinks implements Links {
   }
 
   @Override
+  public void reset(ReplicaId peer) {
+    Optional.ofNullable(connections.remove(peer)).ifPresent(SimulatedConnection::close);
+  }
+
+  @Override
   public void sendToElector(Envelope<Message.ToElector> envelope) {
     world.network().send(envelope, SimulatedNetwork.Path.RING);
   }
