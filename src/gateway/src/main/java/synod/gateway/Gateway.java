@@ -71,6 +71,9 @@ import synod.store.log.Outcome.NotDone;
  * <p><b>After a pause</b> of its process, the commands of connections wait until the server knows
  * which clients have left. The gateway gives their commands up, and sends the others.
  *
+ * <p><b>A client that has timed out</b> may have written elsewhere since. So its commands are given
+ * up if they are lost, if the leader changes, or if they are stuck in a link.
+ *
  * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
  * sends its last requests to the replica that should lead first, and soon gives up on them: its
  * clients have to find the new members before this replica is switched off.
@@ -102,6 +105,10 @@ public final class Gateway implements Role<Message.ToGateway> {
   private boolean wasWakingUp;
   private boolean isPaused;
   private Ballot leader = Ballot.NONE;
+
+  /** The receiver of the last commands. It stays while no leader is known. */
+  private ReplicaId submittedTo = leader.replica();
+
   private long applied;
   private long now;
 
@@ -154,6 +161,9 @@ public final class Gateway implements Role<Message.ToGateway> {
 
     /** Whether the local state has reached a level of the log that this version serves. */
     boolean hasServedLevel();
+
+    /** Discards the messages for a peer that have not left this machine. */
+    void resetLink(ReplicaId peer);
   }
 
   public Gateway(Settings settings, MemberView view, Capacities capacities, Host host) {
@@ -297,6 +307,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     while (!isPaused && commands.hasUnsent() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
       window.sent(commands.lastSent());
+      submittedTo = leader.replica();
     }
   }
 
@@ -311,7 +322,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     boolean before = wasWakingUp;
     wasWakingUp = host.isWakingUp();
     if (before && !wasWakingUp) {
-      commands.giveUpAbandoned();
+      commands.giveUpIf(PiggybackedReads::isAbandoned);
     }
   }
 
@@ -396,7 +407,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
     inquiry.answeredBelow(commands.answeredBelow());
     boolean hasOpened = commands.isOpen() != wasOpen || commands.isHeld() != wasHeld;
-    if (isDeferred || hasLostCommands()) {
+    if (hasLostCommands()) {
+      sendAgainAfterLoss(out);
+    } else if (isDeferred) {
       sendAgain(out);
     } else if (window.answeredBelow(commands.answeredBelow())
         || sessionChanged
@@ -411,7 +424,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       return;
     }
     if (hasLostCommands()) {
-      sendAgain(out);
+      sendAgainAfterLoss(out);
     } else {
       retry.resetBackoff();
       if (receipt.isMoving()) {
@@ -433,7 +446,7 @@ public final class Gateway implements Role<Message.ToGateway> {
     retry.resetBackoff();
     if (!ballot.equals(leader)) {
       leader = ballot;
-      sendAgain(out);
+      sendAgainAfterLoss(out);
     } else if (hasRetried) {
       askAgain(out);
     }
@@ -459,6 +472,9 @@ public final class Gateway implements Role<Message.ToGateway> {
     boolean wasHeld = commands.isHeld();
     followWakeup();
     giveUp(isMember(out));
+    if (commands.hasSent() && host.links().isStalled(submittedTo) && !areOutcomesLate()) {
+      giveUpTimedOut();
+    }
     if (!isMember(out)) {
       guessLeader(view.epoch(), out);
     }
@@ -487,6 +503,12 @@ public final class Gateway implements Role<Message.ToGateway> {
       flush(out);
     }
     sendOwnCommands(out);
+  }
+
+  private void giveUpTimedOut() {
+    if (commands.giveUpIf(PiggybackedReads::hasTimedOut) && host.links().isStalled(submittedTo)) {
+      host.resetLink(submittedTo);
+    }
   }
 
   private boolean areOutcomesLate() {
@@ -549,6 +571,11 @@ public final class Gateway implements Role<Message.ToGateway> {
       out.send(leader.replica(), inquiry.ask(commands.lastSent()));
     }
     flush(out);
+  }
+
+  private void sendAgainAfterLoss(Outbox out) {
+    giveUpTimedOut();
+    sendAgain(out);
   }
 
   private void sendAgain(Outbox out) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
@@ -351,20 +352,26 @@ final class PendingCommands implements InterimState.Observer {
     return unsent.stream().anyMatch(command -> command.piggybacked().hasConnection());
   }
 
-  /** Ends the commands of clients that have left, as their timeouts would. */
-  void giveUpAbandoned() {
+  /**
+   * Ends the commands of clients that have left, as their timeouts would. Returns whether any of
+   * them had been sent.
+   */
+  boolean giveUpIf(Predicate<PiggybackedReads> hasLeft) {
+    Predicate<Pending> ends = command -> !command.isGiveUp() && hasLeft.test(command.piggybacked());
+    boolean wasAnySent = false;
     for (long number = sent.next(OPENING); number < sent.end(); number = sent.next(number + 1)) {
-      if (sent.get(number).piggybacked().isAbandoned()) {
+      if (ends.test(sent.get(number))) {
+        wasAnySent = true;
         giveUp(number, sent.get(number), NO_ANSWER);
       }
     }
-    List<Pending> abandoned =
-        unsent.stream().filter(command -> command.piggybacked().isAbandoned()).toList();
-    unsent.removeIf(command -> command.piggybacked().isAbandoned());
+    List<Pending> abandoned = unsent.stream().filter(ends).toList();
+    unsent.removeIf(ends);
     for (Pending command : abandoned) {
       unsentBytes -= command.size();
       conclude(command, NotDone.of(Cause.BEHIND));
     }
+    return wasAnySent;
   }
 
   /** Ends all commands, because no further answer will arrive. */

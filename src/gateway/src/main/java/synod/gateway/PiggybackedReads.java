@@ -35,6 +35,11 @@ public final class PiggybackedReads {
     return pipeline.isAbandoned();
   }
 
+  /** See {@link Pipeline#timeOut}. */
+  boolean hasTimedOut() {
+    return pipeline.hasTimedOut();
+  }
+
   /** Answers the reads from the state just before the write is applied. */
   public void answer(InterimState state) {
     if (!isEmpty()) {

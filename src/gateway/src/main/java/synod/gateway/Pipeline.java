@@ -75,6 +75,7 @@ public final class Pipeline {
   private final PiggybackedReads noReads = new PiggybackedReads(this, 0);
   private long lastNumber;
   private boolean isAbandoned;
+  private boolean hasTimedOut;
 
   /**
    * The newest frozen view of the state. It is kept until all overtaken reads have ended, and no
@@ -161,6 +162,15 @@ public final class Pipeline {
 
   public boolean isAbandoned() {
     return isAbandoned;
+  }
+
+  /** The client has waited for a reply, and then left. The gateway does not repeat its writes. */
+  public void timeOut() {
+    hasTimedOut = true;
+  }
+
+  boolean hasTimedOut() {
+    return hasTimedOut;
   }
 
   /** Ends all reads, because the connection has closed. */

@@ -1,6 +1,7 @@
 package synod.gateway;
 
 import java.util.OptionalLong;
+import synod.paxos.ReplicaId;
 import synod.paxos.flow.LinkView;
 import synod.paxos.proposer.BusyReplicas;
 import synod.store.log.Command.Capacity;
@@ -48,4 +49,7 @@ final class TestHost implements Gateway.Host {
   public boolean isWakingUp() {
     return false;
   }
+
+  @Override
+  public void resetLink(ReplicaId peer) {}
 }

@@ -20,23 +20,26 @@ import synod.paxos.proposer.BusyReplicas;
 final class GatewayHost implements MemberView, Gateway.Host {
 
   private final ReplicaParts parts;
-  private final BusyReplicas busy;
-  private final LinkView links;
+  private final MessageRouter router;
 
-  GatewayHost(ReplicaParts parts, BusyReplicas busy, LinkView links) {
-    this.links = links;
+  GatewayHost(ReplicaParts parts, MessageRouter router) {
     this.parts = parts;
-    this.busy = busy;
+    this.router = router;
   }
 
   @Override
   public BusyReplicas busyReplicas() {
-    return busy;
+    return router.busyReplicas();
   }
 
   @Override
   public LinkView links() {
-    return links;
+    return router.flow();
+  }
+
+  @Override
+  public void resetLink(ReplicaId peer) {
+    router.resetLink(peer);
   }
 
   @Override

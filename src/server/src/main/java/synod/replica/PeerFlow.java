@@ -65,6 +65,12 @@ final class PeerFlow implements LinkView {
   }
 
   @Override
+  public boolean isStalled(ReplicaId peer) {
+    Link link = links.linkTo(peer).orElse(null);
+    return link != null && link.isStalled(clock.nowMs());
+  }
+
+  @Override
   public boolean isReceiving(ReplicaId peer) {
     Long at = lastPiece.get(peer);
     return at != null && clock.nowMs() - at < MOVING_MS;

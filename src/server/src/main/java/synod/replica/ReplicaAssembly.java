@@ -94,7 +94,7 @@ public final class ReplicaAssembly {
         hosted(RoleName.ACCEPTOR, Message.ToAcceptor.class, factory::acceptor, owner),
         hosted(RoleName.LEARNER, Message.ToLearner.class, factory::learner, owner),
         hosted(RoleName.ELECTOR, Message.ToElector.class, factory::elector, owner),
-        new HostedGateway(factory.gateway(), factory.backlog(), context(owner)));
+        new HostedGateway(factory.gateway(router), factory.backlog(), context(owner)));
   }
 
   private <M extends Message> HostedRole<M> hosted(

@@ -151,8 +151,8 @@ final class RoleFactory {
   }
 
   /** Creates the gateway. Unlike a role, it is never rebuilt while the process runs. */
-  Gateway gateway() {
-    GatewayHost host = new GatewayHost(parts, busy, tracker.links());
+  Gateway gateway(MessageRouter router) {
+    GatewayHost host = new GatewayHost(parts, router);
     Gateway gateway = new Gateway(gatewaySettings(), host, parts.capacities(), host);
     parts.storage().machine().observeWith(gateway.observer());
     return gateway;

@@ -47,6 +47,9 @@ public final class Link {
   /** Without an echo for this long, the bytes do not count as moving. */
   static final long STALL_MS = 1_000;
 
+  /** The earliest retransmission of Linux. */
+  private static final long LATE_ECHO_MS = 200;
+
   private final LongConsumer marks;
   private final long maxQueue;
   private final Budget budget = new Budget(MIN_BUDGET, MAX_BUDGET);
@@ -192,6 +195,11 @@ public final class Link {
   /** Returns whether a payload of some size is on its way, and its bytes are moving. */
   public boolean isSending(long now) {
     return isOpen && queued - written + budget.inFlight() >= MIN_BUDGET && now - movedAt < STALL_MS;
+  }
+
+  /** Returns whether ordered messages wait for an echo, and none has come for a while. */
+  public boolean isStalled(long now) {
+    return queued > deliveredBytes() && (!isOpen || now - movedAt >= LATE_ECHO_MS);
   }
 
   /** Drops the messages that wait, because the connection has ended. */

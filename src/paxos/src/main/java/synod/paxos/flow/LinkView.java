@@ -17,6 +17,11 @@ public interface LinkView {
     return false;
   }
 
+  /** See {@link Link#isStalled}. */
+  default boolean isStalled(ReplicaId peer) {
+    return false;
+  }
+
   /** Returns whether a large message of the peer is arriving, piece by piece. */
   default boolean isReceiving(ReplicaId peer) {
     return false;

@@ -78,6 +78,9 @@ final class Departure {
       finishedBefore = requests.finished();
       progressBefore = writer.lastProgressAt();
       unfinished = new UnfinishedWrites(connection, input, requests, shared);
+      if (leaver.hasTimedOut()) {
+        connection.pipeline().timeOut();
+      }
     }
     report(leaver); // by the next sweep, the request that it has waited for may have run
     connection.unanswered().toList().forEach(Call::inputEnded);

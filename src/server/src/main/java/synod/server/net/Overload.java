@@ -88,9 +88,13 @@ public final class Overload {
       return clock.getAsLong() - leftAt;
     }
 
+    boolean hasTimedOut() {
+      return leftAt - arrivedAt >= GRACE_NANOS;
+    }
+
     /** Its requests are abandoned if it has timed out, or else once they outlast a burst. */
     private boolean hasAbandoned() {
-      return leftAt - arrivedAt >= GRACE_NANOS || nanosSinceLeaving() >= BURST_NANOS;
+      return hasTimedOut() || nanosSinceLeaving() >= BURST_NANOS;
     }
 
     /** Reports that it has queued requests. Each sweep repeats that until they have run. */

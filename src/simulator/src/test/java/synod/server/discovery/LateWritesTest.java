@@ -10,9 +10,10 @@ import synod.paxos.ReplicaId;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.net.Line;
+import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
 
-/** The writes of clients that leave a replica while it is paused. */
+/** The writes of clients that leave a replica while it is paused, or does not reach the leader. */
 final class LateWritesTest extends SimulatedFixture {
   private static final long PAUSE_MS = 3_000;
 
@@ -114,6 +115,26 @@ final class LateWritesTest extends SimulatedFixture {
     assertTrue(ask("INFO", "stats").contains("guard_pause:1"));
     assertTrue(takeLog().toString().contains("dropped the writes of a client"));
     assertEquals("nil", ask("GET", "k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 10_000})
+  void aShortCutDropsOnlyTheWritesOfClientsThatHaveTimedOut(long bandwidth) {
+    startAnew(worldSettings().with(Knob.BANDWIDTH, bandwidth));
+    world.network().cut(machine.self(), new ReplicaId(1));
+    TestClient timingOut = connect().call("SET", "k", "old").call("SET", "k", "older");
+    connect().call("INCR", "n").close();
+    TestClient staying = connect().call("INCR", "n");
+    pass(300);
+    timingOut.close();
+    pass(100);
+    assertEquals("+OK", askElsewhere("SET k new"));
+    world.network().heal();
+
+    assertEquals(":2", staying.reply());
+    assertEquals("new", ask("GET", "k"));
+    assertTrue(ask("INFO", "stats").contains("guard_outage:1"));
+    takeLog();
   }
 
   @Test

@@ -26,6 +26,12 @@ final class WriteOrderCheck {
 
   private static final long ANSWERED_WITHIN = 60_000_000;
 
+  /** A client that leaves within 250 ms relies on its writes to run. Clocks may be 30 % slow. */
+  private static final long MIN_TIMEOUT = 400_000;
+
+  /** A replica learns that a client has left, and has its next tick. */
+  private static final long NOTICED = 100_000;
+
   /** Longer than a gateway needs to find that a command is lost, and to send it again. */
   private static final long HEALED = 3_000_000;
 
@@ -47,12 +53,17 @@ final class WriteOrderCheck {
       world.log(() -> "-- " + cut.self() + " is cut off");
       world.network().isolate(cut.self());
       pass(random.nextLong(100_000));
-      ask(client, "SET", KEY, "old");
-      client.close();
+      if (random.nextBoolean()) {
+        ask(client, "SET", KEY, "old"); // until the replica hangs up
+        client.close();
+      } else {
+        client.send("SET", KEY, "old");
+        timeOut(client);
+      }
 
       SimulatedReplica other = anyOf(world.alive().stream().filter(one -> one != cut).toList());
       insist(other, "SET", KEY, "new");
-      pass(random.nextBoolean() ? 0 : random.nextLong(HEALED));
+      pass(random.nextInt(4) > 0 ? 0 : random.nextLong(HEALED));
       world.log(() -> "-- the network heals");
       world.network().heal();
       checkThatTheNewerWriteStays(cut);
@@ -65,6 +76,12 @@ final class WriteOrderCheck {
     RedisConnection client = network.connect(at);
     pass(SETTLED);
     return client;
+  }
+
+  private void timeOut(RedisConnection client) {
+    pass(MIN_TIMEOUT + random.nextLong(MIN_TIMEOUT));
+    client.close();
+    pass(NOTICED);
   }
 
   private void checkThatTheNewerWriteStays(SimulatedReplica first) {
