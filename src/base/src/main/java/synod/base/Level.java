@@ -220,6 +220,9 @@ public final class Level {
   /** Without certificates, all peers of a store with a password must prove their system user. */
   public static final int PEER_PROOFS = 14;
 
+  /** A numbered command can name one of its session that must have an outcome first. */
+  public static final int ORDERED_NUMBERS = 14;
+
   /** The state has a hash of the configured password, which yields to a replica's own setting. */
   public static final int RECORDED_PASSWORD = 14;
 

@@ -14,6 +14,9 @@ import synod.client.core.Replies.Failure;
  * new connection, and after each {@code BUSY}.
  *
  * <p>Only a window of requests is in flight, and the others wait here. Renewals ignore the window.
+ *
+ * <p>Each command names the one before it, so the store refuses all that follow a refused one. Once
+ * their replies have come, they are sent again in order. Renewals have a session of their own.
  */
 final class Requests {
   static final long RETRY = 50 * Timers.MILLISECOND;
@@ -26,6 +29,7 @@ final class Requests {
 
   private final Timers timers;
   private final Session session;
+  private final Timers.Timer delay;
   private final ReplySizes replySizes = new ReplySizes();
   private final long timeout;
 
@@ -47,19 +51,29 @@ final class Requests {
   private long disconnects;
   private boolean isClosed;
 
+  /** A command was refused. Nothing leaves until the window is empty, and the delay is over. */
+  private boolean isDraining;
+
+  private boolean isDelayed;
+
+  /** False once the replica of this connection has turned out to be too old to keep the order. */
+  private boolean isOrdered = true;
+
   /**
    * One sending of a request. After {@link #moveTo}, two copies can be in flight.
    *
    * @param connection the value of {@link #disconnects}
    * @param at by the monotonic clock
    * @param notBefore the {@link Request#sentAt} that holds for the reply to this copy
+   * @param isOrdered whether it may name the command before it
    */
-  private record Copy(Link link, long connection, long at, long notBefore) {}
+  private record Copy(Link link, long connection, long at, long notBefore, boolean isOrdered) {}
 
   Requests(Link link, Timers timers, long timeout) {
     this.link = link;
     this.timers = timers;
     this.timeout = timeout;
+    this.delay = timers.timer(() -> isDelayed = false);
     this.session = new Session(link, timers, this::denyCommands);
   }
 
@@ -120,7 +134,8 @@ final class Requests {
   // ---------------------------------------------------------------- sending
 
   void flush() {
-    while (link.isReady() && !unsent.isEmpty()) {
+    isDraining &= isDelayed || inFlight > 0;
+    while (link.isReady() && !unsent.isEmpty() && !isDraining) {
       Request next = unsent.first();
       next.replyBytes = replySizes.expected(next);
       if (next.mayHaveEffect() && !session.has(next)) {
@@ -147,9 +162,10 @@ final class Requests {
     request.copies++;
     countInFlight(request, 1);
 
-    Copy copy = new Copy(link, disconnects, timers.now(), request.sentAt);
+    boolean follows = isOrdered && request.kind == Request.Kind.COMMAND;
+    Copy copy = new Copy(link, disconnects, timers.now(), request.sentAt, follows);
     link.send(
-        request.kind.isNumbered ? session.numbered(request) : request.words,
+        request.kind.isNumbered ? session.numbered(request, follows) : request.words,
         reply -> answered(request, copy, reply));
   }
 
@@ -168,6 +184,8 @@ final class Requests {
     disconnects++;
     inFlight = 0;
     bytesInFlight = 0;
+    isDraining = false;
+    isOrdered = true;
     session.unconfirm();
     for (Request request : open) {
       request.busySince = Long.MAX_VALUE;
@@ -190,6 +208,11 @@ final class Requests {
     }
     if (reply instanceof Failure failure && failure.asksForRetry()) {
       retryLater(request, failure);
+    } else if (reply instanceof Failure failure && failure.rejectsAfter() && copy.isOrdered) {
+      request.copies--;
+      isOrdered = false;
+      isDraining = true;
+      unsent.add(request);
     } else if (reply instanceof Failure failure && failure.is("EXPIRED")) {
       request.copies--;
       if (session.has(request)) {
@@ -204,13 +227,18 @@ final class Requests {
     }
   }
 
-  /** A read must see the write before it, also if that one waits for a new session. */
+  /** A read must see the write before it, also if that one waits to be sent again. */
   private boolean hasOvertakenACommand(Request query) {
     Request earlier = unsent.lower(query);
     return earlier != null && !earlier.kind.isRenewal();
   }
 
   private void retryLater(Request request, Failure failure) {
+    boolean isCommand = request.kind == Request.Kind.COMMAND;
+    if (isCommand && isDraining) {
+      unsent.add(request); // the refusal of the first one explains it
+      return;
+    }
     request.busySince = Math.min(request.busySince, timers.now());
     if (link.isAtFormerMember()
         || timers.now() - request.busySince > link.allowedSilence(request.maxSilence)) {
@@ -218,8 +246,15 @@ final class Requests {
       return;
     }
     link.note(failure.text());
-    long connection = disconnects;
-    timers.after(RETRY, () -> retry(request, connection));
+    if (isCommand) {
+      unsent.add(request);
+      isDraining = true;
+      isDelayed = true;
+      delay.start(RETRY);
+    } else {
+      long connection = disconnects;
+      timers.after(RETRY, () -> retry(request, connection));
+    }
   }
 
   private void retry(Request request, long connection) {

@@ -122,8 +122,12 @@ final class Session {
             <= MAX_ANSWER_BYTES;
   }
 
-  /** The words that carry a command. It keeps its number in each copy. */
-  List<byte[]> numbered(Request command) {
+  /**
+   * The words that carry a command. It keeps its number in each copy.
+   *
+   * @param isOrdered the store must not run it before the commands with lower numbers
+   */
+  List<byte[]> numbered(Request command, boolean isOrdered) {
     if (!has(command)) {
       command.session = generation;
       command.number = ++lastNumber;
@@ -132,6 +136,10 @@ final class Session {
     }
     List<byte[]> words =
         Request.words("SYNOD", "DO", id, command.number, "ACKED", unacknowledged.firstKey());
+    Long earlier = unacknowledged.lowerKey(command.number);
+    if (isOrdered && earlier != null) {
+      words.addAll(Request.words("AFTER", earlier));
+    }
     words.addAll(command.words);
     return words;
   }

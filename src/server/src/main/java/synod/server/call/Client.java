@@ -16,6 +16,7 @@ import synod.base.Bytes;
 import synod.base.UserText;
 import synod.commands.CommandError;
 import synod.heap.ClientMemory;
+import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 
 /** The state of a client's connection that commands read and set, such as its name and protocol. */
@@ -41,6 +42,7 @@ public final class Client {
 
   // See isSenderOf.
   private long unownedSession;
+  private @Nullable CommandId unusedNumber;
   private Outcome.@Nullable Unknown lastUnknown;
 
   private String lastCommand = "NULL";
@@ -253,6 +255,15 @@ public final class Client {
 
   public void setSession(long sessionId) {
     session = sessionId;
+  }
+
+  /** The last {@code SYNOD DO} that was answered without the log. */
+  public @Nullable CommandId unusedNumber() {
+    return unusedNumber;
+  }
+
+  public void setUnusedNumber(CommandId id) {
+    unusedNumber = id;
   }
 
   /** The client has opened this session, and the log is too old to record its user. */

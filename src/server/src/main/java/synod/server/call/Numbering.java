@@ -14,6 +14,11 @@ import synod.store.log.CommandId;
  * @param fingerprint of a transaction; 0 for a single command, or if some words are missing
  */
 public record Numbering(CommandId id, Caller caller, int level, long fingerprint) {
+  /** Older replicas cannot decode {@link CommandId#after}. */
+  public Numbering {
+    id = level >= Level.ORDERED_NUMBERS ? id : id.withAfter(0);
+  }
+
   /** Whether the log checks the caller and the fingerprint. Older replicas cannot decode them. */
   public boolean isChecked() {
     return level >= Level.OWNED_SESSIONS;

@@ -24,8 +24,8 @@ import synod.store.log.CommandId;
 import synod.store.log.Outcome;
 
 /**
- * {@code SYNOD DO [session] number [ACKED below] command...}. Refusals need care, because the
- * client may have sent the same number before, through any replica:
+ * {@code SYNOD DO [session] number [ACKED below] [AFTER earlier] command...}. Refusals need care,
+ * because the client may have sent the same number before, through any replica:
  *
  * <ul>
  *   <li>A mistake in the request is an error at once. Every replica refuses it at all times.
@@ -58,12 +58,17 @@ public final class DoCommand {
 
   void execute(Call call) {
     List<Bytes> carried = carried(call);
-    if (isExec(carried)) {
-      transactions.exec(call);
-    } else if (isCall(carried)) {
-      transactions.call(call);
-    } else {
-      executeSingle(call, id(call), carried);
+    try {
+      if (isExec(carried)) {
+        transactions.exec(call);
+      } else if (isCall(carried)) {
+        transactions.call(call);
+      } else {
+        executeSingle(call, id(call), carried);
+      }
+    } catch (CommandError mistake) {
+      call.client().setUnusedNumber(id(call));
+      throw mistake;
     }
   }
 
@@ -94,7 +99,7 @@ public final class DoCommand {
 
   private CommandSpec spec(List<Bytes> arguments) {
     if (arguments.isEmpty()) {
-      throw CommandError.of("SYNOD DO [session] number [ACKED below] command...");
+      throw CommandError.of("SYNOD DO [session] number [ACKED below] [AFTER earlier] command...");
     }
     CommandSpec spec =
         commands
@@ -183,8 +188,8 @@ public final class DoCommand {
   }
 
   private static List<Bytes> carried(List<Bytes> request) {
-    int at = placeOfNumber(request);
-    return request.subList(at + (isAcked(request, at) ? 3 : 1), request.size());
+    int at = placeOfAfter(request);
+    return request.subList(isOption(request, at, "AFTER") ? at + 2 : at, request.size());
   }
 
   /** The commands that a request carries, or else the request itself. None if it is malformed. */
@@ -211,20 +216,40 @@ public final class DoCommand {
       throw CommandError.of("no session on this connection: SYNOD SESSION OPEN, or name one");
     }
     long number = number(call.argument(at));
-    long below = isAcked(call.arguments(), at) ? nonNegative(call.argument(at + 2)) : 0;
+    long below =
+        isOption(call.arguments(), at + 1, "ACKED") ? nonNegative(call.argument(at + 2)) : 0;
     if (below > number) {
       throw CommandError.of("a number that is not answered yet cannot be acknowledged");
     }
-    return new CommandId(session, number, below);
+    CommandId id = new CommandId(session, number, below);
+    return id.withAfter(after(call, id));
+  }
+
+  /** The log never hears of a read or a mistake, so its successor waits for its predecessor. */
+  private static long after(Call call, CommandId id) {
+    int at = placeOfAfter(call.arguments());
+    long after = isOption(call.arguments(), at, "AFTER") ? number(call.argument(at + 1)) : 0;
+    if (after >= id.number()) {
+      throw CommandError.of("AFTER needs a number below that of the command");
+    }
+    CommandId unused = call.client().unusedNumber();
+    return unused != null && unused.session() == id.session() && unused.number() == after
+        ? unused.after()
+        : after;
   }
 
   private static int placeOfNumber(List<Bytes> request) {
     return FIRST_ARGUMENT + (Decimal.parse(request.get(FIRST_ARGUMENT + 1)).isPresent() ? 1 : 0);
   }
 
-  private static boolean isAcked(List<Bytes> request, int placeOfNumber) {
-    return request.size() > placeOfNumber + 3
-        && new Arguments(request).is(placeOfNumber + 1, "ACKED");
+  private static int placeOfAfter(List<Bytes> request) {
+    int at = placeOfNumber(request) + 1;
+    return isOption(request, at, "ACKED") ? at + 2 : at;
+  }
+
+  /** An option has a value, and a command follows it. */
+  private static boolean isOption(List<Bytes> request, int at, String name) {
+    return request.size() > at + 2 && new Arguments(request).is(at, name);
   }
 
   static long nonNegative(Bytes argument) {

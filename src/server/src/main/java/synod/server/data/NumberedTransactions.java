@@ -93,6 +93,7 @@ public final class NumberedTransactions {
     boolean onlyReads = commands.onlyReads();
     number(call, id, onlyReads ? 0 : commands.fingerprint(call.database()));
     if (onlyReads) {
+      call.client().setUnusedNumber(id);
       check(call, commands);
       CallLimits limits = store.databases().limitsOf(commands.ofStore(), store.limitsOfRead(call));
       store.read(call, Query.ofTransaction(commands.ofStore()), limits);

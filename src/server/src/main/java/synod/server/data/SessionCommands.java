@@ -49,7 +49,7 @@ public final class SessionCommands {
                 "do",
                 -4,
                 Kind.REMOVE,
-                "[session] number [ACKED below] command...: does it once under this number",
+                "[session] number [ACKED below] [AFTER earlier] command...: does it once",
                 numbered::execute)
             .with(Trait.CARRIES_COMMANDS),
         spec(

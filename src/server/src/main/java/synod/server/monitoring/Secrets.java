@@ -63,7 +63,8 @@ final class Secrets {
 
   private int afterNumbers(int first) {
     int at = first;
-    while (at < words.size() && (words.is(at, "ACKED") || numberAt(at) >= 0)) {
+    while (at < words.size()
+        && (words.is(at, "ACKED") || words.is(at, "AFTER") || numberAt(at) >= 0)) {
       at++;
     }
     return at;

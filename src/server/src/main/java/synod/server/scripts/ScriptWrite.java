@@ -26,6 +26,10 @@ final class ScriptWrite extends ScriptRequest {
       new Answer.Refused(
           "ERR the script needed much more than in each of its trials, so nothing has changed");
 
+  /** A numbered write has to wait for the one before it. */
+  private static final Answer TOO_EARLY =
+      new Answer.SessionAnswer.Refusal(Answer.SessionAnswer.Reason.TOO_EARLY);
+
   /** Its place among the writes of its connection. */
   final long number;
 
@@ -82,6 +86,8 @@ final class ScriptWrite extends ScriptRequest {
           if (answer instanceof Answer.Postponed later) {
             wastedSteps = ((Outcome.Done) outcome).cost();
             postponed(later);
+          } else if (TOO_EARLY.equals(answer) && order.hasPostponedBefore(this)) {
+            order.postponed(this);
           } else {
             if (answer instanceof Answer.Replied) {
               script.ended(((Outcome.Done) outcome).cost());

@@ -50,6 +50,11 @@ final class WriteOrder {
     ended();
   }
 
+  /** Whether the log has postponed an earlier write, which has not been sent again yet. */
+  boolean hasPostponedBefore(ScriptWrite write) {
+    return !waiting.isEmpty() && waiting.element().number < write.number;
+  }
+
   /** The writes that wait are not sent. */
   void abandon() {
     isAbandoned = true;

@@ -29,6 +29,7 @@ final class SecretsTest extends SimulatedFixture {
         command,
         "SYNOD DO 1 " + command,
         "SYNOD DO 1 2 ACKED 1 " + command,
+        "SYNOD DO 1 2 ACKED 1 AFTER 1 " + command,
         "SYNOD DO 3 SYNOD CALL 2 INCR n " + words + " " + command,
         "SYNOD DO 4 SYNOD CALL x " + command,
         "SYNOD CALL " + words + " " + command,

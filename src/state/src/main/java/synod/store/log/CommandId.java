@@ -12,13 +12,26 @@ import synod.store.encoding.MalformedException;
  * @param number 1 or more; each number of a session belongs to one command
  * @param answeredBelow the client has the answers to all lower numbers and will not send them
  *     again; at most {@code number}
+ * @param after a lower number that must have an outcome first, or 0. Only a client's command has
+ *     one
  */
-public record CommandId(long session, long number, long answeredBelow) {
+public record CommandId(long session, long number, long answeredBelow, long after) {
+  public CommandId(long session, long number, long answeredBelow) {
+    this(session, number, answeredBelow, 0);
+  }
+
   public CommandId {
     if (number < 1 || answeredBelow < 0 || answeredBelow > number) {
       throw new IllegalArgumentException(
           "invalid command number " + number + " with answers below " + answeredBelow);
     }
+    if (after < 0 || after >= number) {
+      throw new IllegalArgumentException("command " + number + " cannot follow " + after);
+    }
+  }
+
+  public CommandId withAfter(long earlier) {
+    return new CommandId(session, number, answeredBelow, earlier);
   }
 
   static CommandId decode(ByteReader from) {

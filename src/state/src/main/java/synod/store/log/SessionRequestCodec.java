@@ -20,6 +20,7 @@ import synod.store.log.Command.SessionRequest;
  *   7 refuse        id of the command, its fingerprint (8 bytes), reason
  *   8 of a user     user (8 bytes), scope (1 byte), then one of the others
  *   9 execute       fingerprint (8 bytes), then as 4
+ *  10 after         {@link CommandId#after} (varint), then 4, 7 or 9; it follows the user of 8
  *   limits          timeout in ms (varint), greatest number of sessions (varint)
  * </pre>
  */
@@ -33,6 +34,7 @@ final class SessionRequestCodec {
   private static final int REFUSE = 7;
   private static final int OF_USER = 8;
   private static final int EXECUTE_HASHED = 9;
+  private static final int AFTER = 10;
 
   private static final List<Caller.Scope> SCOPES = List.of(Caller.Scope.values());
 
@@ -51,6 +53,7 @@ final class SessionRequestCodec {
       to.putByte(CLOSE).putLong(close.session());
     } else if (request instanceof SessionRequest.Execute execute) {
       long hash = execute.fingerprint();
+      encodeAfter(execute.numbered().id(), to);
       encode(
           execute.numbered(),
           hash == 0 ? to.putByte(EXECUTE) : to.putByte(EXECUTE_HASHED).putLong(hash));
@@ -59,8 +62,15 @@ final class SessionRequestCodec {
     } else if (request instanceof SessionRequest.GiveUp giveUp) {
       encode(giveUp.limits(), to.putByte(GIVE_UP));
     } else if (request instanceof SessionRequest.Refuse refusal) {
+      encodeAfter(refusal.id(), to);
       refusal.id().encode(to.putByte(REFUSE));
       to.putLong(refusal.fingerprint()).bytes(Bytes.utf8(refusal.reason()));
+    }
+  }
+
+  private static void encodeAfter(CommandId id, ByteSink to) {
+    if (id.after() > 0) {
+      to.putByte(AFTER).varint(id.after());
     }
   }
 
@@ -81,22 +91,30 @@ final class SessionRequestCodec {
       caller = new Caller(from.readLong(), from.readOneOf(SCOPES));
       kind = from.readByte();
     }
+    long after = 0;
+    if (kind == AFTER) {
+      after = from.readVarint();
+      kind = from.readByte();
+    }
     try {
       return switch (kind) {
         case OPEN -> new SessionRequest.Open(decodeLimits(from), caller);
         case RESUME -> new SessionRequest.Resume(from.readLong(), caller);
         case CLOSE -> new SessionRequest.Close(from.readLong(), caller);
-        case EXECUTE -> new SessionRequest.Execute(decodeNumbered(from), caller, 0);
+        case EXECUTE -> new SessionRequest.Execute(decodeNumbered(from, after), caller, 0);
         case EXECUTE_HASHED -> {
           long fingerprint = from.readLong();
-          yield new SessionRequest.Execute(decodeNumbered(from), caller, fingerprint);
+          yield new SessionRequest.Execute(decodeNumbered(from, after), caller, fingerprint);
         }
         case GET_OUTCOME ->
             new SessionRequest.GetOutcome(from.readLong(), from.readVarint(), caller);
         case GIVE_UP -> new SessionRequest.GiveUp(decodeLimits(from));
         case REFUSE ->
             new SessionRequest.Refuse(
-                CommandId.decode(from), from.readLong(), from.readBytes().utf8(), caller);
+                CommandId.decode(from).withAfter(after),
+                from.readLong(),
+                from.readBytes().utf8(),
+                caller);
         default -> throw new MalformedException("unknown kind of session request: " + kind);
       };
     } catch (IllegalArgumentException e) {
@@ -111,8 +129,8 @@ final class SessionRequestCodec {
   }
 
   /** Rejects a nested request before decoding it, so that damaged input cannot recurse deeply. */
-  private static Command.Numbered decodeNumbered(ByteReader from) {
-    CommandId id = CommandId.decode(from);
+  private static Command.Numbered decodeNumbered(ByteReader from, long after) {
+    CommandId id = CommandId.decode(from).withAfter(after);
     int code = from.readByte();
     if (code == CommandCodec.SESSION) {
       throw new MalformedException("a session request contains another one");

@@ -13,6 +13,7 @@ import synod.store.log.Answer.SessionAnswer;
 import synod.store.log.Answer.SessionAnswer.Reason;
 import synod.store.log.AnswerCodec;
 import synod.store.log.Caller;
+import synod.store.log.CommandId;
 import synod.store.tables.Changes;
 import synod.store.tables.Footprint;
 import synod.store.tables.Table;
@@ -30,6 +31,7 @@ import synod.store.tables.Table;
  *       the answers to the lowest numbers when it needs room, and when the client has acknowledged
  *       them.
  *   <li>A number below {@code forgottenBelow}, which never falls, has no effect.
+ *   <li>A command gets no outcome before the one that it names as {@link CommandId#after}.
  * </ol>
  */
 public final class ClientSession {
@@ -150,13 +152,18 @@ public final class ClientSession {
   }
 
   /** Runs the effect if the number is new. Returns the first answer. */
-  Bytes applyOnce(long number, SavedAnswer.Copy copy, Supplier<Bytes> effect) {
+  Bytes applyOnce(CommandId command, SavedAnswer.Copy copy, Supplier<Bytes> effect) {
+    long number = command.number();
     SavedAnswer saved = answers.get(number);
     if (saved != null) {
       return saved.answerTo(copy);
     }
     if (number < forgottenBelow) {
       return SavedAnswer.refusal(Reason.FORGOTTEN);
+    }
+    long after = command.after();
+    if (after > 0 && after >= forgottenBelow && !answers.containsKey(after)) {
+      return SavedAnswer.refusal(Reason.TOO_EARLY);
     }
     Bytes answer = effect.get();
     if (copy.kind() == SavedAnswer.Kind.OWNED) {

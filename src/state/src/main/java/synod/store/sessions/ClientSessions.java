@@ -188,14 +188,14 @@ public final class ClientSessions {
     CommandId id = request.numbered().id();
     session.acknowledge(id.answeredBelow());
     SavedAnswer.Copy copy = SavedAnswer.Copy.of(request, session.owner(), rules);
-    return session.applyOnce(id.number(), copy, () -> keys.apply(command));
+    return session.applyOnce(id, copy, () -> keys.apply(command));
   }
 
   private static Bytes refuse(ClientSession session, SessionRequest.Refuse refusal) {
     session.acknowledge(refusal.id().answeredBelow());
     Answer refused = new Answer.Refused(refusal.reason());
     return session.applyOnce(
-        refusal.id().number(), SavedAnswer.Copy.of(refusal), () -> AnswerCodec.encode(refused));
+        refusal.id(), SavedAnswer.Copy.of(refusal), () -> AnswerCodec.encode(refused));
   }
 
   /** Answers the repeat of a command from the tables. */
