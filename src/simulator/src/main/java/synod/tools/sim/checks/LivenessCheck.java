@@ -254,6 +254,7 @@ public final class LivenessCheck {
       case 8 -> new PauseCheck(clients.network(), random).acrossChangesOfUsers();
       case 9 -> new PauseCheck(clients.network(), random).besideClientsThatGiveUp();
       case 10 -> new WriteOrderCheck(clients.network(), random).acrossCuts();
+      case 11 -> new WriteOrderCheck(clients.network(), random).behindScripts();
       default -> operatorChangesLeader(leader, others.get(0));
     }
   }

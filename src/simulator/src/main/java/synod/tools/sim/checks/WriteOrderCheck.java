@@ -8,6 +8,7 @@ import synod.commands.Reply;
 import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.net.Replies;
+import synod.tools.sim.world.SimulatedLoop;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.World;
 
@@ -20,6 +21,9 @@ import synod.tools.sim.world.World;
 final class WriteOrderCheck {
   private static final int ROUNDS = 3;
   private static final String KEY = "order";
+
+  /** It exceeds its first budget, so it needs a trial on a worker. */
+  private static final String SLOW_SCRIPT = "for i = 1, 300000 do end";
 
   /** In microseconds, as all times here. */
   private static final long SETTLED = 500_000;
@@ -67,6 +71,24 @@ final class WriteOrderCheck {
       world.log(() -> "-- the network heals");
       world.network().heal();
       checkThatTheNewerWriteStays(cut);
+    }
+  }
+
+  /** Nothing fails. The write waits behind a slow script, and the client connects again. */
+  void behindScripts() {
+    for (int round = 0; round < ROUNDS; round++) {
+      SimulatedReplica replica = anyOf(world.alive());
+      RedisConnection client = connect(replica);
+      SimulatedLoop loop = replica.process().orElseThrow().loop();
+      world.log(() -> "-- a script takes long at " + replica.self());
+      loop.hangWorkers("short-scripts", "long-scripts");
+      client.send("EVAL", SLOW_SCRIPT + " -- " + round, "0");
+      client.send("SET", KEY, "old");
+      timeOut(client);
+
+      world.timeline().in(random.nextLong(HEALED), loop::hangWorkers);
+      insist(replica, "SET", KEY, "new");
+      checkThatTheNewerWriteStays(replica);
     }
   }
 

@@ -106,7 +106,7 @@
  *   <li>I48: the objects in the queues of a replica fit into the plan for its heap. Checked by a
  *       census of these objects, in worlds with {@code overload}.
  *   <li>I49: a write whose client has left does not replace the newer, acknowledged write of that
- *       client. Checked in {@code writes-across-cuts}.
+ *       client. Checked in {@code writes-across-cuts} and {@code writes-behind-scripts}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
  *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
  *       with {@code applications}.

@@ -127,7 +127,7 @@ public enum Knob {
    * another replica to lead. 6: a replica must come back that needs a snapshot, which takes long to
    * write. 7: a replica that is cut off must send its clients away. Replicas pause 8: across
    * changes of users, or 9: beside clients that give up. The writes of a client must keep their
-   * order 10: across cuts.
+   * order 10: across cuts, and 11: behind slow scripts.
    */
   ORDEAL(0),
 

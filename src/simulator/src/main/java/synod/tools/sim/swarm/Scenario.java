@@ -96,6 +96,8 @@ public enum Scenario {
   LATE_WRITES(seed -> LeaderScenarios.pauses(seed, 9)),
   /** Clients leave a replica whose TCP connections are cut, and write elsewhere. */
   WRITES_ACROSS_CUTS(seed -> LeaderScenarios.onConnections(seed, 10)),
+  /** Clients time out behind a slow script, and write at the same replica again. */
+  WRITES_BEHIND_SCRIPTS(seed -> LeaderScenarios.pauses(seed, 11)),
   /** A replica needs a snapshot that takes long to write. */
   SLOW_SNAPSHOT(LeaderScenarios::slowSnapshot),
   /** Ballots follow each other while answers to the earlier ones are in flight. */
