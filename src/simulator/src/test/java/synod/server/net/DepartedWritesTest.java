@@ -21,7 +21,7 @@ import synod.server.call.ServerSettings;
 import synod.server.net.DepartureTest.End;
 
 /** A write follows the writes to its keys that clients had sent before they left, and no others. */
-public final class DepartedWritesTest extends SimulatedFixture {
+final class DepartedWritesTest extends SimulatedFixture {
   private static final String WORK = "for i = 1, 3000000 do end ";
   private static final String SLOW = frame("EVAL", WORK, "0");
 
@@ -77,7 +77,7 @@ public final class DepartedWritesTest extends SimulatedFixture {
   }
 
   @Test
-  public void soDoesTheScriptItself() {
+  void soDoesTheScriptItself() {
     leaveBehind(frame("EVAL", WORK + "redis.call('set', KEYS[1], 'old')", "1", "k"));
 
     assertWaitsAndWins("SET k new");
