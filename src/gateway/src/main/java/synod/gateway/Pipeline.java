@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
@@ -75,7 +76,7 @@ public final class Pipeline {
   private final PiggybackedReads noReads = new PiggybackedReads(this, 0);
   private long lastNumber;
   private boolean isAbandoned;
-  private boolean hasTimedOut;
+  private BooleanSupplier hasTimedOut = () -> false;
 
   /**
    * The newest frozen view of the state. It is kept until all overtaken reads have ended, and no
@@ -164,13 +165,16 @@ public final class Pipeline {
     return isAbandoned;
   }
 
-  /** The client has waited for a reply, and then left. The gateway does not repeat its writes. */
-  public void timeOut() {
-    hasTimedOut = true;
+  /**
+   * The client has waited for a reply, and then left. The gateway does not repeat its writes,
+   * unless the client has closed only its side and still reads.
+   */
+  public void timeOut(BooleanSupplier stillReads) {
+    hasTimedOut = () -> !stillReads.getAsBoolean();
   }
 
   boolean hasTimedOut() {
-    return hasTimedOut;
+    return hasTimedOut.getAsBoolean();
   }
 
   /** Ends all reads, because the connection has closed. */

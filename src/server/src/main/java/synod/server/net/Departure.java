@@ -79,7 +79,7 @@ final class Departure {
       progressBefore = writer.lastProgressAt();
       unfinished = new UnfinishedWrites(connection, input, requests, shared);
       if (leaver.hasTimedOut()) {
-        connection.pipeline().timeOut();
+        connection.pipeline().timeOut(this::stillReads);
       }
     }
     report(leaver); // by the next sweep, the request that it has waited for may have run

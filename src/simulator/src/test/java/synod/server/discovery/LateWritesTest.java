@@ -138,6 +138,26 @@ final class LateWritesTest extends SimulatedFixture {
   }
 
   @Test
+  void aBulkLoadThatHasClosedItsSideAndStillReadsOutlastsAShortCut() {
+    int writes = 100;
+    tap.hold();
+    TestClient load = connect().send("INCR n\r\n".repeat(writes));
+    pass(300);
+    load.closeItsSide();
+    tap.releaseOldest();
+    assertEquals(":1", load.reply());
+
+    world.network().cut(machine.self(), new ReplicaId(1));
+    tap.releaseAll();
+    pass(400);
+    world.network().heal();
+
+    for (int n = 2; n <= writes; n++) {
+      assertEquals(":" + n, load.reply());
+    }
+  }
+
+  @Test
   void theRestOfAResetPipelineDoesNotOutlastAPause() {
     TestClient client = connect();
     world.network().cut(machine.self(), new ReplicaId(1));

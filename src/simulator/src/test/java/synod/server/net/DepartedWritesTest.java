@@ -83,6 +83,34 @@ final class DepartedWritesTest extends SimulatedFixture {
     assertWaitsAndWins("SET k new");
   }
 
+  @Test
+  void soDoesAScriptThatTurnsOutToBeLongOnlyAfterItsClientHasTimedOut() {
+    String script = "for i = 1, tonumber(ARGV[1]) do end redis.call('set', KEYS[1], 'old')";
+    ask("EVAL", script, "1", "k", "1");
+    tap.hold();
+    leaveBehind(frame("EVAL", script, "1", "k", "3000000"));
+    TestClient again = connect().call("SET", "k", "new");
+
+    tap.releaseAll();
+    endTrials();
+
+    assertEquals("+OK", again.reply());
+    assertEquals("new", ask("GET", "k"));
+  }
+
+  @Test
+  void soDoesAWriteBehindANewScriptOfAClientThatClosesAtOnce() {
+    tap.hold();
+    connect().send(SLOW + frame("SET", "k", "old")).close();
+    TestClient again = connect().call("SET", "k", "new");
+
+    tap.releaseAll();
+    endTrials();
+
+    assertEquals("+OK", again.reply());
+    assertEquals("new", ask("GET", "k"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -196,6 +224,17 @@ final class DepartedWritesTest extends SimulatedFixture {
     tap.hold();
 
     IntStream.range(0, 20).forEach(n -> connect().call("INCR", "n").close());
+
+    assertHeld(20);
+  }
+
+  @Test
+  void soDoTheirScriptsThatHaveAlwaysBeenShort() {
+    String script = "return redis.call('incr', KEYS[1])";
+    ask("EVAL", script, "1", "n");
+    tap.hold();
+
+    IntStream.range(0, 20).forEach(n -> connect().call("EVAL", script, "1", "n").close());
 
     assertHeld(20);
   }
