@@ -15,6 +15,7 @@ public final class CallProfile {
   private List<Clearing> clearings = List.of();
   private boolean isConfirmed;
   private boolean hasPlaceInLog;
+  private boolean isInFirstAttempt;
   private String note = "";
 
   CallProfile(long arrivedAt) {
@@ -54,6 +55,15 @@ public final class CallProfile {
 
   public boolean hasPlaceInLog() {
     return hasPlaceInLog;
+  }
+
+  /** The gateway has its write, but the log postpones it if a script turns out to be long. */
+  public boolean isInFirstAttempt() {
+    return isInFirstAttempt;
+  }
+
+  public void setInFirstAttempt(boolean isInFlight) {
+    isInFirstAttempt = isInFlight;
   }
 
   void hasRun(Outcome.Done done) {

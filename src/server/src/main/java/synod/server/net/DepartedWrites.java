@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -25,6 +27,7 @@ import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Connection;
+import synod.server.call.ConnectionState;
 import synod.server.call.Hold;
 import synod.server.call.WaitReason;
 import synod.store.tables.Hash64;
@@ -39,6 +42,9 @@ import synod.transport.ClientScheduler;
  *       place in the log, has been answered, or is dropped. It claims only what it may write.
  *   <li>A request waits only for clients that had left when it was read. So no two clients wait for
  *       each other, and later departures starve nobody.
+ *   <li>Any script may turn out to be long. Yet clients that send one and close must not get just
+ *       one slot each. So a client that has left does not wait for a first attempt in flight,
+ *       unless the client of that attempt has timed out.
  *   <li>The claims of a client are collected when the first write asks, in that write's time
  *       slices.
  *   <li>A claim is a hash of the key's name, whatever its database. A collision only causes a wait.
@@ -65,7 +71,7 @@ public final class DepartedWrites implements Hold {
   /** Both are in the order of departure. */
   private final Set<Claims> uncollected = new LinkedHashSet<>();
 
-  private final Set<Claims> collected = new LinkedHashSet<>();
+  private final Map<Long, Claims> collected = new LinkedHashMap<>();
   private long departures;
 
   /** {@code request} counts the requests of the connection, from 0. */
@@ -86,9 +92,14 @@ public final class DepartedWrites implements Hold {
     return uncollected.size() + collected.size();
   }
 
-  /** A client has left. {@code collect} will be asked to {@link Claims#add} its writes. */
-  Claims leaves(ClientMemory memory, Consumer<Claims> collect) {
-    Claims own = new Claims(++departures, memory, collect);
+  /**
+   * A client has left.
+   *
+   * @param collect will be asked to {@link Claims#add} its writes
+   * @param firstUnsent other clients that have left wait only for this request and later ones
+   */
+  Claims leaves(ClientMemory memory, Consumer<Claims> collect, LongSupplier firstUnsent) {
+    Claims own = new Claims(++departures, memory, collect, firstUnsent);
     uncollected.add(own);
     return own;
   }
@@ -108,7 +119,8 @@ public final class DepartedWrites implements Hold {
       connection.loop().post(connection::wake);
       return WaitReason.DEPARTED_CLIENT;
     }
-    Claim claim = claimOn(keys, call.earlierDepartures());
+    boolean hasLeft = connection.state().compareTo(ConnectionState.LEFT) >= 0;
+    Claim claim = claimOn(keys, call.earlierDepartures(), hasLeft);
     if (claim == null) {
       return WaitReason.NONE;
     }
@@ -117,12 +129,18 @@ public final class DepartedWrites implements Hold {
   }
 
   /** A claim on one of the keys, by a client that has left up to this departure. */
-  private @Nullable Claim claimOn(List<Long> keys, long departure) {
+  private @Nullable Claim claimOn(List<Long> keys, long departure, boolean hasLeft) {
     Claim found = lastClaim(ALL_KEYS, departure);
     for (int i = 0; i < keys.size() && found == null; i++) {
       found = keys.get(i) == ALL_KEYS ? anyClaim(departure) : lastClaim(keys.get(i), departure);
+      found = found != null && hasLeft && isSent(found) ? null : found;
     }
     return found;
+  }
+
+  private boolean isSent(Claim claim) {
+    Claims owner = collected.get(claim.departure());
+    return owner != null && claim.request() < owner.firstUnsent.getAsLong();
   }
 
   /** Returns false if the time slice has ended before that. */
@@ -136,7 +154,7 @@ public final class DepartedWrites implements Hold {
         return false;
       }
       uncollected.remove(next);
-      collected.add(next);
+      collected.put(next.departure, next);
       next.collect.accept(next);
     }
     return true;
@@ -148,7 +166,7 @@ public final class DepartedWrites implements Hold {
   }
 
   private @Nullable Claim anyClaim(long departure) {
-    return collected.stream()
+    return collected.values().stream()
         .takeWhile(each -> each.departure <= departure)
         .filter(each -> !each.own.isEmpty())
         .findFirst()
@@ -174,11 +192,15 @@ public final class DepartedWrites implements Hold {
     private final long departure;
     private final ClientMemory memory;
     private final Consumer<Claims> collect;
+    private final LongSupplier firstUnsent;
+    private long wokenBelow;
 
     /** In the order of their requests. */
     private final Deque<Claim> own = new ArrayDeque<>(0);
 
-    private Claims(long departure, ClientMemory memory, Consumer<Claims> collect) {
+    private Claims(
+        long departure, ClientMemory memory, Consumer<Claims> collect, LongSupplier firstUnsent) {
+      this.firstUnsent = firstUnsent;
       this.departure = departure;
       this.memory = memory;
       this.collect = collect;
@@ -214,16 +236,29 @@ public final class DepartedWrites implements Hold {
       }
     }
 
+    /** Wakes the clients that wait for a request which has been sent since the last call. */
+    void wakeBehindSent() {
+      long end = firstUnsent.getAsLong();
+      if (end > wokenBelow) {
+        own.stream().takeWhile(claim -> claim.request() < end).forEach(this::wakeBehind);
+      }
+      wokenBelow = end;
+    }
+
     /** Ends all claims, and makes no further ones. */
     void close() {
       keepOnly(0, 0);
       uncollected.remove(this);
-      collected.remove(this);
+      collected.remove(departure);
     }
 
     private void end(Claim claim) {
       claims.remove(claim);
       memory.add(Account.REQUESTS, -CLAIM_BYTES);
+      wakeBehind(claim);
+    }
+
+    private void wakeBehind(Claim claim) {
       Set<Connection> woken = waiting.remove(claim);
       if (woken != null) {
         woken.forEach(Connection::wake);

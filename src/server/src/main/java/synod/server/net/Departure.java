@@ -77,7 +77,7 @@ final class Departure {
       leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
       finishedBefore = requests.finished();
       progressBefore = writer.lastProgressAt();
-      unfinished = new UnfinishedWrites(connection, input, requests, shared);
+      unfinished = new UnfinishedWrites(connection, input, requests, shared, leaver.hasTimedOut());
       if (leaver.hasTimedOut()) {
         connection.pipeline().timeOut(this::stillReads);
       }

@@ -2,6 +2,7 @@ package synod.server.net;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.usage.Trait;
@@ -22,14 +23,23 @@ final class UnfinishedWrites {
   private final RequestQueue requests;
   private final Dispatcher executor;
   private final DepartedWrites.Claims claims;
+  private final boolean hasTimedOut;
 
   UnfinishedWrites(
-      Connection connection, ConnectionReader input, RequestQueue requests, Shared shared) {
+      Connection connection,
+      ConnectionReader input,
+      RequestQueue requests,
+      Shared shared,
+      boolean hasTimedOut) {
+    this.hasTimedOut = hasTimedOut;
     this.connection = connection;
     this.input = input;
     this.requests = requests;
     this.executor = shared.executor();
-    this.claims = shared.departedWrites().leaves(connection.client().memory(), all -> collect());
+    this.claims =
+        shared
+            .departedWrites()
+            .leaves(connection.client().memory(), all -> collect(), this::firstUnsent);
   }
 
   /** The commands that a request which has not started yet would run at once. */
@@ -58,6 +68,12 @@ final class UnfinishedWrites {
     requests.next().ifPresent(call -> unstarted.add(call.arguments()));
     unstarted.addAll(input.lookAhead());
     collectUnstarted(number, unstarted);
+  }
+
+  /** The requests before this one are in order, unless a script turns out to be long. */
+  private long firstUnsent() {
+    Predicate<Call> isSent = call -> isInOrder(call) || call.profile().isInFirstAttempt();
+    return hasTimedOut ? 0 : requests.finished() + requests.started().takeWhile(isSent).count();
   }
 
   /** Whether a request that has started precedes all writes that start from now on. */
@@ -110,6 +126,7 @@ final class UnfinishedWrites {
           requests.finished() + requests.started().takeWhile(UnfinishedWrites::isInOrder).count();
       claims.keepOnly(
           first, input.isEmpty() ? requests.finished() + requests.size() : Long.MAX_VALUE);
+      claims.wakeBehindSent();
     }
   }
 

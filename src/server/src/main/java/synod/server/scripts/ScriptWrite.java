@@ -79,9 +79,11 @@ final class ScriptWrite extends ScriptRequest {
           shared.firstAttempts.steps(script, user.get().rights(), shared.trials.stepsOfCommand());
       terms = new ScriptGrant.Terms(terms.seed(), steps);
     }
+    call.profile().setInFirstAttempt(!script.isLong());
     send(
         ScriptGrant.initial(generation),
         outcome -> {
+          call.profile().setInFirstAttempt(false);
           Answer answer = answerOf(outcome);
           if (answer instanceof Answer.Postponed later) {
             wastedSteps = ((Outcome.Done) outcome).cost();

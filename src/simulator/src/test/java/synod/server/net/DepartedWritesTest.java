@@ -229,14 +229,29 @@ final class DepartedWritesTest extends SimulatedFixture {
   }
 
   @Test
-  void soDoTheirScriptsThatHaveAlwaysBeenShort() {
-    String script = "return redis.call('incr', KEYS[1])";
-    ask("EVAL", script, "1", "n");
+  void soDoTheirScripts() {
     tap.hold();
 
-    IntStream.range(0, 20).forEach(n -> connect().call("EVAL", script, "1", "n").close());
+    IntStream.range(0, 20).forEach(this::sendAScriptAndClose);
 
     assertHeld(20);
+  }
+
+  @Test
+  void soDoTheirScriptsThatHaveQueuedBehindOneThatHasTimedOut() {
+    tap.hold();
+    leaveBehind(frame("EVAL", "return 1", "1", "n"));
+    IntStream.range(0, 20).forEach(this::sendAScriptAndClose);
+    assertHeld(1);
+
+    tap.releaseOldest();
+    pass(100);
+
+    assertHeld(20);
+  }
+
+  private void sendAScriptAndClose(int n) {
+    connect().call("EVAL", "return redis.call('incrby', KEYS[1], " + n + ")", "1", "n").close();
   }
 
   @Test
