@@ -11,8 +11,9 @@ import synod.server.call.Guards.Guard;
  * if the client leaves. {@link Guard#OVERLOAD} acts only under lasting overload, and the other
  * guards at once. Without a guard, the request runs.
  *
- * <p>A request that has started waits only for the log or a quorum, for a key to get data, for the
- * budget or the trial of a script, or for the check of a password.
+ * <p>Before it is parsed, a request can wait for the TLS handshake, and for the memory of a large
+ * argument. A request that has started waits only for the log or a quorum, for a key to get data,
+ * for the budget or the trial of a script, or for the check of a password.
  */
 public enum WaitReason {
   /** It may start. */
@@ -69,7 +70,7 @@ public enum WaitReason {
   /** {@code CLIENT PAUSE} holds it, until the pause is over or {@code CLIENT UNPAUSE} ends it. */
   CLIENT_PAUSE(ReadAhead.ALL, Guard.BLOCKED),
 
-  /** The replica may be cut off. The wait ends when it knows. */
+  /** The replica may be cut off. The wait ends when it knows whether it is. */
   CUT_OFF(ReadAhead.ALL, Guard.CUT_OFF);
 
   /** Beyond this much input, a queued client gets backpressure, and its end is seen later. */
