@@ -40,6 +40,7 @@ public final class ServerCommands {
         CommandSpec.local("lolwut", -1, "The version of Synod", ServerCommands::version)
             .in(Category.READ, Category.FAST),
         CommandSpec.local("time", 1, "Seconds since 1970, and microseconds", ServerCommands::time)
+            .with(Trait.IGNORES_DATA)
             .in(Category.FAST),
         new Subcommands("module", Category.SLOW, List.of(modules)).spec("There are no modules"));
   }

@@ -57,6 +57,16 @@ final class PlacesInPipelinesTest extends SimulatedFixture {
     assertEquals(41, framesBefore(reply, client).size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"time", "ping", "info server"})
+  void aQuestionThatIgnoresTheDataCostsNoRoundTripBetweenWrites(String question) {
+    tap.hold();
+
+    send(connect(), "set a 1; " + question + "; set b 2");
+
+    assertHeld(2);
+  }
+
   @Test
   void aResetEndsItsSubscriptionsForTheNextRequest() {
     TestClient client = subscriber();
