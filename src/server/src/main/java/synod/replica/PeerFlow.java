@@ -67,7 +67,7 @@ final class PeerFlow implements LinkView {
   @Override
   public boolean isStalled(ReplicaId peer) {
     Link link = links.linkTo(peer).orElse(null);
-    return link != null && link.isStalled(clock.nowMs());
+    return link != null && link.isStalled(clock.nowMs()) && links.isUnanswered(peer);
   }
 
   @Override

@@ -164,6 +164,11 @@ final class RemoteLinks implements Links, AutoCloseable {
   }
 
   @Override
+  public boolean isUnanswered(ReplicaId peer) {
+    return network.isUnanswered(peer);
+  }
+
+  @Override
   public void mark() {
     network.mark();
   }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
 import java.util.concurrent.ThreadLocalRandom;
 import synod.paxos.Envelope;
 import synod.paxos.Message;
@@ -89,6 +90,22 @@ final class LinkWriter {
       return new Packets(packets, Packets.lostBy(socket));
     } catch (ChannelException closedOrNotSupported) {
       return Packets.NONE;
+    }
+  }
+
+  /**
+   * Whether the peer's machine has left a retransmission or a probe of TCP unanswered. It answers
+   * them also while its process is busy. Only epoll's sockets show this.
+   */
+  boolean isUnanswered() {
+    if (!(channel instanceof EpollSocketChannel socket)) {
+      return false;
+    }
+    try {
+      EpollTcpInfo tcp = socket.tcpInfo();
+      return tcp.retransmits() > 0 || tcp.probes() > 0;
+    } catch (ChannelException closedOrNotSupported) {
+      return false;
     }
   }
 

@@ -135,6 +135,10 @@ final class OutgoingConnection {
     return writer == null ? Optional.empty() : Optional.of(writer.link());
   }
 
+  boolean isUnanswered() {
+    return writer != null && writer.isUnanswered();
+  }
+
   Packets packets() {
     return writer == null ? Packets.NONE : writer.packets();
   }

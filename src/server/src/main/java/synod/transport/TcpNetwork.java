@@ -316,6 +316,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
     return peers.to(peer).map(OutgoingConnection::packets).orElse(Packets.NONE);
   }
 
+  /** Whether the kernel retransmits to a peer in vain. Only the event loop may call it. */
+  public boolean isUnanswered(ReplicaId peer) {
+    return peers.to(peer).filter(OutgoingConnection::isUnanswered).isPresent();
+  }
+
   /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
   public void mark() {
     peers.forEach(connection -> connection.link().ifPresent(Link::mark));

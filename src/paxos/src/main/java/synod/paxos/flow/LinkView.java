@@ -17,7 +17,7 @@ public interface LinkView {
     return false;
   }
 
-  /** See {@link Link#isStalled}. */
+  /** Returns whether the network holds up messages for the peer. A busy peer does not count. */
   default boolean isStalled(ReplicaId peer) {
     return false;
   }

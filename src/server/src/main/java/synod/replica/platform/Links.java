@@ -60,6 +60,11 @@ public interface Links {
     return Packets.NONE;
   }
 
+  /** Whether the kernel retransmits to a peer in vain. Only the event loop may call it. */
+  default boolean isUnanswered(ReplicaId peer) {
+    return false;
+  }
+
   /** Calls {@link Link#mark} on all links. Only the event loop may call it. */
   default void mark() {}
 

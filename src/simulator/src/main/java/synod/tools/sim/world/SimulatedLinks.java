@@ -76,6 +76,11 @@ final class SimulatedLinks implements Links {
   }
 
   @Override
+  public boolean isUnanswered(ReplicaId peer) {
+    return connections.containsKey(peer) && world.network().isCut(replica.self(), peer);
+  }
+
+  @Override
   public void mark() {
     connections.values().removeIf(connection -> !connection.check());
     connections.values().forEach(connection -> connection.link().mark());
