@@ -11,6 +11,9 @@
  *   <li>Each window is a {@link synod.paxos.flow.Budget}, which follows the measured rate.
  * </ol>
  *
+ * <p>Clients that wait for the log, the event loop or a TLS handshake stand in a {@link
+ * synod.paxos.flow.FairQueue}.
+ *
  * <p>No class here is thread-safe. The proposer, the learner and the links of a replica share its
  * event loop.
  *

@@ -22,7 +22,7 @@ import synod.server.pubsub.PubSubCommands;
  * <p>A write starts only if the reads before it have finished or are piggybacked on it ({@link
  * Pipeline}). So a pipelined GET sees the SET before it, and not the one after it.
  *
- * <p>After these gates, a write passes the following ones, in order:
+ * <p>Once it has started, a write passes the following limits, in order:
  *
  * <ol>
  *   <li>{@code server.scripts.FirstAttempts} delays a script that may be endless while another is

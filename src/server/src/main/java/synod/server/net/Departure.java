@@ -44,16 +44,17 @@ final class Departure {
   /** Present once the client has left. */
   private Overload.@Nullable Leaver leaver;
 
-  private @Nullable UnfinishedWrites unfinished;
-
-  /** At the last sweep, the client took no replies although its socket was open. */
-  private boolean wasBlocked;
-
   /** The replies that had been written by then. */
   private long finishedBefore;
 
   /** {@link ConnectionWriter#lastProgressAt} by then. */
   private long progressBefore;
+
+  /** Present while the writes of other clients may have to wait for those of this one. */
+  private @Nullable UnfinishedWrites unfinished;
+
+  /** At the last sweep, the client took no replies although its socket was open. */
+  private boolean wasBlocked;
 
   Departure(
       Connection connection,
@@ -151,7 +152,8 @@ final class Departure {
   }
 
   /**
-   * Under overload, drops the requests that have not run, unless the client still takes replies.
+   * Drops the requests that have not run, under overload or if connections run out. A client that
+   * still takes replies keeps them.
    */
   void shed() {
     if (leaver == null || connection.state().isClosing() || stillReads() || !hasQueuedWork()) {

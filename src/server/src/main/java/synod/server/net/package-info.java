@@ -2,7 +2,8 @@
  * The socket of a client: reads requests, starts them in order, and writes the replies.
  *
  * <p>{@link synod.server.Server} builds these classes for each connection. Commands see them only
- * as a {@link synod.server.call.Connection}.
+ * as a {@link synod.server.call.Connection}. {@link synod.server.call.WaitReason} says why a
+ * request waits, and {@link synod.server.call.ConnectionState} how far a connection has ended.
  *
  * <p><b>Large requests.</b> The buffer for a large argument grows in steps, to at most 16 times the
  * bytes that have arrived, or to its full size if the account {@code requests} is beyond its quota.
