@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import synod.commands.Reply;
 import synod.heap.HeapPlan;
-import synod.paxos.Ballot;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
@@ -43,40 +42,9 @@ import synod.store.log.Outcome.NotDone;
  *   |<---------------| the local state has the slot: the client reads it
  * }</pre>
  *
- * <p><b>Commands.</b> If no answer arrives, the gateway asks the leader ({@link Inquiry}). If the
- * command is lost, the leader has changed, or a slot has deferred the command, the gateway sends it
- * again under the same number, together with all later ones. The state machine applies each number
- * once and in order. {@link CongestionWindow} limits the rate. {@link PendingCommands} chooses the
- * session.
- *
- * <p><b>Timeouts.</b> After its timeout the client learns that the outcome is unknown. The gateway
- * continues until the log has settled and saved the outcome. {@link Deadlines} stretches the
- * timeouts while the outcomes are only late.
- *
- * <p><b>Reads.</b> If no read index arrives for a read, the gateway sends an empty command in its
- * place and answers the read once that command is applied. It does the same for a read that touches
- * a key that is due to expire at the leader's time, since only a slot may delete a key.
- *
- * <p><b>Limits.</b> Every command passes through the gateway, so it refuses one that is too large
- * for the links. It also announces the size limits of its replica, ahead of the commands of its
- * clients.
- *
- * <p><b>Large answers.</b> While clients have not taken unexpectedly large answers and memory is
- * short, commands wait, for half of their timeout at most. An answer is dropped if there is no
- * memory for it.
- *
- * <p><b>At an old level</b> of the log, all commands wait. The level never falls, so no command of
- * this version enters a slot of a level that it does not serve.
- *
- * <p><b>After a pause</b> of its process, the commands of connections wait until the server knows
- * which clients have left. The gateway gives their commands up, and sends the others.
- *
- * <p><b>A client that has timed out</b> may have written elsewhere since. So its commands are given
- * up if they are lost, if the leader changes, or if they are stuck in a link.
- *
- * <p><b>After its replica has left the members</b>, no leader makes itself known here. The gateway
- * sends its last requests to the replica that should lead first, and soon gives up on them: its
- * clients have to find the new members before this replica is switched off.
+ * <p>This class accepts or refuses requests, and gives them their outcomes. {@link Sender} lists
+ * why an accepted command is not sent yet. {@link Retries} follows the leader, and recovers from
+ * losses.
  *
  * <ol>
  *   <li>Every command and every read gets exactly one outcome.
@@ -91,29 +59,15 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private static final int READ_BYTES = 256;
 
-  private final Settings settings;
+  private final Parts parts;
   private final PendingCommands commands;
   private final PendingReads reads;
-  private final MemberView view;
-  private final MemberChange members;
-  private final Capacities capacities;
-  private final CongestionWindow window = new CongestionWindow();
-  private final Inquiry inquiry;
   private final Deadlines deadlines;
-  private final RetryTimer retry;
-  private final Host host;
-  private boolean wasWakingUp;
-  private boolean isPaused;
-  private Ballot leader = Ballot.NONE;
-
-  /** The receiver of the last commands. It stays while no leader is known. */
-  private ReplicaId submittedTo = leader.replica();
-
+  private final Capacities capacities;
+  private final MemberChange members;
+  private final Sender sender;
+  private final Retries retries;
   private long applied;
-  private long now;
-
-  /** Earliest time of the next announcement; {@code Long.MAX_VALUE} while one is in flight. */
-  private long nextAnnouncement = Long.MIN_VALUE;
 
   /**
    * The configuration of a gateway.
@@ -166,17 +120,29 @@ public final class Gateway implements Role<Message.ToGateway> {
     void resetLink(ReplicaId peer);
   }
 
+  /** The objects that the classes of one gateway share. */
+  record Parts(
+      Settings settings,
+      Host host,
+      MemberView view,
+      PendingCommands commands,
+      PendingReads reads,
+      Deadlines deadlines) {
+
+    boolean isMember(Outbox out) {
+      return view.epoch().member(out.self()).isPresent();
+    }
+  }
+
   public Gateway(Settings settings, MemberView view, Capacities capacities, Host host) {
-    this.host = host;
-    this.capacities = capacities;
-    this.settings = settings;
     this.commands = new PendingCommands(settings.session(), settings.sessionLimits());
     this.reads = new PendingReads(settings.session());
-    this.inquiry = new Inquiry(PendingReads.firstId(settings.session()));
     this.deadlines = new Deadlines(settings.timing());
-    this.retry = new RetryTimer(settings.timing().retryMs());
-    this.view = view;
+    this.parts = new Parts(settings, host, view, commands, reads, deadlines);
+    this.capacities = capacities;
     this.members = new MemberChange(view);
+    this.sender = new Sender(parts, new OwnCommands(parts, capacities));
+    this.retries = new Retries(parts, sender);
   }
 
   /**
@@ -189,10 +155,10 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   @Override
   public void start(long time, Outbox out) {
-    now = time;
+    deadlines.advance(time, false);
   }
 
-  // ---------------------------------------------------------------- clients
+  // ---------------------------------------------------------------- requests
 
   /** Accepts a command of a client. The next {@link #flush} sends it. */
   public void write(Command command, Consumer<Outcome> then) {
@@ -220,7 +186,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(NotDone.of(Cause.OVERLOAD, commands.largeBytes()));
       return;
     }
-    commands.add(command, size, deadline(), then, piggybacked);
+    commands.add(command, size, deadlines.ofNewRequest(), then, piggybacked);
   }
 
   /**
@@ -230,7 +196,8 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void refuse(Command command, NotDone reason, Consumer<Outcome> then) {
     SessionRequest.Refuse.inPlaceOf(command, reason)
         .ifPresentOrElse(
-            refusal -> commands.add(refusal, deadline(), then), () -> then.accept(reason));
+            refusal -> commands.add(refusal, deadlines.ofNewRequest(), then),
+            () -> then.accept(reason));
   }
 
   /**
@@ -238,13 +205,13 @@ public final class Gateway implements Role<Message.ToGateway> {
    * outcome is a {@link Confirmation}, the state of this replica is recent enough.
    */
   public void read(Consumer<Outcome> then) {
-    OptionalLong time = host.timeUnderLease();
+    OptionalLong time = parts.host().timeUnderLease();
     if (time.isPresent()) {
       then.accept(Confirmation.at(time.getAsLong()));
     } else if (isFull()) {
       then.accept(overload());
     } else {
-      reads.add(deadline(), then);
+      reads.add(deadlines.ofNewRequest(), then);
     }
   }
 
@@ -258,7 +225,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       then.accept(overload());
       return;
     }
-    reads.addForSlot(deadline(), then);
+    reads.addForSlot(deadlines.ofNewRequest(), then);
   }
 
   /**
@@ -275,11 +242,11 @@ public final class Gateway implements Role<Message.ToGateway> {
 
   private boolean isFull() {
     return commands.bytes() - commands.largeBytes() + (long) READ_BYTES * reads.size()
-        >= settings.pendingBytes();
+        >= parts.settings().pendingBytes();
   }
 
   private NotDone overload() {
-    return NotDone.of(Cause.OVERLOAD, settings.pendingBytes());
+    return NotDone.of(Cause.OVERLOAD, parts.settings().pendingBytes());
   }
 
   /** Whether a request was refused because too many others wait, and not for want of a quorum. */
@@ -287,75 +254,12 @@ public final class Gateway implements Role<Message.ToGateway> {
     return outcome instanceof NotDone refusal && refusal.cause() == Cause.OVERLOAD;
   }
 
-  /**
-   * Sends all commands and reads that have gathered, if a leader is known. Reads go first, so that
-   * they can share the slot of the commands.
-   */
+  /** Sends the commands and reads that have gathered, unless they have to wait. */
   public void flush(Outbox out) {
-    if (leader.equals(Ballot.NONE)) {
-      return;
-    }
-    announce(out);
-    if (reads.hasUnasked()) {
-      out.send(leader.replica(), new Message.Read(reads.ask()));
-    }
-    if (reads.needSlot()) {
-      addEmptyCommand(reads.takeForSlot());
-    }
-    followWakeup();
-    isPaused = commands.hasUnsent() && mustWait();
-    while (!isPaused && commands.hasUnsent() && window.maySend()) {
-      out.send(leader.replica(), new Message.Submit(commands.takeUnsent(settings.submitBytes())));
-      window.sent(commands.lastSent());
-      submittedTo = leader.replica();
-    }
+    sender.flush(out);
   }
 
-  private boolean mustWait() {
-    return !host.hasServedLevel()
-        || (wasWakingUp && commands.hasAnyOfAConnection())
-        || (host.isShortOfMemoryForAnswers()
-            && commands.nextEndsAfter(deadline() - settings.timing().timeoutMs() / 2));
-  }
-
-  private void followWakeup() {
-    boolean before = wasWakingUp;
-    wasWakingUp = host.isWakingUp();
-    if (before && !wasWakingUp) {
-      commands.giveUpIf(PiggybackedReads::isAbandoned);
-    }
-  }
-
-  /**
-   * Queues an announcement of this replica's capacity if one is due, and returns whether it did.
-   */
-  private boolean announce(Outbox out) {
-    Optional<Command> due =
-        now < nextAnnouncement || !host.hasServedLevel()
-            ? Optional.empty()
-            : capacities.announcement(out.self(), view);
-    if (due.isPresent()) {
-      nextAnnouncement = Long.MAX_VALUE;
-      commands.addFirst(
-          due.get(), deadline(), outcome -> nextAnnouncement = now + settings.timing().retryMs());
-    }
-    return due.isPresent();
-  }
-
-  /** Ends every pending command and read as its timeout would. None of them is sent again. */
-  public void giveUpAll() {
-    commands.giveUp(deadline(), false);
-    reads.giveUp(deadline());
-  }
-
-  /** Gives every pending command and read the outcome that is known now. */
-  public void stop() {
-    members.stop();
-    commands.stop();
-    reads.stop();
-  }
-
-  // ---------------------------------------------------------------- messages
+  // ---------------------------------------------------------------- outcomes
 
   @Override
   public void receive(Envelope<Message.ToGateway> envelope, Outbox out) {
@@ -364,20 +268,18 @@ public final class Gateway implements Role<Message.ToGateway> {
       applied(slot, out);
     } else if (message instanceof Message.ReadIndex index) {
       if (reads.index(index, applied)) {
-        retry.restartForReads(now);
+        retries.oldestReadIsAnswered();
       }
     } else if (message instanceof Message.Receipt receipt) {
-      received(receipt, out);
+      retries.received(receipt, applied, out);
     } else if (message instanceof Message.DiskIs disk) {
       members.answered(envelope.from(), disk);
     } else if (message instanceof Message.Leader changed) {
-      leaderChanged(changed.ballot(), out);
+      retries.leaderChanged(changed.ballot(), out);
     } else if (message instanceof Message.NotLeading refusal) {
-      notLeading(refusal, out);
+      retries.notLeading(refusal, out);
     } else if (message instanceof Message.Busy) {
-      // An immediate retry would only add to the load: wait for the next regular one.
-      window.closeUntil(commands.lastSent());
-      window.answeredBelow(commands.answeredBelow());
+      sender.leaderIsBusy();
     }
   }
 
@@ -394,197 +296,48 @@ public final class Gateway implements Role<Message.ToGateway> {
       if (result.wasDeferred()) {
         isDeferred = true;
       } else if (commands.answer(result)) {
-        retry.restartForCommands(now);
-        retry.resetBackoff();
+        retries.commandIsAnswered();
       }
     }
     reads.applied(applied);
     members.applied(applied);
-    boolean sessionChanged = commands.session() != session;
-    if (sessionChanged) {
-      window.restart();
-      inquiry.end();
+    boolean isNewSession = commands.session() != session;
+    if (isNewSession) {
+      retries.sessionChanged();
     }
-    inquiry.answeredBelow(commands.answeredBelow());
-    boolean hasOpened = commands.isOpen() != wasOpen || commands.isHeld() != wasHeld;
-    if (hasLostCommands()) {
-      sendAgainAfterLoss(out);
-    } else if (isDeferred) {
-      sendAgain(out);
-    } else if (window.answeredBelow(commands.answeredBelow())
-        || sessionChanged
-        || hasOpened
-        || isPaused) {
-      flush(out);
+    if (!retries.applied(applied, isDeferred, out)) {
+      sender.applied(
+          isNewSession || commands.isOpen() != wasOpen || commands.isHeld() != wasHeld, out);
     }
   }
-
-  private void received(Message.Receipt receipt, Outbox out) {
-    if (!inquiry.take(receipt)) {
-      return;
-    }
-    if (hasLostCommands()) {
-      sendAgainAfterLoss(out);
-    } else {
-      retry.resetBackoff();
-      if (receipt.isMoving()) {
-        deadlines.commandsMove(now);
-      }
-    }
-  }
-
-  private boolean hasLostCommands() {
-    return inquiry.showsLoss(applied) && !host.busyReplicas().isInGracePeriod(leader.replica());
-  }
-
-  /**
-   * Handles a new leader, which gets everything again at once. After a restored link to the same
-   * leader, the gateway asks at once.
-   */
-  private void leaderChanged(Ballot ballot, Outbox out) {
-    boolean hasRetried = retry.hasBackedOff();
-    retry.resetBackoff();
-    if (!ballot.equals(leader)) {
-      leader = ballot;
-      sendAgainAfterLoss(out);
-    } else if (hasRetried) {
-      askAgain(out);
-    }
-  }
-
-  /** Handles a refusal from a replica that does not lead. The next tick asks again. */
-  private void notLeading(Message.NotLeading refusal, Outbox out) {
-    if (refusal.promised().compareTo(leader) >= 0) {
-      leader = isMember(out) ? leader : refusal.promised();
-      retry.expire(now);
-    }
-  }
-
-  // ---------------------------------------------------------------- time
 
   @Override
   public void tick(long time, Outbox out) {
-    if (areOutcomesLate()) {
-      deadlines.stretch(time - now);
-    }
-    now = time;
-    members.tick(now, leader, out);
+    deadlines.advance(time, retries.areOutcomesLate());
+    members.tick(time, sender.leader(), out);
     boolean wasHeld = commands.isHeld();
-    followWakeup();
-    giveUp(isMember(out));
-    if (commands.hasSent() && host.links().isStalled(submittedTo) && !areOutcomesLate()) {
-      giveUpTimedOut();
+    sender.followWakeup();
+    giveUp(deadlines.passed(parts.isMember(out)), sender.hasLeader());
+    if (!retries.tick(out) && wasHeld && !commands.isHeld()) {
+      sender.flush(out);
     }
-    if (!isMember(out)) {
-      guessLeader(view.epoch(), out);
-    }
-    if (host.busyReplicas().isInGracePeriod(leader.replica()) || !reads.isAsking()) {
-      retry.restartForReads(now);
-    }
-    if (commands.isEmpty()) {
-      retry.restartForCommands(now);
-    }
-    if (commands.isEmpty() && !reads.isAsking()) {
-      retry.resetBackoff();
-    } else if (retry.isDue(now)) {
-      if (retry.isDueForReads(now) && !leader.equals(Ballot.NONE) && host.hasServedLevel()) {
-        // The leader may be reachable although its answers are lost, so confirm the reads by a
-        // slot.
-        reads.stopAsking();
-      }
-      retry.backOff();
-      if (isMember(out)) {
-        askAgain(out);
-      } else {
-        // A former member would not hear of the slot of a receipt before its short timeout.
-        sendAgain(out);
-      }
-    } else if (wasHeld && !commands.isHeld()) {
-      flush(out);
-    }
-    sendOwnCommands(out);
+    sender.tick(out);
   }
 
-  private void giveUpTimedOut() {
-    if (commands.giveUpIf(PiggybackedReads::hasTimedOut) && host.links().isStalled(submittedTo)) {
-      host.resetLink(submittedTo);
-    }
+  /** Ends every pending command and read as its timeout would. None of them is sent again. */
+  public void giveUpAll() {
+    giveUp(deadlines.ofNewRequest(), false);
   }
 
-  private boolean areOutcomesLate() {
-    return host.busyReplicas().holdUpSlots()
-        || deadlines.areCommandsMoving(now)
-        || (!commands.isEmpty() && host.links().isSending(leader.replica()));
+  private void giveUp(long passedDeadline, boolean isLeaderKnown) {
+    commands.giveUp(passedDeadline, isLeaderKnown);
+    reads.giveUp(passedDeadline);
   }
 
-  /**
-   * Sends a due capacity announcement, resumes paused commands, or acknowledges large answers with
-   * an empty command. All replicas keep a session's last answers until its next command.
-   */
-  private void sendOwnCommands(Outbox out) {
-    if (leader.equals(Ballot.NONE)) {
-      return;
-    }
-    if (commands.isEmpty() && commands.hasLargeAnswers() && isMember(out)) {
-      addEmptyCommand(outcome -> {});
-      flush(out);
-    } else if (announce(out) || isPaused) {
-      flush(out);
-    }
-  }
-
-  private boolean isMember(Outbox out) {
-    return view.epoch().member(out.self()).isPresent();
-  }
-
-  /**
-   * Guesses the leader once in each epoch, because a former member is not told. If the guess is
-   * wrong, {@link #notLeading} corrects it.
-   */
-  private void guessLeader(Epoch epoch, Outbox out) {
-    if (leader.epoch() < epoch.number()) {
-      ReplicaId first = epoch.firstLeader(leader.replica());
-      leaderChanged(new Ballot(Ballot.roundBefore(epoch.number()), first), out);
-    }
-  }
-
-  /** Ends the requests that have timed out. */
-  private void giveUp(boolean isMember) {
-    long passed = deadlines.passed(now, isMember);
-    commands.giveUp(passed, !leader.equals(Ballot.NONE));
-    reads.giveUp(passed);
-  }
-
-  private long deadline() {
-    return deadlines.ofNewRequest(now);
-  }
-
-  private void addEmptyCommand(Consumer<Outcome> then) {
-    commands.add(PendingCommands.EMPTY, deadline(), then);
-  }
-
-  /** Asks the leader for the unanswered commands, and repeats the reads. */
-  private void askAgain(Outbox out) {
-    retry.restart(now);
-    reads.askAllAgain();
-    if (commands.hasSent() && !leader.equals(Ballot.NONE)) {
-      out.send(leader.replica(), inquiry.ask(commands.lastSent()));
-    }
-    flush(out);
-  }
-
-  private void sendAgainAfterLoss(Outbox out) {
-    giveUpTimedOut();
-    sendAgain(out);
-  }
-
-  private void sendAgain(Outbox out) {
-    inquiry.end();
-    retry.restart(now);
-    if (commands.sendAllAgain()) {
-      window.restart();
-    }
-    reads.askAllAgain();
-    flush(out);
+  /** Gives every pending command and read the outcome that is known now. */
+  public void stop() {
+    members.stop();
+    commands.stop();
+    reads.stop();
   }
 }
