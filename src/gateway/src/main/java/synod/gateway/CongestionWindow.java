@@ -10,7 +10,8 @@ import java.util.Deque;
  *
  * <p>Commands take effect in order, so a message that overtakes a repeated one is wasted. Without
  * the limit, a leader with a short queue, or a network that reorders messages, would receive all
- * commands again and again and accept only a few each time.
+ * commands again and again and accept only a few each time. So would slots that defer commands with
+ * large answers.
  */
 final class CongestionWindow {
   /** Once the window has grown to this size, it no longer limits sending. */
@@ -46,15 +47,11 @@ final class CongestionWindow {
     }
   }
 
-  /**
-   * Records that all commands below this number are answered. Returns whether the window has grown.
-   */
-  boolean answeredBelow(long number) {
-    int before = size;
+  /** Records that all commands below this number are answered. */
+  void answeredBelow(long number) {
     while (size < UNLIMITED && !inFlight.isEmpty() && inFlight.element() < number) {
       inFlight.remove();
       size++;
     }
-    return size > before;
   }
 }

@@ -286,8 +286,6 @@ public final class Gateway implements Role<Message.ToGateway> {
   private void applied(Message.Applied message, Outbox out) {
     applied = Math.max(applied, message.slot());
     long session = commands.session();
-    boolean wasOpen = commands.isOpen();
-    boolean wasHeld = commands.isHeld();
     boolean isDeferred = false;
     for (CommandResult result : message.results()) {
       if (result.session() != commands.session()) {
@@ -301,26 +299,20 @@ public final class Gateway implements Role<Message.ToGateway> {
     }
     reads.applied(applied);
     members.applied(applied);
-    boolean isNewSession = commands.session() != session;
-    if (isNewSession) {
+    if (commands.session() != session) {
       retries.sessionChanged();
     }
-    if (!retries.applied(applied, isDeferred, out)) {
-      sender.applied(
-          isNewSession || commands.isOpen() != wasOpen || commands.isHeld() != wasHeld, out);
-    }
+    retries.applied(applied, isDeferred, out);
+    sender.applied(out);
   }
 
   @Override
   public void tick(long time, Outbox out) {
     deadlines.advance(time, retries.areOutcomesLate());
     members.tick(time, sender.leader(), out);
-    boolean wasHeld = commands.isHeld();
     sender.followWakeup();
     giveUp(deadlines.passed(parts.isMember(out)), sender.hasLeader());
-    if (!retries.tick(out) && wasHeld && !commands.isHeld()) {
-      sender.flush(out);
-    }
+    retries.tick(out);
     sender.tick(out);
   }
 

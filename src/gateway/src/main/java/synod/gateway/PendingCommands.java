@@ -109,11 +109,6 @@ final class PendingCommands implements InterimState.Observer {
     return session;
   }
 
-  /** Returns whether the session has been opened. */
-  boolean isOpen() {
-    return nextNumber > OPENING && !sent.contains(OPENING);
-  }
-
   boolean isEmpty() {
     return sent.isEmpty() && unsent.isEmpty();
   }
@@ -164,7 +159,13 @@ final class PendingCommands implements InterimState.Observer {
 
   // ---------------------------------------------------------------- sending
 
+  /** Whether a command has to be sent, for the first time or again. */
   boolean hasUnsent() {
+    return !unsent.isEmpty() || hasRepeats();
+  }
+
+  /** Whether there is such a command, and it need not wait for the answers to earlier ones. */
+  boolean maySend() {
     boolean isOpening = sent.contains(OPENING);
     return ((!unsent.isEmpty() && !isOpening) || hasRepeats()) && !isHeld();
   }
@@ -174,7 +175,7 @@ final class PendingCommands implements InterimState.Observer {
    * #MAX_IN_FLIGHT} bytes of others. Otherwise one gateway could fill the leader's queue, and the
    * leader would refuse the commands of other gateways.
    */
-  boolean isHeld() {
+  private boolean isHeld() {
     return (sendAgainFrom > lastLarge
             && sent.contains(lastLarge)
             && Batch.isLarge(sent.get(lastLarge).size()))
@@ -206,7 +207,7 @@ final class PendingCommands implements InterimState.Observer {
 
   /**
    * Encodes the next commands to send: at least one, and as many as fit in the limit. Call it only
-   * if {@link #hasUnsent} is true.
+   * if {@link #maySend} is true.
    */
   Bytes takeUnsent(int maxBytes) {
     List<CommandCodec.Measured> taken = new ArrayList<>();
@@ -219,7 +220,7 @@ final class PendingCommands implements InterimState.Observer {
       CommandCodec.Measured command = take(next);
       taken.add(command);
       total += command.size();
-    } while (hasUnsent());
+    } while (maySend());
     return CommandCodec.encode(taken, total);
   }
 

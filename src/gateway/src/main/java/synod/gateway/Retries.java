@@ -51,16 +51,14 @@ final class Retries {
     inquiry.end();
   }
 
-  /** Sends again if the applied slots show a loss or a deferral, and returns whether it did. */
-  boolean applied(long applied, boolean isDeferred, Outbox out) {
+  /** Sends again if the applied slots show a loss or a deferral. */
+  void applied(long applied, boolean isDeferred, Outbox out) {
     inquiry.answeredBelow(commands.answeredBelow());
-    boolean isLost = hasLostCommands(applied);
-    if (isLost) {
+    if (hasLostCommands(applied)) {
       sendAgainAfterLoss(out);
     } else if (isDeferred) {
       sendAgain(out);
     }
-    return isLost || isDeferred;
   }
 
   void received(Message.Receipt receipt, long applied, Outbox out) {
@@ -126,8 +124,7 @@ final class Retries {
 
   // ---------------------------------------------------------------- retries
 
-  /** Retries if that is due, and returns whether it did. */
-  boolean tick(Outbox out) {
+  void tick(Outbox out) {
     if (commands.hasSent() && isLinkStalled() && !areOutcomesLate()) {
       giveUpTimedOut();
     }
@@ -144,9 +141,7 @@ final class Retries {
       timer.resetBackoff();
     } else if (timer.isDue(now())) {
       retry(out);
-      return true;
     }
-    return false;
   }
 
   private void retry(Outbox out) {

@@ -21,7 +21,8 @@ import synod.paxos.ReplicaId;
  * the window is full after a loss or Message.Busy  an answer, or the next loss     CongestionWindow
  * </pre>
  *
- * <p>Its timeout runs meanwhile. A command that times out before it was ever sent is not done.
+ * <p>Each applied slot and each tick checks whether the wait has ended. The timeout of a command
+ * runs meanwhile. If it was never sent, it is then not done.
  */
 final class Sender {
   private final Gateway.Parts parts;
@@ -32,8 +33,8 @@ final class Sender {
   private ReplicaId submittedTo = leader.replica();
   private boolean wasWakingUp;
 
-  /** No message ends a pause, so each tick and each applied slot checks it again. */
-  private boolean isPaused;
+  /** Whether the last {@link #flush} has left a command behind. */
+  private boolean isWaiting;
 
   Sender(Gateway.Parts parts, OwnCommands own) {
     this.parts = parts;
@@ -52,13 +53,14 @@ final class Sender {
     }
     own.confirmReads();
     followWakeup();
-    isPaused = commands.hasUnsent() && mustPause();
+    boolean isPaused = commands.maySend() && mustPause();
     int maxBytes = parts.settings().submitBytes();
-    while (!isPaused && commands.hasUnsent() && window.maySend()) {
+    while (!isPaused && commands.maySend() && window.maySend()) {
       out.send(leader.replica(), new Message.Submit(commands.takeUnsent(maxBytes)));
       window.sent(commands.lastSent());
       submittedTo = leader.replica();
     }
+    isWaiting = commands.hasUnsent();
   }
 
   /** The level never falls, so no command enters a slot of a level that is not served. */
@@ -79,15 +81,15 @@ final class Sender {
     }
   }
 
-  /** Goes on after a slot. {@code mayHaveEndedWait} tells of the waits in PendingCommands. */
-  void applied(boolean mayHaveEndedWait, Outbox out) {
-    if (window.answeredBelow(commands.answeredBelow()) || mayHaveEndedWait || isPaused) {
+  void applied(Outbox out) {
+    window.answeredBelow(commands.answeredBelow());
+    if (isWaiting) {
       flush(out);
     }
   }
 
   void tick(Outbox out) {
-    if (hasLeader() && (own.acknowledge(out) || own.announce(out) || isPaused)) {
+    if (hasLeader() && (own.acknowledge(out) || own.announce(out) || isWaiting)) {
       flush(out);
     }
   }

@@ -1,10 +1,11 @@
 /**
  * The role that owns the commands and reads of a replica's clients until they have an outcome.
  *
- * <p>Only {@code replica} runs it. {@link synod.gateway.Gateway} shows the flow of messages. Each
- * connection has a {@link synod.gateway.Pipeline}, whose reads are piggybacked on its writes. The
- * package has no threads, clocks, disks or random numbers of its own. It has no locks either: the
- * gateway, the connections and the learner of a replica run on one thread.
+ * <p>Only {@code replica} runs it. {@link synod.gateway.Gateway} shows the flow of messages, and
+ * {@code Sender} lists why a command is not sent yet. Each connection has a {@link
+ * synod.gateway.Pipeline}, whose reads are piggybacked on its writes. The package has no threads,
+ * clocks, disks or random numbers of its own. It has no locks either: the gateway, the connections
+ * and the learner of a replica run on one thread.
  *
  * <p><b>Answers that are larger than expected.</b> Once the answers of a slot exceed 2 MiB, the
  * slot defers the further commands of each gateway that has got a large one. If unexpected answers
