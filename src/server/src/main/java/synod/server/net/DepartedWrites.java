@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -120,7 +121,7 @@ public final class DepartedWrites implements Hold {
       return WaitReason.DEPARTED_CLIENT;
     }
     boolean hasLeft = connection.state().compareTo(ConnectionState.LEFT) >= 0;
-    Claim claim = claimOn(keys, call.earlierDepartures(), hasLeft);
+    Claim claim = claimOn(keys, call.earlierDepartures(), each -> !hasLeft || !isSent(each));
     if (claim == null) {
       return WaitReason.NONE;
     }
@@ -129,11 +130,11 @@ public final class DepartedWrites implements Hold {
   }
 
   /** A claim on one of the keys, by a client that has left up to this departure. */
-  private @Nullable Claim claimOn(List<Long> keys, long departure, boolean hasLeft) {
-    Claim found = lastClaim(ALL_KEYS, departure);
+  private @Nullable Claim claimOn(List<Long> keys, long departure, Predicate<Claim> counts) {
+    Claim found = lastClaim(ALL_KEYS, departure, any -> true);
     for (int i = 0; i < keys.size() && found == null; i++) {
-      found = keys.get(i) == ALL_KEYS ? anyClaim(departure) : lastClaim(keys.get(i), departure);
-      found = found != null && hasLeft && isSent(found) ? null : found;
+      long key = keys.get(i);
+      found = key == ALL_KEYS ? anyClaim(departure, counts) : lastClaim(key, departure, counts);
     }
     return found;
   }
@@ -160,17 +161,22 @@ public final class DepartedWrites implements Hold {
     return true;
   }
 
-  private @Nullable Claim lastClaim(long key, long departure) {
+  /** A client's requests are sent in order, so its last claim stands for its earlier ones. */
+  private @Nullable Claim lastClaim(long key, long departure, Predicate<Claim> counts) {
     Claim last = claims.floor(new Claim(key, departure, Long.MAX_VALUE));
+    while (last != null && last.key() == key && !counts.test(last)) {
+      last = claims.lower(new Claim(key, last.departure(), Long.MIN_VALUE));
+    }
     return last != null && last.key() == key ? last : null;
   }
 
-  private @Nullable Claim anyClaim(long departure) {
+  private @Nullable Claim anyClaim(long departure, Predicate<Claim> counts) {
     return collected.values().stream()
         .takeWhile(each -> each.departure <= departure)
         .filter(each -> !each.own.isEmpty())
-        .findFirst()
         .map(each -> each.own.getLast())
+        .filter(counts)
+        .findFirst()
         .orElse(null);
   }
 

@@ -171,6 +171,34 @@ final class DepartedWritesTest extends SimulatedFixture {
     assertEquals("012345", ask("GET", "k"));
   }
 
+  @Test
+  void aScriptInFlightDoesNotHideTheWriteOfAnEarlierClient() {
+    TestClient first = delayed(connect(), SLOW + frame("SET", "k", "old"));
+    tap.hold();
+    TestClient second = connect().call("EVAL", "return 1", "1", "k");
+    List.of(first, second).forEach(TestClient::close);
+
+    connect().call("SET", "k", "new").close();
+    tap.releaseAll();
+    endTrials();
+
+    assertEquals("new", ask("GET", "k"));
+  }
+
+  @Test
+  void norDoesItHideThatOfALaterClientFromAFlush() {
+    TestClient slow = delayed(connect(), SLOW + frame("SET", "k", "old"));
+    tap.hold();
+    connect().call("EVAL", "return 1", "1", "other").close();
+    slow.close();
+
+    connect().call("FLUSHALL").close();
+    tap.releaseAll();
+    endTrials();
+
+    assertEquals("nil", ask("GET", "k"));
+  }
+
   // ---------------------------------------------------------------- what does not
 
   @Test
