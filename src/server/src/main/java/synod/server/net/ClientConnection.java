@@ -231,12 +231,20 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     }
   }
 
+  /** The channel reports its end later, and a newer write may be read before that. */
   void socketFailed() {
     writer.receipts().close();
+    if (state() == ConnectionState.GONE && hasWork()) {
+      departure.begin();
+    }
+  }
+
+  private boolean hasWork() {
+    return !requests.isIdle() || input.hasUnparsed();
   }
 
   void channelEnded() {
-    boolean hasWork = !requests.isIdle() || input.hasUnparsed();
+    boolean hasWork = hasWork();
     if (hasWork) {
       endAfterRequests();
     }

@@ -2,7 +2,6 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.RawClient.frame;
 
 import java.util.List;
@@ -11,16 +10,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import synod.diagnostics.Contact;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.server.call.ServerSettings;
 import synod.server.net.DepartureTest.End;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 import synod.tools.sim.script.Knob;
+import synod.tools.sim.world.SimulatedLoop;
 
 /**
  * Each reason for which a write waits, with each way in which its client leaves. {@code
- * LateWritesTest} has the reasons that need a paused process or a cut.
+ * LateWritesTest} has the reasons that need a paused process.
  */
 final class WaitReasonsTest extends SimulatedFixture {
   private static final String WRITE = frame("SET", "k", "old");
@@ -29,15 +32,19 @@ final class WaitReasonsTest extends SimulatedFixture {
   /** Its value of {@code waits-for}, and the guard that drops the write if its client leaves. */
   enum Reason {
     ORDER("order", ""),
+    SLICE("", ""),
     IN_FLIGHT("in-flight", ""),
     LONG_COMMANDS("long-commands", ""),
     COMMAND_MEMORY("command-memory", ""),
     ANSWER_MEMORY("answer-memory", ""),
     THROUGHPUT("throughput", ""),
     RIGHTS("hold", ""),
+    MESSAGES("hold", ""),
+    CATCH_UP("hold", ""),
     KEY("order", "guard_blocked:1"),
     CLIENT_PAUSE("hold", "guard_blocked:1"),
-    STARTUP("hold", "guard_outage:1");
+    STARTUP("hold", "guard_outage:1"),
+    CUT_OFF("hold", "guard_cut_off:1");
 
     final String label;
     final String guard;
@@ -81,6 +88,20 @@ final class WaitReasonsTest extends SimulatedFixture {
         startAnew(worldSettings().with(Knob.DISK_RATE, 1_000));
         others(4, "SET", "a", MEGABYTE);
       }
+      case SLICE, MESSAGES -> setCostOfACall(100_000);
+      case CATCH_UP -> {
+        tap.endWith(NotDone.of(Cause.NO_QUORUM));
+        restartServer(serverSettings());
+        tap.resume();
+        tap.hold();
+      }
+      case CUT_OFF -> {
+        startAnew(threeReplicas());
+        pass(2_000);
+        world.network().isolate(replica.self());
+        await("it is in doubt", () -> replica.contact() == Contact.IN_DOUBT);
+        pass(50);
+      }
       case KEY -> {}
       case CLIENT_PAUSE -> ask("CLIENT", "PAUSE", "60000", "WRITE");
       case STARTUP -> {
@@ -97,11 +118,26 @@ final class WaitReasonsTest extends SimulatedFixture {
           case COMMAND_MEMORY, THROUGHPUT -> frame("SET", "b", "x".repeat(10_000));
           case RIGHTS -> frame("CONFIG", "SET", "notify-keyspace-events", "");
           case KEY -> frame("BLPOP", "jobs", "0");
-          case CLIENT_PAUSE, STARTUP -> "";
+          case SLICE -> "ECHO a\r\n".repeat(3_000);
+          case MESSAGES -> frame("UNSUBSCRIBE");
+          case CUT_OFF -> frame("PING"); // as Redisson greets
+          case CLIENT_PAUSE, STARTUP, CATCH_UP -> "";
         };
-    TestClient client = connect().send(before + WRITE);
-    pass(10);
+    TestClient client = reason == Reason.MESSAGES ? subscriberBehindABurst() : connect();
+    client.send(before + WRITE);
+    pass(50);
     return client;
+  }
+
+  private void setCostOfACall(long nanos) {
+    machine.process().orElseThrow().loop().setSpeed(new SimulatedLoop.Speed(nanos, 0));
+  }
+
+  private TestClient subscriberBehindABurst() {
+    TestClient subscriber = connect();
+    subscriber.ask("SUBSCRIBE a");
+    ask("EVAL", "for i = 1, 3000 do redis.call('publish', 'a', i) end", "0");
+    return subscriber;
   }
 
   private void others(int clients, String... request) {
@@ -112,6 +148,7 @@ final class WaitReasonsTest extends SimulatedFixture {
 
   private void endAllWaits() {
     tap.releaseAll();
+    world.network().heal();
     ask("CLIENT", "UNPAUSE");
     ask("LPUSH", "jobs", "job");
     pass(20_000);
@@ -127,7 +164,7 @@ final class WaitReasonsTest extends SimulatedFixture {
     TestClient client = waitingFor(reason);
     List<String> clients = ask("CLIENT", "LIST").lines().toList();
     String line = clients.get(clients.size() - 2);
-    assertTrue(line.endsWith("waits-for=" + reason.label), line);
+    assertEquals(reason.label, line.replaceAll(".* lib-ver=( waits-for=)?", ""), line);
 
     client.readInBackground();
     endAllWaits();
