@@ -128,6 +128,29 @@ final class TrialsTest extends SimulatedFixture {
     clients.forEach(client -> assertStarts(TOO_LONG, client.reply()));
   }
 
+  /** They have all started before the first one turns out to be endless. */
+  @Test
+  void soDoThoseThatWereInFlightTogether() {
+    String script = "for i = 1, ARGV[1] + 0 do end";
+    ask("EVAL", script, "0", "1");
+    ask("EVAL", APPEND, "0", "a");
+    holdLongTrials();
+    tap.hold();
+    List<TestClient> clients =
+        Stream.generate(() -> connect().call("EVAL", script, "0", "1e15")).limit(20).toList();
+    TestClient other = connect().call("EVAL", APPEND, "0", "b");
+    assertHeld(21);
+    long before = loggedCommands();
+
+    tap.releaseAll();
+
+    assertEquals(":2", other.reply());
+    long repeats = loggedCommands() - before - 21;
+    assertTrue(repeats < 6, "repeats: " + repeats);
+    releaseTrials();
+    clients.forEach(client -> assertStarts(TOO_LONG, client.reply()));
+  }
+
   @Test
   void duringATrialOnlyReadsThatWereShortBeforeRunOnTheEventLoop() {
     ask("EVAL_RO", "return 1", "0");
