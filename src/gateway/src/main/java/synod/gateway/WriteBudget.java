@@ -21,8 +21,9 @@ import synod.store.log.Outcome;
  *       the latest when the writes up to the last granted one have ended.
  *   <li>While writes fail for lack of progress, nothing waits here. Each client then gets its error
  *       after one timeout.
- *   <li>The write of a client that has left goes on at once, or it could land after a newer one
- *       from the client's next connection. Such writes take two further budgets, and then wait too.
+ *   <li>The write of a client that has left goes on at once, since only the gateway gives it up
+ *       after a cut. If it waited here, it could land after a newer one that the client has sent to
+ *       another replica. Such writes take two further budgets, and then wait too.
  * </ol>
  */
 public final class WriteBudget {
@@ -47,9 +48,6 @@ public final class WriteBudget {
   private static final int STEPS_PER_BYTE = 16;
 
   private static final int BUDGETS_OF_OVERDRAFT = 2;
-
-  /** A client that still waits gets so many times the share of one that has left. */
-  private static final int WEIGHT_OF_DEPARTED = 16;
 
   private final Budget budget = new Budget(MIN_BYTES, MAX_BYTES, QUEUE_MS, MAX_ROUND_TRIP_MS);
   private final WorkWindow window;
@@ -140,9 +138,8 @@ public final class WriteBudget {
         wantedSteps = steps;
         behindSince = behindSince == 0 ? ++arrivals : behindSince;
         wanted = steps > 0 ? bytes : Math.max(bytes, QUANTUM);
-        long weight = hasLeft.getAsBoolean() ? WEIGHT_OF_DEPARTED : 1;
-        place = waiting.add(this, weight * (wanted + steps / STEPS_PER_BYTE), behindSince);
-        lightPlace = steps == 0 ? light.add(this, weight * wanted, behindSince) : null;
+        place = waiting.add(this, wanted + steps / STEPS_PER_BYTE, behindSince);
+        lightPlace = steps == 0 ? light.add(this, wanted, behindSince) : null;
       }
       return false;
     }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.paxos.ReplicaId;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.net.Line;
@@ -135,6 +136,24 @@ final class LateWritesTest extends SimulatedFixture {
     assertEquals("new", ask("GET", "k"));
     assertTrue(ask("INFO", "stats").contains("guard_outage:1"));
     takeLog();
+  }
+
+  @Test
+  void aShortCutAlsoDropsSuchAWriteIfItWaitsForTheLog() {
+    restartServer(ExampleSettings.of(ExampleSettings.DEFAULTS.limits()));
+    world.network().cut(machine.self(), new ReplicaId(1));
+    TestClient staying = connect().call("SET", "large", "x".repeat(100_000));
+    TestClient timingOut = connect().call("SET", "k", "x".repeat(10_000));
+    pass(300);
+    assertTrue(ask("CLIENT", "LIST").contains("waits-for=throughput"));
+    timingOut.close();
+    pass(100);
+    assertEquals("+OK", askElsewhere("SET k new"));
+    world.network().heal();
+
+    assertEquals("+OK", staying.reply());
+    pass(1_000);
+    assertEquals(":3", ask("STRLEN", "k"));
   }
 
   @Test
