@@ -21,7 +21,6 @@ import synod.server.discovery.CutOffHold;
 import synod.server.discovery.SentinelCommands;
 import synod.server.general.SentinelPortCommands;
 import synod.server.net.Dispatcher;
-import synod.server.net.PipelineLimits;
 import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
@@ -80,7 +79,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
             clientPort.scheduler(),
             clientPort.overload(),
             clientPort.departedWrites(),
-            new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
+            replica,
+            clientPort.estimates(),
             accounts);
     this.followers =
         List.of(

@@ -68,9 +68,9 @@ import synod.server.monitoring.ReplicaInfo;
 import synod.server.monitoring.SlowLogCommands;
 import synod.server.net.CommandExecutor;
 import synod.server.net.DepartedWrites;
+import synod.server.net.Estimates;
 import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
-import synod.server.net.PipelineLimits;
 import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
 import synod.server.pubsub.FanOut;
@@ -219,7 +219,8 @@ final class ServerParts implements AutoCloseable {
             scheduler,
             overload,
             new DepartedWrites(scheduler, memory),
-            new PipelineLimits(replica, settings.limits().maxPipelinedBytes()),
+            replica,
+            new Estimates(state),
             memory);
     List.of(monitor, users, pause, kills, blocked, pubSub, tracking).forEach(events::add);
   }

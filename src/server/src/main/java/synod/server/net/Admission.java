@@ -10,10 +10,10 @@ import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
 import synod.server.call.Connection;
-import synod.server.call.Hold;
 import synod.server.call.WaitReason;
 import synod.server.net.Demand.Effort;
 import synod.server.net.Demand.Order;
+import synod.server.net.Estimates.Estimate;
 import synod.server.pubsub.PubSubCommands;
 
 /**
@@ -49,6 +49,12 @@ final class Admission {
   private static final int MAX_ARGUMENTS = 1024;
 
   /**
+   * Limits the work in flight, since it may share a slot. A long command runs alone, so the
+   * commands of other clients come between two of them.
+   */
+  private static final long MAX_STEPS = Estimates.LONG_STEPS;
+
+  /**
    * A request up to this size skips {@link WaitReason#COMMAND_MEMORY} and {@link
    * WaitReason#THROUGHPUT} if no other is in flight.
    */
@@ -60,16 +66,16 @@ final class Admission {
    */
   private static final long MAX_QUEUED_NANOS = 3 * RequestReader.MEMORY_TIMEOUT_NANOS;
 
-  private final PipelineLimits shared;
-  private final Hold holds;
+  private final Shared shared;
   private final ClientMemory memory;
   private final Pipeline pipeline;
-  private final LongCommands longCommands;
+  private final Estimates.OfClient estimates;
 
   // Totals of the requests in flight, and their count for each Order.
   private int requests;
   private long bytes;
   private long arguments;
+  private long steps;
   private int piggybackedReads;
   private int plainReads;
   private int writes;
@@ -91,17 +97,16 @@ final class Admission {
   /**
    * An admitted request.
    *
-   * @param steps its expected cost for {@link LongCommands}
+   * @param steps the most work that it is expected to take
    * @param hasQueued whether it has waited at {@link WaitReason#THROUGHPUT}
    */
   record Ticket(Call call, Demand demand, long steps, boolean hasQueued) {}
 
-  Admission(PipelineLimits shared, Hold holds, ClientMemory memory, Pipeline pipeline) {
+  Admission(Shared shared, ClientMemory memory, Pipeline pipeline) {
     this.shared = shared;
-    this.holds = holds;
     this.memory = memory;
     this.pipeline = pipeline;
-    this.longCommands = new LongCommands(shared);
+    this.estimates = shared.estimates().newClient();
   }
 
   /** Why the last call of {@link #admit} has returned null. */
@@ -112,38 +117,37 @@ final class Admission {
   /** Counts the request as in flight, or returns null if it has to wait. */
   @Nullable Ticket admit(Call call, Demand demand) {
     boolean hasQueued = reason == WaitReason.THROUGHPUT;
-    boolean isPlain = demand.effort() == Effort.PLAIN;
-    long steps = isPlain ? 0 : longCommands.expected(demand);
-    long answer = isPlain || isOverdue(call) ? 0 : longCommands.expectedAnswer(call, demand);
-    reason = requests == 0 ? reasonOfFirst(demand) : reasonOfPipelined(call, demand, steps);
+    Estimate estimate = estimates.of(call, demand);
+    long answer = isOverdue(call) ? 0 : estimate.answerBytes();
+    reason = requests == 0 ? reasonOfFirst(demand) : reasonOfPipelined(call, demand, estimate);
     if (reason == WaitReason.NONE) {
-      reason = holds.reasonToWait(call);
+      reason = shared.holds().reasonToWait(call);
     }
     if (reason == WaitReason.NONE && answer > 0 && !memory.admitOrQueue(Account.ANSWERS, answer)) {
       reason = WaitReason.ANSWER_MEMORY;
       queuedSince = queuedSince == null ? call.connection().loop().now() : queuedSince;
-    } else if (reason == WaitReason.NONE && !fitsTheLog(call, demand)) {
+    } else if (reason == WaitReason.NONE && !fitsTheLog(call, demand, estimate)) {
       reason = WaitReason.THROUGHPUT;
     }
     if (reason != WaitReason.NONE) {
       return null;
     }
     queuedSince = null;
-    count(call, demand, 1);
-    if (!isPlain) {
-      longCommands.begin(call, demand.kind(), steps, answer);
+    Ticket ticket = new Ticket(call, demand, estimate.maxSteps(), hasQueued);
+    count(ticket, 1);
+    if (answer > 0) {
+      estimates.watchAnswer(call, demand.kind(), answer);
     }
     if (demand.isForReplica() && !call.answered()) {
       call.reservation().start(demand.bytes(), answer);
     }
-    return new Ticket(call, demand, steps, hasQueued);
+    return ticket;
   }
 
   void end(Ticket ticket) {
-    Demand demand = ticket.demand();
-    count(ticket.call(), demand, -1);
-    if (demand.effort() != Effort.PLAIN) {
-      longCommands.end(demand.kind(), ticket.steps(), ticket.call());
+    count(ticket, -1);
+    if (ticket.demand().effort() != Effort.PLAIN) {
+      estimates.learn(ticket.call(), ticket.demand().kind());
     }
   }
 
@@ -159,24 +163,28 @@ final class Admission {
   /**
    * A connection with a short write and few bytes in flight delays no other, so it need not ask.
    */
-  private boolean fitsTheLog(Call call, Demand demand) {
+  private boolean fitsTheLog(Call call, Demand demand, Estimate estimate) {
     if (demand.order() != Order.WRITE || call.answered()) {
       return true;
     }
-    long steps = demand.effort() == Effort.PLAIN ? 0 : longCommands.likelyWork(demand);
+    long work = estimate.likelySteps();
     boolean isSmall = bytes + demand.bytes() <= SMALL_REQUEST;
-    if (steps == 0 && isSmall) {
+    if (work == 0 && isSmall) {
       withdraw();
       followsShortWrite = true;
       return true;
     }
     if (share == null) {
       Connection connection = call.connection();
-      share = shared.writeBudget().newShare(connection::wake, () -> connection.state().hasEnded());
+      share =
+          shared
+              .replica()
+              .writeBudget()
+              .newShare(connection::wake, () -> connection.state().hasEnded());
     }
     boolean mayFollow = followsShortWrite && writes > 0 && isSmall;
     followsShortWrite = false;
-    return (mayFollow && share.admitsFollower(steps)) || share.admits(demand.bytes(), steps);
+    return (mayFollow && share.admitsFollower(work)) || share.admits(demand.bytes(), work);
   }
 
   /** All requests that have arrived have started. */
@@ -201,8 +209,9 @@ final class Admission {
     return fits ? WaitReason.NONE : WaitReason.COMMAND_MEMORY;
   }
 
-  private WaitReason reasonOfPipelined(Call call, Demand demand, long steps) {
-    if (bytes + demand.bytes() + memory.held(Account.ANSWERS) > shared.maxBytes()
+  private WaitReason reasonOfPipelined(Call call, Demand demand, Estimate estimate) {
+    long maxBytes = shared.settings().limits().maxPipelinedBytes();
+    if (bytes + demand.bytes() + memory.held(Account.ANSWERS) > maxBytes
         || arguments + demand.arguments() > MAX_ARGUMENTS) {
       return WaitReason.IN_FLIGHT;
     }
@@ -210,7 +219,7 @@ final class Admission {
         || !memory.accounts().hasCapacity(Account.REQUESTS, 0)) {
       return WaitReason.COMMAND_MEMORY;
     }
-    if (!longCommands.admits(steps)) {
+    if (steps + estimate.maxSteps() > MAX_STEPS) {
       return WaitReason.LONG_COMMANDS;
     }
     return mayOverlap(call, demand.order()) ? WaitReason.NONE : WaitReason.ORDER;
@@ -229,7 +238,8 @@ final class Admission {
       case LOCAL, PIGGYBACKED_READ -> true;
       case READ -> writes == 0;
       case WRITE ->
-          plainReads == 0 && (piggybackedReads == 0 || pipeline.admitsWrite(shared.state()));
+          plainReads == 0
+              && (piggybackedReads == 0 || pipeline.admitsWrite(shared.replica().state()));
       case SUBSCRIPTION ->
           ofReplica == 0 || (ofReplica == onlyOfKeys && PubSubCommands.isIndependentOfKeys(call));
       case EXCLUSIVE -> ofReplica == 0;
@@ -254,11 +264,13 @@ final class Admission {
         && !call.has(Trait.CARRIES_COMMANDS);
   }
 
-  private void count(Call call, Demand demand, int sign) {
-    onlyOfKeys += demand.isForReplica() && isOnlyOfKeys(call) ? sign : 0;
+  private void count(Ticket ticket, int sign) {
+    Demand demand = ticket.demand();
+    onlyOfKeys += demand.isForReplica() && isOnlyOfKeys(ticket.call()) ? sign : 0;
     requests += sign;
     bytes += sign * demand.bytes();
     arguments += sign * demand.arguments();
+    steps += sign * ticket.steps();
     switch (demand.order()) {
       case PIGGYBACKED_READ -> piggybackedReads += sign;
       case READ -> plainReads += sign;

@@ -58,7 +58,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     this.life = new Lifecycle(channel, loop, this::closing, this::release);
     this.pipeline = new Pipeline(memory);
     this.input = new ConnectionReader(this, life, shared);
-    var admission = new Admission(shared.pipelines(), shared.holds(), memory, pipeline);
+    var admission = new Admission(shared, memory, pipeline);
     this.requests = new RequestQueue(input, admission, shared);
     this.writer = new ConnectionWriter(life, memory, shared, () -> slices().job().requestLater());
     this.pushes =

@@ -60,10 +60,7 @@ final class ConnectionReader {
     this.memory = connection.client().memory();
     this.reader =
         new RequestReader(
-            shared.requestLimits(),
-            memory,
-            shared.events().loop(),
-            shared.pipelines().writeBudget());
+            shared.requestLimits(), memory, shared.events().loop(), shared.replica().writeBudget());
     this.decoder = new RequestDecoder(reader);
   }
 

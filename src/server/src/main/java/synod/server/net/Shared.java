@@ -2,6 +2,7 @@ package synod.server.net;
 
 import java.util.concurrent.Executor;
 import synod.heap.Accounts;
+import synod.replica.api.ReplicatedStore;
 import synod.server.call.CommandTable;
 import synod.server.call.Connections;
 import synod.server.call.Holds;
@@ -29,5 +30,6 @@ public record Shared(
     ClientScheduler scheduler,
     Overload overload,
     DepartedWrites departedWrites,
-    PipelineLimits pipelines,
+    ReplicatedStore replica,
+    Estimates estimates,
     Accounts accounts) {}

@@ -43,8 +43,8 @@
  *   <li>Requests without an answer, of one connection ({@code Admission}). Bound: 4 MiB, 1,024
  *       arguments ({@code clients.max-in-flight}). At the bound: the replica does not read.
  *   <li>Scripts, transactions and writes that return data, among the requests of one connection
- *       ({@code LongCommands}). Bound: 2.5 million expected steps, or 10 MB of expected answers; 16
- *       of an unknown kind. At the bound: the next one waits.
+ *       ({@code Admission}). Bound: 2.5 million expected steps, or 10 MB of expected answers; 16 of
+ *       an unknown kind. At the bound: the next one waits.
  *   <li>Answers that the network has not taken ({@code ConnectionWriter}). Bound: 128 KiB and one
  *       answer a connection, and as much as its requests took. At the bound: nothing is answered on
  *       this connection.

@@ -70,7 +70,7 @@ final class LeaksTest extends SimulatedFixture {
    */
   private static final List<String> UNCOUNTED =
       List.of(
-          "synod.server.net.PipelineLimits.costs",
+          "synod.server.net.Estimates.costs",
           "synod.server.scripts.ScriptHistory.recent",
           "synod.store.tables.BPlusTree.root");
 
