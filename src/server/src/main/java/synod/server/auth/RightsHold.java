@@ -81,7 +81,7 @@ public final class RightsHold implements Hold, AutoCloseable {
 
   @Override
   public WaitReason reasonToWait(Call call) {
-    return admits(call) ? WaitReason.NONE : WaitReason.RIGHTS;
+    return admits(call) ? WaitReason.NONE : WaitReason.SHORT_HOLD;
   }
 
   private boolean admits(Call call) {

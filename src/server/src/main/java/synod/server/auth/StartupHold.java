@@ -70,7 +70,7 @@ public final class StartupHold implements Hold {
     // Catching up may outlast the timeout of a client, and Valkey refuses requests while it loads.
     // But only a request repeats a failed attempt, so the replica may be healthy by then.
     boolean isStarting = failure.isEmpty() || replica.leader().isEmpty();
-    return isStarting ? WaitReason.STARTUP : WaitReason.CATCH_UP;
+    return isStarting ? WaitReason.STARTUP : WaitReason.SHORT_HOLD;
   }
 
   private boolean admits(Call call) {

@@ -13,7 +13,8 @@ import synod.server.call.Guards.Guard;
  *
  * <p>Before it is parsed, a request can wait for the TLS handshake, and for the memory of a large
  * argument. A request that has started waits only for the log or a quorum, for a key to get data,
- * for the budget or the trial of a script, or for the check of a password.
+ * for the check of a password, or because a script has exceeded its budget. {@code
+ * server.net.Admission} lists the limits of a write.
  */
 public enum WaitReason {
   /** It may start. */
@@ -49,17 +50,14 @@ public enum WaitReason {
 
   // ---------------------------------------------------------------- holds
 
-  /** The users may have changed. A linearizable read ends the wait. */
-  RIGHTS(ReadAhead.NOTHING, null),
-
-  /** A subscriber's request follows earlier messages. Their hand-over ends the wait. */
-  MESSAGES(ReadAhead.NOTHING, null),
+  /**
+   * A step that ends soon comes first: a read that confirms the user's rights, the hand-over of a
+   * subscriber's earlier messages, or the repeat of a failed catch-up once a leader is known.
+   */
+  SHORT_HOLD(ReadAhead.NOTHING, null),
 
   /** The replica has just started. Its catch-up with a leader, or the failure of that, ends it. */
   STARTUP(ReadAhead.ALL, Guard.OUTAGE),
-
-  /** The replica repeats a failed catch-up, and knows a leader now. The result ends the wait. */
-  CATCH_UP(ReadAhead.NOTHING, null),
 
   /** The process was paused. The wait ends when the replica knows whether the client has left. */
   WAKEUP(ReadAhead.ALL, null),
@@ -117,7 +115,7 @@ public enum WaitReason {
     if (this == NONE || this == SLICE) {
       return Optional.empty();
     }
-    boolean isHold = compareTo(RIGHTS) >= 0;
+    boolean isHold = compareTo(SHORT_HOLD) >= 0;
     return Optional.of(isHold ? "hold" : name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 }

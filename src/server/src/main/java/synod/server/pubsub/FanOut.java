@@ -153,7 +153,7 @@ public final class FanOut implements Hold {
 
   @Override
   public WaitReason reasonToWait(Call call) {
-    return admits(call) ? WaitReason.NONE : WaitReason.MESSAGES;
+    return admits(call) ? WaitReason.NONE : WaitReason.SHORT_HOLD;
   }
 
   private boolean admits(Call call) {
