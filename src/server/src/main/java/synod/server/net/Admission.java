@@ -25,8 +25,12 @@ import synod.server.pubsub.PubSubCommands;
  * <p>Once it has started, a write passes the following limits, in order:
  *
  * <ol>
+ *   <li>{@code server.scripts.WriteOrder} delays a write behind a script of its connection that the
+ *       log has postponed, or that has to run alone. Otherwise it could overtake that script.
  *   <li>{@code server.scripts.FirstAttempts} delays a script that may be endless while another is
  *       in flight. Otherwise many endless scripts could delay all writes.
+ *   <li>{@code server.scripts.Trials} delays a script that has exceeded its budget until it has had
+ *       its trial. Its numbered copies wait in {@code server.scripts.Retries} meanwhile.
  *   <li>{@code waiting.AttemptWindow} delays a blocking pop while too many are in flight. Otherwise
  *       pops of large elements could time out.
  *   <li>{@code replica.resources.LargeWriteQuota} answers {@code OOM} if the store is full and

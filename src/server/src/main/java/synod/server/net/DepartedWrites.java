@@ -43,13 +43,22 @@ import synod.transport.ClientScheduler;
  *       place in the log, has been answered, or is dropped. It claims only what it may write.
  *   <li>A request waits only for clients that had left when it was read. So no two clients wait for
  *       each other, and later departures starve nobody.
- *   <li>Any script may turn out to be long. Yet clients that send one and close must not get just
- *       one slot each. So a client that has left does not wait for a first attempt in flight,
- *       unless the client of that attempt has timed out.
  *   <li>The claims of a client are collected when the first write asks, in that write's time
  *       slices.
  *   <li>A claim is a hash of the key's name, whatever its database. A collision only causes a wait.
  * </ol>
+ *
+ * <p>The order has these limits:
+ *
+ * <ul>
+ *   <li>Of a pipeline that has not started, it covers the first 16,384 arguments ({@link
+ *       LookAhead}), as far as the memory for clients allows.
+ *   <li>It ends for a client that has only half-closed, and takes none of its replies for about a
+ *       second.
+ *   <li>Clients that send a script and close must not get just one slot each. So a client that has
+ *       left does not wait for a first attempt in flight, unless the client of that attempt has
+ *       timed out. If the script turns out to be long, it is overtaken.
+ * </ul>
  */
 public final class DepartedWrites implements Hold {
   /** A claim and its entry in the tree. */

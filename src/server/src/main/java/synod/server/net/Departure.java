@@ -21,6 +21,28 @@ import synod.server.call.WaitReason;
  * <p>A request blocks if it finds its keys empty, if it fails in an outage, or if its {@link
  * WaitReason} says so. A wait for flow control or for a working quorum does not count: it ends by
  * itself, and Valkey would have run the request at once. The exception is an {@link Overload}.
+ *
+ * <p>These limits remain:
+ *
+ * <ul>
+ *   <li>The replica sees a close only after all input before it. It reads that input while a
+ *       request blocks, as far as the memory for clients allows.
+ *   <li>A write that is already on its way to the log keeps the connection until it has an outcome.
+ *       That takes {@code gateway.command-timeout} at most.
+ *   <li>Only the gateway gives up a write after a short cut or a change of leader. One that is
+ *       still queued for the log then runs afterwards: see the overdraft of {@code
+ *       gateway.WriteBudget}.
+ *   <li>With {@code tls.clients = mutual}, a reset can overtake the check of the client's
+ *       certificate. The client's requests are then lost ({@code guard_handshake}).
+ *   <li>If a log-in waits for 60 s for the check of its password, the requests behind it are
+ *       dropped ({@code guard_login}).
+ *   <li>A client keeps its connection while its write waits for {@link DepartedWrites}. If such
+ *       clients outnumber the free connections, their requests are dropped ({@code
+ *       guard_overload}).
+ *   <li>A waiting long script is dropped if the same script fails meanwhile, if 16 others wait that
+ *       the replica has never seen end, or if such scripts outnumber the free connections ({@code
+ *       guard_script}). {@code scripts.ScriptQueue} decides that.
+ * </ul>
  */
 final class Departure {
   /** A client that has closed only its side reads this. */

@@ -22,6 +22,9 @@ import synod.transport.EventLoop;
  * attempt that exceeds it empties the bucket, until a trial shows that its script ends, or for
  * {@link #REFILL}. Meanwhile only scripts that are known to be ordinary get the full budget. The
  * others get the small one, and enter the log one at a time.
+ *
+ * <p>They cannot wait for that before they start. Any number of them may be in flight when the
+ * first one exceeds its budget, and the log postpones them all.
  */
 final class FirstAttempts {
   /**
