@@ -31,9 +31,9 @@ public final class Reals {
 
   /** Returns empty for NaN and for what is no number. */
   public static OptionalDouble parse(Bytes text) {
-    long whole = wholeNumber(text);
-    if (whole >= 0) {
-      return OptionalDouble.of((double) whole);
+    double plain = ShortDecimals.parse(text.array());
+    if (!Double.isNaN(plain)) {
+      return OptionalDouble.of(plain);
     }
     String number = lowerCase(text);
     return switch (number) {
@@ -46,21 +46,6 @@ public final class Reals {
               .map(OptionalDouble::of)
               .orElse(OptionalDouble.empty());
     };
-  }
-
-  /** Most scores are times or counts, and need no decimal. Returns -1 for any other text. */
-  private static long wholeNumber(Bytes text) {
-    if (text.size() == 0 || text.size() > DIGITS) {
-      return -1;
-    }
-    long number = 0;
-    for (byte digit : text.array()) {
-      if (digit < '0' || digit > '9') {
-        return -1;
-      }
-      number = 10 * number + (digit - '0');
-    }
-    return number;
   }
 
   private static String lowerCase(Bytes text) {
@@ -100,6 +85,11 @@ public final class Reals {
 
   /** The fewest digits that read as the same finite number. */
   public static BigDecimal shortest(double number) {
+    BigDecimal digits = ShortDecimals.shortest(number);
+    return (digits != null ? digits : shortestOfAnySize(number)).stripTrailingZeros();
+  }
+
+  private static BigDecimal shortestOfAnySize(double number) {
     BigDecimal exact = new BigDecimal(number);
     BigDecimal rounded = exact;
     int fewest = Math.abs(number) < Double.MIN_NORMAL ? 1 : DIGITS - 2;
@@ -109,7 +99,15 @@ public final class Reals {
         break;
       }
     }
-    return rounded.stripTrailingZeros();
+    return rounded;
+  }
+
+  /** Rounds a finite number to at most {@link #DIGITS} decimals. A tie goes to the even digit. */
+  public static BigDecimal rounded(double number, int decimals) {
+    BigDecimal digits = ShortDecimals.rounded(number, decimals);
+    return digits != null
+        ? digits
+        : new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN);
   }
 
   /**

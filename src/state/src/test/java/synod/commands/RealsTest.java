@@ -2,12 +2,16 @@ package synod.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Rules;
@@ -67,7 +71,7 @@ class RealsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"''", "' 1'", "1x", "nan", "0x10", "1e", "--1", "."})
+  @CsvSource({"''", "' 1'", "1x", "nan", "0x10", "1e", "--1", ".", "-", "-.", "1.2.3", "1-"})
   void refusesWhatIsNoNumber(String text) {
     assertEquals(OptionalDouble.empty(), Reals.parse(Bytes.utf8(text)));
   }
@@ -82,6 +86,66 @@ class RealsTest {
         assertEquals(OptionalDouble.of(number), Reals.parse(Bytes.utf8(Reals.text(number))));
       }
     }
+  }
+
+  @Test
+  void roundsAsBigDecimalsDo() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < Integer.getInteger("reals.count", 20_000); i++) {
+      double number = nearAnEdge(random) * (random.nextBoolean() ? 1 : -1);
+      int decimals = random.nextInt(Reals.DIGITS + 1);
+      BigDecimal rounded = new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN);
+
+      assertEquals(shortest(number), Reals.shortest(number));
+      assertEquals(rounded, Reals.rounded(number, decimals));
+      assertEquals(OptionalDouble.of(rounded.doubleValue()), parse(rounded.toPlainString()));
+      assertEquals(OptionalDouble.of(number), parse(Reals.text(number)));
+    }
+  }
+
+  /** Any number, a short decimal, a tie, or a neighbor of a power of two or ten. */
+  private static double nearAnEdge(SplittableRandom random) {
+    double decade = Double.parseDouble("1e" + random.nextInt(-8, 20));
+    double number =
+        switch (random.nextInt(5)) {
+          case 0 -> random.nextDouble(1, 10) * decade;
+          case 1 -> random.nextInt(1, 100_000) / decade;
+          case 2 -> Math.scalb((double) (1 | random.nextLong() >>> 11), random.nextInt(-9, 0));
+          case 3 -> Math.scalb((double) random.nextInt(1, 9), random.nextInt(-30, 65));
+          default -> decade;
+        };
+    return random.nextBoolean() ? number : number + random.nextInt(-9, 10) * Math.ulp(number) / 2;
+  }
+
+  private static BigDecimal shortest(double number) {
+    for (int digits = 15; ; digits++) {
+      MathContext context = new MathContext(digits, RoundingMode.HALF_EVEN);
+      BigDecimal rounded = new BigDecimal(number).round(context);
+      if (rounded.doubleValue() == number) {
+        return rounded.stripTrailingZeros();
+      }
+    }
+  }
+
+  private static OptionalDouble parse(String text) {
+    return Reals.parse(Bytes.utf8(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "5.",
+        ".5",
+        "-.5",
+        "-0.0",
+        "007.50",
+        "9007199254740993",
+        "900719925474099.3",
+        "9999999999999999999",
+        ".000000000000000001"
+      })
+  void readsAsTheJdkDoes(String text) {
+    assertEquals(OptionalDouble.of(Double.parseDouble(text)), parse(text));
   }
 
   /** A sign takes the way through a decimal. Beyond 2^53 both ways have to round alike. */

@@ -1,10 +1,9 @@
 package synod.commands.geo;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
+import synod.commands.Reals;
 import synod.commands.Reply;
 
 /** A point on the earth, in degrees. */
@@ -33,12 +32,8 @@ record Position(double longitude, double latitude) {
 
   private static String quoted(double degrees) {
     return Double.isFinite(degrees)
-        ? rounded(degrees, 6).toPlainString()
+        ? Reals.rounded(degrees, 6).toPlainString()
         : degrees > 0 ? "inf" : "-inf";
-  }
-
-  private static BigDecimal rounded(double number, int decimals) {
-    return new BigDecimal(number).setScale(decimals, RoundingMode.HALF_EVEN);
   }
 
   static double radians(double degrees) {
@@ -78,6 +73,6 @@ record Position(double longitude, double latitude) {
 
   private static Reply reply(double degrees) {
     return new Reply.RealText(
-        Bytes.utf8(rounded(degrees, DECIMALS).stripTrailingZeros().toPlainString()));
+        Bytes.utf8(Reals.rounded(degrees, DECIMALS).stripTrailingZeros().toPlainString()));
   }
 }
