@@ -2,6 +2,7 @@ package synod.commands;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import synod.base.Bytes;
 
 /**
@@ -36,4 +37,12 @@ public interface StringParts {
 
   /** Returns a copy of the bytes from one index to before another. Zeros follow the string. */
   byte[] read(int from, int to);
+
+  /**
+   * Returns the count of a HyperLogLog. A read outside the log skips the counter if its replica
+   * knows the result for this version of the key.
+   */
+  default long count(LongSupplier counter) {
+    return counter.getAsLong();
+  }
 }

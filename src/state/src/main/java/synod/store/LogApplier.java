@@ -11,6 +11,7 @@ import synod.store.KvStateMachine.Storage;
 import synod.store.caches.Caches;
 import synod.store.events.SlotEvents;
 import synod.store.keys.Keyspace;
+import synod.store.keys.KnownCounts;
 import synod.store.keys.ParsedUsers;
 import synod.store.keys.ReadView;
 import synod.store.keys.StagedSlot;
@@ -225,6 +226,6 @@ final class LogApplier {
 
   private Keyspace.Helpers helpers(Cursors ofScans) {
     return new Keyspace.Helpers(
-        expiry, compiled, new TemporaryScripts(), users, ofScans, hooks.ofReads);
+        expiry, compiled, new TemporaryScripts(), users, ofScans, new KnownCounts(), hooks.ofReads);
   }
 }

@@ -51,9 +51,18 @@ final class DenseRegisters {
   /** One byte for each register. */
   byte[] values() {
     byte[] values = new byte[Observation.REGISTERS];
-    for (int register = 0; register < values.length; register++) {
-      values[register] = (byte) get(register);
+    for (int at = 0, register = 0; at < BYTES; at += BITS, register += Long.BYTES) {
+      Registers.setLong(values, register, eightAt(at));
     }
     return values;
+  }
+
+  /** Spreads the eight registers of six bytes over a long: as halves, as pairs, and singly. */
+  private long eightAt(int at) {
+    // A long that began with the last six bytes would pass the end of the array.
+    long all = at == 0 ? Registers.longAt(bytes, 0) : Registers.longAt(bytes, at - 2) >>> 16;
+    long halves = (all & 0xffffffL) | ((all & 0xffffff000000L) << 8);
+    long pairs = (halves & 0x00000fff00000fffL) | ((halves & 0x00fff00000fff000L) << 4);
+    return (pairs & 0x003f003f003f003fL) | ((pairs & 0x0fc00fc00fc00fc0L) << 2);
   }
 }

@@ -11,13 +11,9 @@ final class Estimate {
 
   private Estimate() {}
 
-  /** {@code registers} has one byte for each. */
-  static long of(byte[] registers) {
-    int[] withValue = new int[DenseRegisters.MAX_VALUE + 1];
-    for (byte value : registers) {
-      withValue[value]++;
-    }
-    double m = registers.length;
+  /** {@code withValue} says how many registers have each value. */
+  static long of(int[] withValue) {
+    double m = Observation.REGISTERS;
     double z = m * tau((m - withValue[Observation.VALUE_BITS + 1]) / m);
     for (int value = Observation.VALUE_BITS; value >= 1; value--) {
       z = (z + withValue[value]) / 2;

@@ -92,7 +92,11 @@ final class HyperLogLog {
   /** The count that Redis has left in the header, or else a new estimate. */
   long count() {
     long cached = header.getLong(COUNT);
-    return cached >= 0 ? cached : Estimate.of(values());
+    if (cached >= 0) {
+      return cached;
+    }
+    work.spend(work.prices().steps().registers());
+    return Estimate.of(isDense() ? Registers.histogram(dense.values()) : sparse.histogram());
   }
 
   // ---------------------------------------------------------------- changes

@@ -14,6 +14,7 @@ import synod.commands.Arguments;
 import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Reply;
+import synod.commands.StringParts;
 import synod.commands.WorkLimit;
 import synod.commands.usage.Category;
 import synod.commands.usage.KeyAccess;
@@ -22,7 +23,7 @@ import synod.commands.usage.RedisCommand;
 
 /**
  * The commands on HyperLogLogs. {@code PFCOUNT} is a read, so it leaves no count in the value: that
- * would cost a slot, and an estimate takes some microseconds.
+ * would cost a slot. Each replica {@linkplain StringParts#count remembers} its counts instead.
  */
 public final class HyperLogLogCommands {
   public static final List<RedisCommand> ALL =
@@ -103,10 +104,12 @@ public final class HyperLogLogCommands {
 
   private static Reply count(Arguments arguments, Database database) {
     WorkLimit work = new WorkLimit(database);
-    return new Reply.Int(
-        arguments.size() == 2
-            ? new HyperLogLog(database.string(arguments.get(1)), work).count()
-            : Estimate.of(new Union(arguments.from(1), database, work).values));
+    if (arguments.size() > 2) {
+      Union union = new Union(arguments.from(1), database, work);
+      return new Reply.Int(Estimate.of(Registers.histogram(union.values)));
+    }
+    StringParts string = database.string(arguments.get(1));
+    return new Reply.Int(string.count(() -> new HyperLogLog(string, work).count()));
   }
 
   private static Reply merge(Arguments arguments, Database database) {
@@ -139,14 +142,8 @@ public final class HyperLogLogCommands {
         HyperLogLog each = new HyperLogLog(database.string(key), work);
         if (!each.isNew()) {
           hasDense |= each.isDense();
-          add(each.values());
+          Registers.raise(values, each.values());
         }
-      }
-    }
-
-    private void add(byte[] others) {
-      for (int register = 0; register < values.length; register++) {
-        values[register] = (byte) Math.max(values[register], others[register]);
       }
     }
   }

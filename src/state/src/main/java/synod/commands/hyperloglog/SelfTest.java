@@ -43,7 +43,7 @@ final class SelfTest {
     if (!Arrays.equals(decoded, plain)) {
       throw new CommandError("TESTFAILED the registers are wrong after " + count + " elements");
     }
-    long estimate = Estimate.of(decoded);
+    long estimate = Estimate.of(Registers.histogram(decoded));
     if (Math.abs(estimate - count) > Math.ceil(TOLERANCE * count)) {
       throw new CommandError("TESTFAILED " + count + " elements are counted as " + estimate);
     }

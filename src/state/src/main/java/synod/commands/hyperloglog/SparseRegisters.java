@@ -148,19 +148,35 @@ final class SparseRegisters {
   /** One byte for each register. Throws if the runs have another number of them. */
   byte[] values() {
     byte[] values = new byte[Observation.REGISTERS];
+    forEachRun((first, end, value) -> Arrays.fill(values, first, end, (byte) value));
+    return values;
+  }
+
+  /** How many registers have each value. Throws as {@link #values} does. */
+  int[] histogram() {
+    int[] histogram = new int[DenseRegisters.MAX_VALUE + 1];
+    forEachRun((first, end, value) -> histogram[value] += end - first);
+    return histogram;
+  }
+
+  private interface RunVisitor {
+    /** The registers from one to before another have this value. */
+    void visit(int first, int end, int value);
+  }
+
+  private void forEachRun(RunVisitor visitor) {
     int first = 0;
     for (int at = 0; at < bytes.length; at += bytesAt(at)) {
       int end = first + lengthAt(at);
-      if (end > values.length) {
+      if (end > Observation.REGISTERS) {
         throw HyperLogLog.corrupted();
       }
-      Arrays.fill(values, first, end, (byte) valueAt(at));
+      visitor.visit(first, end, valueAt(at));
       first = end;
     }
-    if (first < values.length) {
+    if (first < Observation.REGISTERS) {
       throw HyperLogLog.corrupted();
     }
-    return values;
   }
 
   /** The runs as {@code PFDEBUG DECODE} shows them. */

@@ -85,9 +85,17 @@ public final class Keyspace extends CommandContext {
       TemporaryScripts temporaryScripts,
       ParsedUsers users,
       Cursors cursors,
+      KnownCounts counts,
       Consumer<CalledCommands> ofReads) {
     public Helpers(ExpiryIndex expiry, CompiledScripts compiled, Cursors cursors) {
-      this(expiry, compiled, new TemporaryScripts(), new ParsedUsers(), cursors, called -> {});
+      this(
+          expiry,
+          compiled,
+          new TemporaryScripts(),
+          new ParsedUsers(),
+          cursors,
+          new KnownCounts(),
+          called -> {});
     }
   }
 
@@ -252,6 +260,10 @@ public final class Keyspace extends CommandContext {
 
   ExpiryIndex expiry() {
     return helpers.expiry();
+  }
+
+  KnownCounts counts() {
+    return helpers.counts();
   }
 
   ElementTables elements() {

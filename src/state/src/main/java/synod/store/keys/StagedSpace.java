@@ -142,11 +142,11 @@ final class StagedSpace {
    */
   StringParts string(Bytes name) {
     if (isStaged(name)) {
-      return new StoredString(key(name).parts(), this);
+      return new StoredString(key(name).parts(), this, name);
     }
     Bytes stored = space.stored(name);
     return new StoredString(
-        (from, to) -> slot.tables().part(space.table(), stored, from, to), this);
+        (from, to) -> slot.tables().part(space.table(), stored, from, to), this, name);
   }
 
   /**

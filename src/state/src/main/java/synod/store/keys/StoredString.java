@@ -1,6 +1,7 @@
 package synod.store.keys;
 
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import synod.base.Bytes;
 import synod.commands.StringParts;
 import synod.store.tables.StoredValue;
@@ -9,7 +10,9 @@ import synod.store.tables.Tables.Part;
 /** Reads parts of a string from its record, which stays where it is: in the slot or the tables. */
 final class StoredString implements StringParts {
   private final Source source;
-  private final Keyspace slot;
+  private final StagedSpace space;
+  private final Bytes name;
+  private final long version;
   private final boolean exists;
   private final int start;
   private final int length;
@@ -20,11 +23,13 @@ final class StoredString implements StringParts {
     Optional<Part> read(int from, int to);
   }
 
-  StoredString(Source source, StagedSpace space) {
+  StoredString(Source source, StagedSpace space, Bytes name) {
     Optional<Part> header = header(source).filter(part -> space.isAlive(Bytes.of(part.bytes())));
     this.source = source;
-    this.slot = space.slot();
+    this.space = space;
+    this.name = name;
     this.exists = header.isPresent();
+    this.version = exists ? StoredValue.version(Bytes.of(header.get().bytes())) : 0;
     this.start = exists ? StoredValue.startOfString(Bytes.of(header.get().bytes())) : 0;
     this.length = exists ? header.get().wholeLength() - start : 0;
   }
@@ -56,7 +61,15 @@ final class StoredString implements StringParts {
         from < length
             ? source.read(start + from, start + to).orElseThrow().bytes()
             : new byte[to - from];
-    slot.copied(Bytes.of(part));
+    space.slot().copied(Bytes.of(part));
     return part;
+  }
+
+  @Override
+  public long count(LongSupplier counter) {
+    Keyspace keys = space.slot();
+    return exists && keys.isReadOnly()
+        ? keys.counts().get(new KnownCounts.Key(space.space(), name), version, counter)
+        : counter.getAsLong();
   }
 }

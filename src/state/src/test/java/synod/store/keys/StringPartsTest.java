@@ -90,7 +90,8 @@ final class StringPartsTest {
     assertTrue(shown(slot.call("getbit hash 1")).startsWith("WRONGTYPE"));
     slot.commit();
 
-    assertFalse(new StoredString(record::part, slot.keys().databases().current()).exists());
+    assertFalse(
+        new StoredString(record::part, slot.keys().databases().current(), Bytes.EMPTY).exists());
   }
 
   @ParameterizedTest
