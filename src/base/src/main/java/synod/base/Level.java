@@ -226,6 +226,9 @@ public final class Level {
   /** The state has a hash of the configured password, which yields to a replica's own setting. */
   public static final int RECORDED_PASSWORD = 14;
 
+  /** {@code KEYS} and the scans visit only the names that begin as their pattern does. */
+  public static final int SOUGHT_PREFIXES = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

@@ -241,6 +241,8 @@ final class UsersTest extends SimulatedFixture {
 
     assertEquals("[a1]", bob.ask("KEYS *"));
     assertEquals("[0, [a1]]", bob.ask("SCAN 0"));
+    assertEquals("[]", bob.ask("KEYS b*"));
+    assertEquals("[0, []]", bob.ask("SCAN 0 MATCH b*"));
     assertEquals("a1", bob.ask("RANDOMKEY"));
     assertEquals("[pmessage, __key*, __keyspace@0__:a1, set]", events.reply());
     assertEquals("[pmessage, __key*, __keyevent@0__:set, a1]", events.reply());

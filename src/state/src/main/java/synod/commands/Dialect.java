@@ -36,6 +36,11 @@ public class Dialect {
     return new Glob(pattern, most, Glob.LONG_TEXT);
   }
 
+  /** A scan with this pattern visits only the names that begin with the result. */
+  public Bytes soughtPrefix(Bytes pattern) {
+    return Glob.literalStart(pattern);
+  }
+
   /** The latest time of day is still an expiry, even if the log is ahead of the wall clocks. */
   protected Expiry expiry(long at, long timeOfDay) {
     return new Expiry(Math.min(at, Lifetime.NEVER - 1), timeOfDay);

@@ -35,6 +35,7 @@ final class ScansTest {
   private final List<String> returned = new ArrayList<>();
   private final Random random = new Random(1);
   private Type type = Type.KEYS;
+  private String match = "";
   private int added;
 
   /** {@code #} stands for a name. */
@@ -107,7 +108,7 @@ final class ScansTest {
     if (caller == Caller.TRAVELLER) {
       state.reopen();
     }
-    String request = type.scan.replace("@", cursor) + " count " + count;
+    String request = type.scan.replace("@", cursor) + match + " count " + count;
     List<Reply> reply = items(state.call(caller == Caller.SCRIPT ? IN_SCRIPT + request : request));
     assertTrue(Long.parseLong(shown(reply.get(0))) < 1L << 53);
     return new Page(
@@ -176,6 +177,21 @@ final class ScansTest {
     if (caller != Caller.TRAVELLER || change == Change.NONE || change == Change.DELETE_RETURNED) {
       assertEquals(List.copyOf(new TreeSet<>(returned)), returned);
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("allCases")
+  @Tag("slow")
+  void aPrefixEndsAsSoonAmongOtherNames(Change change, Caller caller, Type scanned) {
+    type = scanned;
+    match = " match user:*";
+    add(IntStream.range(0, 1000).mapToObj(i -> (i % 2 == 0 ? "user9" : "user;") + i).toList());
+    present.clear();
+    add(600);
+
+    scanAll(caller, change, 61);
+
+    assertTrue(returned.stream().allMatch(name -> name.startsWith("user:")));
   }
 
   @ParameterizedTest

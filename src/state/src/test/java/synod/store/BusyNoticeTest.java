@@ -61,7 +61,7 @@ final class BusyNoticeTest {
 
   /** None of them needs much memory. */
   @ParameterizedTest
-  @ValueSource(strings = {"sinterstore c a b", "zinterstore c 2 a b", "keys nothing*"})
+  @ValueSource(strings = {"sinterstore c a b", "zinterstore c 2 a b", "keys *nothing"})
   void aLongCommandIsAnnouncedBeforeItEnds(String request) {
     STATE.apply(command(request));
 

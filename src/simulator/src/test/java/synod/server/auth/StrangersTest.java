@@ -52,6 +52,7 @@ final class StrangersTest extends SimulatedFixture {
       billing | | SYNOD ENTRIES billing: | [: | billing:card
       billing | | SCAN 0 | [0, []] | billing:card
       billing | | SCAN 1 | [0, []] | billing:card
+      billing | | SCAN 0 MATCH billing:* | [0, []] | billing:card
       billing | | RANDOMKEY | nil | billing:card
       billing | HSET billing:h f 4111 | HSCAN billing:h 0 | -NOPERM | 4111
       billing | | CLUSTER GETKEYSINSLOT 9288 9 | [] | billing:card

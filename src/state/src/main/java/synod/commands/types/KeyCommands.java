@@ -128,13 +128,14 @@ public final class KeyCommands {
 
   private static void keys(Bytes glob, Listing.Page page, Database database) {
     Glob pattern = Glob.of(glob, database);
-    database.scan(
+    Candidates names = new Candidates(database.names(), database.dialect().soughtPrefix(glob));
+    names.scan(
         page.from(),
-        key -> {
-          if (pattern.matches(key.name()) && database.mayRead(key.name())) {
-            page.add(key.name());
+        name -> {
+          if (pattern.matches(name) && database.mayRead(name)) {
+            page.add(name);
           }
-          return page.next(key.name());
+          return page.next(name);
         });
     pattern.check();
   }

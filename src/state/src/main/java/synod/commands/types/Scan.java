@@ -18,7 +18,8 @@ import synod.commands.Reply;
 
 /**
  * One call of {@code SCAN}, {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. Names are visited in
- * order, and the {@link Cursor} stands for the next one.
+ * order, and the {@link Cursor} stands for the next one. Only the {@link Candidates} of the pattern
+ * are visited. A cursor is a place among all names, so it is valid with any pattern.
  *
  * <ol>
  *   <li>A scan returns each name that exists throughout, as in Redis.
@@ -41,6 +42,7 @@ public final class Scan {
   private long count = DEFAULT_COUNT;
   private boolean withValues = true;
   private Glob pattern;
+  private Bytes prefix = Bytes.EMPTY;
   private Predicate<Bytes> isHidden = name -> false;
   private Optional<Bytes> type = Optional.empty();
 
@@ -104,6 +106,7 @@ public final class Scan {
   private void option(Arguments arguments, int index, boolean mayHaveType) {
     if (arguments.is(index, "MATCH")) {
       pattern = Glob.of(arguments.get(index + 1), database);
+      prefix = database.dialect().soughtPrefix(arguments.get(index + 1));
     } else if (arguments.is(index, "COUNT")) {
       count = arguments.integer(index + 1);
     } else if (arguments.is(index, "TYPE") && mayHaveType) {
@@ -155,14 +158,15 @@ public final class Scan {
   /** The {@link Paging} with a {@link Cursor}. */
   private long fill(Page page, Database.Names names) {
     Cursor cursors = new Cursor(names, database);
+    Candidates candidates = new Candidates(names, prefix);
     Optional<Bytes> from = cursors.nameOf(cursor);
     long owed = from.map(name -> cursors.owed(cursor, name)).orElse(0L);
     if (from.isEmpty() || owed - count > MAX_OWED) {
-      long following = new Sweep(page).run(names, cursor, count);
+      long following = new Sweep(page).run(candidates, cursor, count);
       pattern.check();
       return following;
     }
-    Optional<Bytes> next = page.visitFrom(from.get(), names, owed);
+    Optional<Bytes> next = page.visitFrom(from.get(), candidates, owed);
     if (next.isEmpty()) {
       return 0;
     }
@@ -184,8 +188,12 @@ public final class Scan {
 
     /** Visits as many names as the client wants or the scan owes. Returns the next one. */
     public Optional<Bytes> visitFrom(Bytes from, Database.Names names, long owed) {
+      return visitFrom(from, new Candidates(names, Bytes.EMPTY), owed);
+    }
+
+    private Optional<Bytes> visitFrom(Bytes from, Candidates names, long owed) {
       List<Bytes> next = new ArrayList<>(1);
-      names.scanNames(
+      names.scan(
           from,
           name -> {
             if (visited < count || (visited < owed && !isLarge())) {

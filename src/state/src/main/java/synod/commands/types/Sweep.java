@@ -6,16 +6,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import synod.base.Bytes;
-import synod.commands.Database.Names;
 
 /**
  * One call of a scan that has lost its place in the order of names. No number of 53 bits can stand
  * for every such place. So the scan begins again, once, in an order that no change can disturb: a
  * hash puts each name into a bucket, and the cursor is the number of the next bucket.
  *
- * <p>No index has that order, so each call passes over all names. In return it takes a fixed share
- * of them, and the work for each returned name stays constant. A script pays steps for each name,
- * so by default it can sweep about four million names.
+ * <p>No index has that order, so each call passes over all candidates. In return it takes a fixed
+ * share of them, and the work for each returned name stays constant. A script pays steps for each
+ * name, so by default it can sweep about four million names.
  */
 final class Sweep {
   /** The cursor of the first bucket. */
@@ -42,10 +41,10 @@ final class Sweep {
   }
 
   /** Fills the page, and returns the next cursor. Any cursor but its own begins the sweep. */
-  long run(Names names, long cursor, long wanted) {
+  long run(Candidates names, long cursor, long wanted) {
     long first = cursor < end ? Math.max(FIRST, cursor) : FIRST;
-    long most = Math.max(wanted, Math.max(MIN_NAMES, names.size() / SHARE));
-    names.scanNames(
+    long most = Math.max(wanted, Math.max(MIN_NAMES, names.all().size() / SHARE));
+    names.scan(
         Bytes.EMPTY,
         name -> {
           long bucket = FIRST + Long.remainderUnsigned(Xxh3.of(name.array()), BUCKETS);
