@@ -28,6 +28,8 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   waiters              the hand-over of a lock among 30 and among 3,000 waiters
   endless [waits|short]  waits beside endless scripts, and the speed of short ones
   sizes [KIND...]      doubles a script, pipeline, transaction or value; needs valkey-server
+  width [PATTERN]      processor time of 200 uses of commands beside Valkey; needs valkey-server
+  bytes [PATTERN]      memory for an element of each type beside Valkey; needs valkey-server
   churn                resources of three replicas while clients come and go for --seconds (1800)
   counts [java|kernel]  the work for a request; kernel needs root and perf
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
@@ -43,8 +45,8 @@ A PART is valkey or three (the default is both, with nine million keys), one (a 
 A USE is alone, crowd or pipelines (each command by itself, beside 4,000 connections, or between
 writes), or caches, subscribe, pops, groups or channels. The default is all.
 
-Options of each benchmark except all, counts, hits, jmh and scripts:
-  --seconds N   length of a turn (not for young)
+Options of each benchmark except all, bytes, counts, hits, jmh and scripts:
+  --seconds N   length of a turn (not for young and width)
   --warm-up N   seconds of load before the first turn (not for start, young and queues)
   --rounds N    turns of each store (not for disk and queues)
   --keys N      size of the large data set of redis and disk (900000), and of scale
@@ -54,6 +56,14 @@ Options of each benchmark except all, counts, hits, jmh and scripts:
                 (not for redis, handshakes, waiters, endless, sizes and churn)
 
 Of these, links takes only --against, and --seconds for the rates on its long link (5).
+
+A PATTERN is a regular expression. It selects rows of bytes by their names, and rows of width by
+"family: row: size", as in '^hash: HSET'. Both benchmarks take --against, and these options:
+  --sizes N,N   the numbers of elements, in place of those of each family
+  --scale N     multiplies each size by N percent (100)
+  --seed N      the seed of the random keys and scores (1)
+  --value N     the bytes of a value (16)
+  --minutes N   the time that width plans for (10); more time gives longer turns and warm-ups
 
 COUNTED=DIRECTORY makes counts measure another built checkout, of version 0.4.0 or later.
 SKIP_BUILD=1 uses the last build. The benchmarks need Linux, and keep their data below target.
@@ -107,7 +117,7 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes | hits | sizes | overload | everyday) need valkey-server ;;
+  shapes | hits | sizes | overload | everyday | width | bytes) need valkey-server ;;
   zones) need valkey-server gcc ip ;;
   links)
     need gcc ip
@@ -128,7 +138,7 @@ case $benchmark in
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
   redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | \
-    overload | everyday | handshakes)
+    overload | everyday | handshakes | width | bytes)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

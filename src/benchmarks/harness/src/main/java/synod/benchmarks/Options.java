@@ -12,10 +12,21 @@ import java.util.Set;
 /** The command line. Each benchmark has defaults of its own. */
 public final class Options {
   private static final Set<String> NUMBERS =
-      Set.of("--seconds", "--warm-up", "--rounds", "--keys", "--rtt");
+      Set.of(
+          "--seconds",
+          "--warm-up",
+          "--rounds",
+          "--keys",
+          "--rtt",
+          "--minutes",
+          "--scale",
+          "--seed",
+          "--value");
+  private static final String NUMBER = "[1-9][0-9]{0,8}";
 
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<String> names = new ArrayList<>();
+  private List<Integer> sizes = List.of();
   private Optional<Checkout> baseline = Optional.empty();
 
   /** A mistake in the command line. */
@@ -35,10 +46,16 @@ public final class Options {
       String argument = rest.next();
       if (NUMBERS.contains(argument)) {
         String value = rest.hasNext() ? rest.next() : "";
-        if (!value.matches("[1-9][0-9]{0,8}")) {
+        if (!value.matches(NUMBER)) {
           throw new Invalid(argument + " needs a positive whole number");
         }
         options.numbers.put(argument, Integer.parseInt(value));
+      } else if (argument.equals("--sizes")) {
+        List<String> values = List.of((rest.hasNext() ? rest.next() : "").split(",", -1));
+        if (!values.stream().allMatch(value -> value.matches(NUMBER))) {
+          throw new Invalid("--sizes needs positive whole numbers, such as 20,300");
+        }
+        options.sizes = values.stream().map(Integer::valueOf).toList();
       } else if (argument.equals("--against")) {
         if (!rest.hasNext()) {
           throw new Invalid("--against needs the directory of a built checkout");
@@ -79,6 +96,29 @@ public final class Options {
   /** The round-trip time between two zones. */
   public Duration roundTrip() {
     return Duration.ofMillis(numbers.getOrDefault("--rtt", 10));
+  }
+
+  /** How long the whole benchmark should take. */
+  public Duration total(int defaultMinutes) {
+    return Duration.ofMinutes(numbers.getOrDefault("--minutes", defaultMinutes));
+  }
+
+  /** The numbers of elements to measure with. */
+  public List<Integer> sizes(List<Integer> byDefault) {
+    return sizes.isEmpty() ? byDefault : sizes;
+  }
+
+  /** The percentage of this size that {@code --scale} names, and at least 1. */
+  public int scaled(int size) {
+    return Math.toIntExact(Math.max(1, (long) size * numbers.getOrDefault("--scale", 100) / 100));
+  }
+
+  public int seed() {
+    return numbers.getOrDefault("--seed", 1);
+  }
+
+  public int valueBytes() {
+    return numbers.getOrDefault("--value", 16);
   }
 
   /** The arguments that are no options. */

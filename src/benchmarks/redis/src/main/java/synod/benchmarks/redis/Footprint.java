@@ -32,7 +32,7 @@ final class Footprint {
     for (long pid : pids) {
       replicas.add(
           List.of(
-              ask(pid, "GC.class_histogram", "Total +\\d+ +(\\d+)") / MIB,
+              liveHeap(pid) / MIB,
               ask(pid, "VM.native_memory", "Other \\(reserved=\\d+KB, committed=(\\d+)KB") / 1024,
               entries(pid, "task"),
               entries(pid, "fd"),
@@ -42,6 +42,11 @@ final class Footprint {
         .mapToObj(
             column -> replicas.stream().mapToDouble(one -> one.get(column)).max().orElseThrow())
         .toList();
+  }
+
+  /** The bytes of all objects that survive a full collection. */
+  static double liveHeap(long pid) throws IOException, InterruptedException {
+    return ask(pid, "GC.class_histogram", "Total +\\d+ +(\\d+)");
   }
 
   private static double ask(long pid, String command, String figure)

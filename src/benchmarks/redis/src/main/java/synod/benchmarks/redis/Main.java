@@ -19,6 +19,8 @@ final class Main {
           case "overload" -> new OverloadBenchmark();
           case "everyday" -> new Everyday();
           case "sizes" -> new Sizes();
+          case "width" -> (workspace, options) -> new Width(options).run(workspace);
+          case "bytes" -> new ElementBytes();
           case "young" -> new YoungReplicas();
           case "handshakes" -> new Handshakes();
           case "hits" -> new HitRate();

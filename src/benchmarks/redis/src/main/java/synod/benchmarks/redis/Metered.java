@@ -2,7 +2,6 @@ package synod.benchmarks.redis;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ final class Metered {
 
   private final String title;
   private final int port;
-  private final Path threads;
+  private final long pid;
   private final BlockingClient control;
   private final List<RawClient> clients = new ArrayList<>();
 
@@ -29,18 +28,25 @@ final class Metered {
     int run() throws Exception;
   }
 
-  /** {@code micros} and {@code slots} are those of one unit of work. */
-  record Cost(double units, double seconds, double micros, double slots) {
+  /**
+   * {@code micros} and {@code slots} are those of one unit of work.
+   *
+   * @param micros leaves out the compilers of the JVM, whose work would hide that of a short turn
+   * @param compiling the share of the time in which those compilers ran or waited for a core
+   */
+  record Cost(double units, double seconds, double micros, double slots, double compiling) {
     double rate() {
       return units / seconds;
     }
   }
 
+  private record Task(Path directory, boolean isCompiler) {}
+
   Metered(String title, Servers servers) throws Exception {
     int leader = servers.leader();
     this.title = title;
     this.port = servers.port(leader);
-    this.threads = Path.of("/proc/" + servers.cluster().pids().get(leader) + "/task");
+    this.pid = servers.cluster().pids().get(leader);
     this.control = servers.open(leader);
   }
 
@@ -48,8 +54,18 @@ final class Metered {
     return title;
   }
 
-  /** The connection stays open until {@link #disconnectAll}. */
+  long pid() {
+    return pid;
+  }
+
+  /** Opens a connection in RESP3. It stays open until {@link #disconnectAll}. */
   RawClient connect() throws IOException {
+    RawClient client = connectInResp2();
+    client.call(Requests.of("HELLO 3"));
+    return client;
+  }
+
+  RawClient connectInResp2() throws IOException {
     RawClient client = new RawClient(port);
     clients.add(client);
     return client;
@@ -79,18 +95,25 @@ final class Metered {
   /** Repeats the work for this long, and at least once. */
   Cost measure(Duration length, Work work) throws Exception {
     long slot = applied();
-    Map<Path, Long> before = nanosOfThreads();
+    Map<Task, Long> before = nanosOfThreads();
     long began = System.nanoTime();
     double units = 0;
     do {
       units += work.run();
     } while (System.nanoTime() - began < length.toNanos());
     double seconds = (System.nanoTime() - began) / 1e9;
-    long nanos =
-        nanosOfThreads().entrySet().stream()
-            .mapToLong(thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0L))
-            .sum();
-    return new Cost(units, seconds, nanos / 1e3 / units, (applied() - slot) / units);
+    double serving = 0;
+    double compiling = 0;
+    for (Map.Entry<Task, Long> thread : nanosOfThreads().entrySet()) {
+      long nanos = thread.getValue() - before.getOrDefault(thread.getKey(), 0L);
+      if (thread.getKey().isCompiler()) {
+        compiling += nanos / 1e9;
+      } else {
+        serving += nanos / 1e3;
+      }
+    }
+    double slots = (applied() - slot) / units;
+    return new Cost(units, seconds, serving / units, slots, compiling / seconds);
   }
 
   /** Valkey has no slots. */
@@ -99,18 +122,23 @@ final class Metered {
     return slot.find() ? Long.parseLong(slot.group(1)) : 0;
   }
 
-  /** Leaves out the compilers of the JVM, whose work would hide that of a short turn. */
-  private Map<Path, Long> nanosOfThreads() throws IOException {
-    Map<Path, Long> nanos = new HashMap<>();
-    try (Stream<Path> all = Files.list(threads)) {
+  private Map<Task, Long> nanosOfThreads() throws IOException, InterruptedException {
+    // The kernel updates the time of a thread when the thread goes to sleep.
+    Thread.sleep(1);
+    Map<Task, Long> nanos = new HashMap<>();
+    try (Stream<Path> all = Files.list(Path.of("/proc/" + pid + "/task"))) {
       for (Path thread : all.toList()) {
         try {
-          if (!Files.readString(thread.resolve("comm")).contains("CompilerThre")) {
-            String times = Files.readString(thread.resolve("schedstat"));
-            nanos.put(thread, Long.parseLong(times.substring(0, times.indexOf(' '))));
+          String name = Files.readString(thread.resolve("comm"));
+          boolean isCompiler = name.contains("CompilerThre") || name.startsWith("Sweeper");
+          String[] times = Files.readString(thread.resolve("schedstat")).split(" ", -1);
+          // On a busy machine, a compiler with much work may mostly wait for a core.
+          long waiting = isCompiler ? Long.parseLong(times[1]) : 0;
+          nanos.put(new Task(thread, isCompiler), Long.parseLong(times[0]) + waiting);
+        } catch (IOException e) {
+          if (Files.exists(thread)) {
+            throw e;
           }
-        } catch (NoSuchFileException ended) {
-          nanos.remove(thread);
         }
       }
     }

@@ -1,6 +1,6 @@
 package synod.benchmarks.redis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -10,12 +10,13 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 
-/** A connection in RESP3 that sends prepared bytes, and only counts the replies. */
+/** A connection that sends prepared bytes, and skips the replies. A character is one byte. */
 final class RawClient implements AutoCloseable {
   private static final int TIMEOUT_MS = 60_000;
 
   private final Socket socket;
   private final InputStream in;
+  private long received;
 
   /** Requests that are sent at once. Each must have one reply. */
   static final class Requests {
@@ -24,16 +25,29 @@ final class RawClient implements AutoCloseable {
 
     /** The arguments of a request are separated by spaces. */
     Requests(List<String> requests) {
+      this(
+          encode(requests.stream().map(each -> List.of(each.split(" ", -1))).toList()),
+          requests.size());
+    }
+
+    private Requests(byte[] bytes, int count) {
+      this.bytes = bytes;
+      this.count = count;
+    }
+
+    static Requests ofWords(List<List<String>> requests) {
+      return new Requests(encode(requests), requests.size());
+    }
+
+    private static byte[] encode(List<List<String>> requests) {
       StringBuilder text = new StringBuilder();
-      for (String request : requests) {
-        String[] arguments = request.split(" ", -1);
-        text.append('*').append(arguments.length).append("\r\n");
+      for (List<String> arguments : requests) {
+        text.append('*').append(arguments.size()).append("\r\n");
         for (String each : arguments) {
           text.append('$').append(each.length()).append("\r\n").append(each).append("\r\n");
         }
       }
-      this.bytes = text.toString().getBytes(UTF_8);
-      this.count = requests.size();
+      return text.toString().getBytes(ISO_8859_1);
     }
 
     static Requests of(String... requests) {
@@ -55,7 +69,6 @@ final class RawClient implements AutoCloseable {
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(TIMEOUT_MS);
     in = new BufferedInputStream(socket.getInputStream());
-    call(Requests.of("HELLO 3"));
   }
 
   void call(Requests requests) throws IOException {
@@ -68,9 +81,37 @@ final class RawClient implements AutoCloseable {
   }
 
   void receive(Requests requests) throws IOException {
-    for (int left = requests.count; left > 0; ) {
+    receive(requests.count);
+  }
+
+  /** In RESP2, a message to a subscriber counts as a reply. */
+  void receive(int replies) throws IOException {
+    for (int left = replies; left > 0; ) {
       left -= skipValue() ? 1 : 0;
     }
+  }
+
+  /** Returns the reply, which must be a string or an array that begins with one. */
+  String callForString(List<String> request) throws IOException {
+    send(Requests.ofWords(List.of(request)));
+    String line = line();
+    int others = 0;
+    if (line.startsWith("*")) {
+      others = Integer.parseInt(line.substring(1)) - 1;
+      line = line();
+    }
+    if (!line.matches("\\$\\d+")) {
+      throw new Refused(line.substring(1));
+    }
+    String text = new String(in.readNBytes(Integer.parseInt(line.substring(1))), ISO_8859_1);
+    line();
+    skipValues(others);
+    return text;
+  }
+
+  /** The bytes of all strings that this client has skipped. */
+  long received() {
+    return received;
   }
 
   /** Returns false for a push message that answers no request. */
@@ -79,7 +120,13 @@ final class RawClient implements AutoCloseable {
     String line = line();
     switch (type) {
       case '-' -> throw new Refused(line);
-      case '$', '=' -> in.skipNBytes(Long.parseLong(line) + 2);
+      case '$', '=' -> {
+        long length = Long.parseLong(line);
+        if (length >= 0) {
+          in.skipNBytes(length + 2);
+          received += length;
+        }
+      }
       case '*', '~' -> skipValues(Integer.parseInt(line));
       case '%' -> skipValues(2 * Integer.parseInt(line));
       case '>' -> {
