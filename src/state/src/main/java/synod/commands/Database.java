@@ -399,7 +399,17 @@ public interface Database {
      * Visits the elements from this name on, in order, until the visitor returns false. The visitor
      * must not change them.
      */
-    void scan(Bytes from, Visitor visitor);
+    default void scan(Bytes from, Visitor visitor) {
+      scanInPlace(from, (name, value) -> visitor.visit(name.bytes(), value.bytes()));
+    }
+
+    /** The same without copies. */
+    void scanInPlace(Bytes from, InPlace visitor);
+
+    @Override
+    default void scanNames(Bytes from, Predicate<Bytes> visitor) {
+      scanInPlace(from, (name, value) -> visitor.test(name.bytes()));
+    }
 
     /** The same for the elements before this name, in reverse order. */
     void scanDown(Bytes before, Visitor visitor);
@@ -415,6 +425,12 @@ public interface Database {
       /** Returns whether to continue. */
       boolean visit(Bytes name, Bytes value);
     }
+  }
+
+  /** Visits one element where it is stored. */
+  interface InPlace {
+    /** Returns whether to continue. */
+    boolean visit(Slice name, Slice value);
   }
 
   /** Members with scores, ordered by score and then by member. */
@@ -503,7 +519,7 @@ public interface Database {
        *
        * @param place names the item until another one is added
        */
-      boolean visit(long place, Bytes item);
+      boolean visit(long place, Slice item);
     }
   }
 }

@@ -23,13 +23,10 @@ public interface HashFields extends Database.Names {
   /** Returns the old value. */
   Optional<Bytes> remove(Bytes field);
 
-  /** Visits all fields in order, until the visitor returns false. It must not change them. */
-  default void scan(Database.Elements.Visitor visitor) {
-    scan(Bytes.EMPTY, visitor);
-  }
-
-  /** The same from a field on. */
-  void scan(Bytes from, Database.Elements.Visitor visitor);
+  /**
+   * Visits the fields from this one on, until the visitor returns false. It must not change them.
+   */
+  void scan(Bytes from, Database.InPlace visitor);
 
   /** {@link Expiry#NONE} if the field does not expire. */
   Expiry expiry(Bytes field);

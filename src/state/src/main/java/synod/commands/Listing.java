@@ -2,6 +2,7 @@ package synod.commands;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,20 +33,27 @@ public final class Listing extends Reply.LazyItems {
   /** Where a page begins: its first item, and the elements and the name before that. */
   private record Start(int index, long skipped, Bytes from) {}
 
+  private enum Pass {
+    READS_ALL,
+    COUNTS_PAGE,
+    READS_PAGE
+  }
+
   /** Takes the items of one scan. */
   public static final class Page {
     private final Start start;
     private final MemoryLimit limit;
-    private final boolean isBounded;
-    private final List<Reply> items = new ArrayList<>();
+    private final Pass pass;
+    private List<Reply> items = List.of();
     private Bytes last = Bytes.EMPTY;
+    private int count;
     private int elements;
     private long bytes;
 
-    private Page(Start start, MemoryLimit limit, boolean isBounded) {
+    private Page(Start start, MemoryLimit limit, Pass pass) {
       this.start = start;
       this.limit = limit;
-      this.isBounded = isBounded;
+      this.pass = pass;
     }
 
     /** The scan begins after so many elements. */
@@ -62,16 +70,37 @@ public final class Listing extends Reply.LazyItems {
       add(new Reply.Bulk(item), item.size());
     }
 
+    public void add(Slice item) {
+      if (pass == Pass.COUNTS_PAGE) {
+        bytes += item.size();
+        count++;
+        return;
+      }
+      items = count == 0 ? new EncodedStrings() : items;
+      if (item.size() <= EncodedStrings.MAX_STRING && items instanceof EncodedStrings strings) {
+        limit.add(item.size());
+        bytes += item.size();
+        count++;
+        strings.append(item);
+      } else {
+        add(item.bytes());
+      }
+    }
+
     /** Adds an item with so many bytes of strings. */
     public void add(Reply item, int size) {
       limit.add(size);
       bytes += size;
-      items.add(item);
+      addSmall(item);
     }
 
     /** Adds an item that the limit of a reply does not count, such as a score. */
     public void addSmall(Reply item) {
-      items.add(item);
+      count++;
+      if (pass != Pass.COUNTS_PAGE) {
+        items = items instanceof ArrayList<Reply> ? items : new ArrayList<>(items);
+        items.add(item);
+      }
     }
 
     /** An element has been visited. Returns whether the scan goes on. */
@@ -86,13 +115,20 @@ public final class Listing extends Reply.LazyItems {
       return next();
     }
 
+    /** The same. It copies only the last name of a page. */
+    public boolean next(Slice name) {
+      boolean goesOn = next();
+      last = goesOn ? last : name.bytes();
+      return goesOn;
+    }
+
     private boolean isFull() {
-      return isBounded && (elements >= PAGE_ELEMENTS || bytes >= PAGE_BYTES);
+      return pass != Pass.READS_ALL && (elements >= PAGE_ELEMENTS || bytes >= PAGE_BYTES);
     }
 
     private Start following() {
       return new Start(
-          Math.addExact(start.index(), items.size()),
+          Math.addExact(start.index(), count),
           start.skipped() + elements,
           Bytes.of(Arrays.copyOf(last.array(), last.size() + 1)));
     }
@@ -112,7 +148,7 @@ public final class Listing extends Reply.LazyItems {
     if (database.isFrozen()) {
       return new Listing(scan).countFrom(first);
     }
-    Page all = new Page(first, limit, false);
+    Page all = new Page(first, limit, Pass.READS_ALL);
     scan.accept(all);
     return all.items;
   }
@@ -143,12 +179,12 @@ public final class Listing extends Reply.LazyItems {
   private Listing countFrom(Start first) {
     Start start = first;
     for (boolean goesOn = true; goesOn; ) {
-      Page page = read(start);
-      if (!page.items.isEmpty()) {
+      Page page = read(start, Pass.COUNTS_PAGE);
+      if (page.count > 0) {
         starts.add(start);
       }
       long perItem = Rules.NEWEST.prices().heap().replyItem();
-      largestPage = Math.max(largestPage, page.bytes + perItem * page.items.size());
+      largestPage = Math.max(largestPage, page.bytes + perItem * page.count);
       start = page.following();
       goesOn = page.isFull();
     }
@@ -156,8 +192,15 @@ public final class Listing extends Reply.LazyItems {
     return this;
   }
 
-  private Page read(Start start) {
-    Page page = new Page(start, MemoryLimit.none(), true);
+  /** The items as one {@link Reply.Sequence} for each page, which is read when it is its turn. */
+  public Iterator<Reply> pages() {
+    return starts.stream()
+        .<Reply>map(start -> new Reply.Sequence(read(start, Pass.READS_PAGE).items))
+        .iterator();
+  }
+
+  private Page read(Start start, Pass pass) {
+    Page page = new Page(start, MemoryLimit.none(), pass);
     scan.accept(page);
     return page;
   }
@@ -183,7 +226,7 @@ public final class Listing extends Reply.LazyItems {
       wanted++;
     }
     if (wanted != number) {
-      items = read(starts.get(wanted)).items;
+      items = read(starts.get(wanted), Pass.READS_PAGE).items;
       number = wanted;
     }
     return items.get(index - starts.get(number).index());

@@ -209,6 +209,9 @@ public sealed interface Reply {
       return lazy.memory();
     }
     long bytes = Rules.NEWEST.prices().heap().replyItem();
+    if (items instanceof EncodedStrings strings) {
+      return bytes * (1 + strings.size()) + strings.stringBytes();
+    }
     for (int i = 0; i < items.size(); i++) {
       bytes += memoryOf(items.get(i));
     }

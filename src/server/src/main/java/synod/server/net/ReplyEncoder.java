@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import java.util.AbstractList;
 import java.util.List;
 import synod.base.Bytes;
+import synod.commands.EncodedStrings;
 import synod.commands.Reals;
 import synod.commands.Reply;
 
@@ -52,7 +53,15 @@ final class ReplyEncoder {
     } else if (reply instanceof Reply.BigNumber number) {
       number(out, '(', number.digits(), protocol);
     } else {
-      for (Reply item : begin(out, reply, protocol)) {
+      writeAll(out, begin(out, reply, protocol), protocol);
+    }
+  }
+
+  private static void writeAll(ByteBuf out, List<Reply> items, int protocol) {
+    if (items instanceof EncodedStrings strings) {
+      out.writeBytes(strings.encoded().array(), 0, strings.encoded().size());
+    } else {
+      for (Reply item : items) {
         write(out, item, protocol);
       }
     }

@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import synod.commands.EncodedStrings;
+import synod.commands.Listing;
 import synod.commands.Reply;
 
 /** Encodes a large reply piece by piece, as its client reads it. */
@@ -61,11 +63,17 @@ final class ReplyPieces {
       string = verbatim.text().array();
       written = 0;
       ReplyEncoder.beginVerbatim(out, verbatim, protocol);
-    } else if (Reply.itemsOf(reply).isEmpty()) {
+    } else if (isWrittenWhole(Reply.itemsOf(reply), bytes)) {
       ReplyEncoder.write(out, reply, protocol);
     } else {
-      open.push(ReplyEncoder.begin(out, reply, protocol).iterator());
+      List<Reply> items = ReplyEncoder.begin(out, reply, protocol);
+      open.push(items instanceof Listing listing ? listing.pages() : items.iterator());
     }
+  }
+
+  private static boolean isWrittenWhole(List<Reply> items, int bytes) {
+    return items.isEmpty()
+        || (items instanceof EncodedStrings strings && strings.encoded().size() <= bytes);
   }
 
   private void continueString(ByteBuf out, int bytes) {

@@ -158,7 +158,10 @@ public final class SortCommands {
       case LIST -> {
         Database.Items list = key.items();
         if (skipped < list.size()) {
-          list.scan(backwards ? End.LAST : End.FIRST, skipped, (place, item) -> gather.test(item));
+          list.scan(
+              backwards ? End.LAST : End.FIRST,
+              skipped,
+              (place, item) -> gather.test(item.bytes()));
         }
       }
       case SORTED_SET -> {

@@ -76,13 +76,15 @@ public final class DumpCommands {
     Map<Bytes, Bytes> values = new LinkedHashMap<>();
     Map<Bytes, Long> expiries = new LinkedHashMap<>();
     hash.scan(
-        (name, value) -> {
-          values.put(name, value);
+        Bytes.EMPTY,
+        (field, value) -> {
+          Bytes name = field.bytes();
+          values.put(name, value.bytes());
           Expiry expiry = hash.expiry(name);
           if (!expiry.isNever()) {
             expiries.put(name, expiry.timeOfDay(database));
           }
-          return limit.add(name) && limit.add(value);
+          return limit.add(name) && limit.add(value.size());
         });
     return new Dumped.Fields(values, expiries);
   }
@@ -106,7 +108,7 @@ public final class DumpCommands {
 
   private static Dumped items(Items list, MemoryLimit limit) {
     List<Bytes> items = new ArrayList<>();
-    list.scan(End.FIRST, 0, (place, item) -> items.add(item) && limit.add(item));
+    list.scan(End.FIRST, 0, (place, item) -> items.add(item.bytes()) && limit.add(item.size()));
     return new Dumped.Items(items);
   }
 

@@ -10,7 +10,6 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.Level;
@@ -109,20 +108,25 @@ public final class HashCommands {
   }
 
   private static Reply getAll(Arguments arguments, Database database) {
-    return new Reply.Pairs(gather(arguments, database, (field, value) -> List.of(field, value)));
+    return new Reply.Pairs(gather(arguments, database, Parts.BOTH));
   }
 
   private static Reply fields(Arguments arguments, Database database) {
-    return new Reply.Array(gather(arguments, database, (field, value) -> List.of(field)));
+    return new Reply.Array(gather(arguments, database, Parts.FIELDS));
   }
 
   private static Reply values(Arguments arguments, Database database) {
-    return new Reply.Array(gather(arguments, database, (field, value) -> List.of(value)));
+    return new Reply.Array(gather(arguments, database, Parts.VALUES));
+  }
+
+  private enum Parts {
+    FIELDS,
+    VALUES,
+    BOTH
   }
 
   /** The chosen parts of all elements. */
-  private static List<Reply> gather(
-      Arguments arguments, Database database, BiFunction<Bytes, Bytes, List<Bytes>> parts) {
+  private static List<Reply> gather(Arguments arguments, Database database, Parts parts) {
     HashFields hash = hash(arguments, database);
     return Listing.of(
         database,
@@ -130,7 +134,12 @@ public final class HashCommands {
             hash.scan(
                 page.from(),
                 (field, value) -> {
-                  parts.apply(field, value).forEach(page::add);
+                  if (parts != Parts.VALUES) {
+                    page.add(field);
+                  }
+                  if (parts != Parts.FIELDS) {
+                    page.add(value);
+                  }
                   return page.next(field);
                 }));
   }

@@ -148,7 +148,7 @@ public final class ListCommands {
       return Reply.NIL;
     }
     List<Reply> found = new ArrayList<>();
-    scanFrom(arguments.integer(2), list, (place, item) -> !found.add(new Reply.Bulk(item)));
+    scanFrom(arguments.integer(2), list, (place, item) -> !found.add(new Reply.Bulk(item.bytes())));
     return found.isEmpty() ? Reply.NIL : found.get(0);
   }
 
@@ -218,7 +218,8 @@ public final class ListCommands {
     MemoryLimit limit = MemoryLimit.ofReply(database);
     List<Reply> popped = new ArrayList<>();
     if (count > 0) {
-      list.scan(end, 0, (place, item) -> popped.add(limit.bulk(item)) && popped.size() < count);
+      list.scan(
+          end, 0, (place, item) -> popped.add(limit.bulk(item.bytes())) && popped.size() < count);
     }
     list.remove(end, popped.size());
     return new Reply.Array(popped);
@@ -248,7 +249,7 @@ public final class ListCommands {
     boolean isSame = arguments.get(1).equals(arguments.get(2));
     Items target = isSame ? source : database.key(arguments.get(2)).items();
     List<Bytes> item = new ArrayList<>();
-    source.scan(from, 0, (place, first) -> !item.add(first));
+    source.scan(from, 0, (place, first) -> !item.add(first.bytes()));
     // In this order, a list of one item that is turned keeps its lifetime.
     target.add(to, item.get(0));
     database.key(arguments.get(2)).emit(pushEvent(to));

@@ -17,6 +17,7 @@ import synod.commands.Database.Items.End;
 import synod.commands.Decimal;
 import synod.commands.RefusalCode;
 import synod.commands.Reply;
+import synod.commands.Slice;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
@@ -81,11 +82,11 @@ public final class ListSearchCommands {
       return this;
     }
 
-    private boolean visit(long place, Bytes item, long limit) {
+    private boolean visit(long place, Slice item, long limit) {
       if (searched == limit) {
         throw RefusalCode.LONG_SEARCH.error(searched);
       }
-      if (item.equals(wanted) && skipped-- <= 0) {
+      if (item.is(wanted) && skipped-- <= 0) {
         places.add(place);
         indexes.add(searched);
       }

@@ -21,6 +21,7 @@ import synod.commands.Database.SortedSet.MemberVisitor;
 import synod.commands.Listing;
 import synod.commands.MemoryLimit;
 import synod.commands.Reply;
+import synod.commands.Slice;
 import synod.commands.types.MemberRange.By;
 import synod.commands.types.SortedSetCommands.Scored;
 import synod.commands.usage.Category;
@@ -154,9 +155,11 @@ public final class RangeCommands {
     long[] left = {options.count() - page.skipped()};
     MemberVisitor gather =
         (member, score) -> {
-          page.add(member);
           if (options.withScores()) {
+            page.add(member);
             page.addSmall(new Reply.Real(score));
+          } else {
+            page.add(Slice.of(member));
           }
           return page.next() && --left[0] > 0;
         };

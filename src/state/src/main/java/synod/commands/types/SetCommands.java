@@ -134,9 +134,9 @@ public final class SetCommands {
         Listing.of(
             database,
             page ->
-                set.scanNames(
+                set.scanInPlace(
                     page.from(),
-                    member -> {
+                    (member, empty) -> {
                       page.add(member);
                       return page.next(member);
                     })));

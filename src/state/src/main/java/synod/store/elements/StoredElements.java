@@ -2,10 +2,10 @@ package synod.store.elements;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
+import synod.commands.Database.InPlace;
 import synod.commands.Database.SortedSet;
 import synod.store.tables.StoredValue.ElementsInfo;
 
@@ -110,30 +110,19 @@ public final class StoredElements implements Elements {
   }
 
   @Override
-  public void scanNames(Bytes from, Predicate<Bytes> visitor) {
-    scan(from, (name, value) -> visitor.test(name));
-  }
-
-  @Override
-  public void scan(Bytes from, Visitor visitor) {
-    if (size > 0) {
-      tables
-          .elements()
-          .scan(ElementTables.key(id, from), (key, value) -> visit(key, value, visitor));
-    }
+  public void scanInPlace(Bytes from, InPlace visitor) {
+    scan(from, false, visitor);
   }
 
   @Override
   public void scanDown(Bytes before, Visitor visitor) {
-    if (size > 0) {
-      tables
-          .elements()
-          .scanDown(ElementTables.key(id, before), (key, value) -> visit(key, value, visitor));
-    }
+    scan(before, true, (name, value) -> visitor.visit(name.bytes(), value.bytes()));
   }
 
-  private boolean visit(Bytes key, Bytes value, Visitor visitor) {
-    return ElementTables.name(id, key).filter(name -> visitor.visit(name, value)).isPresent();
+  private void scan(Bytes start, boolean descending, InPlace visitor) {
+    if (size > 0) {
+      tables.elements().scanInPlace(ElementTables.key(id, start), descending, visitor);
+    }
   }
 
   @Override

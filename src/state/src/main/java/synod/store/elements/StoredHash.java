@@ -99,8 +99,12 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   }
 
   @Override
-  public void scan(Bytes from, Database.Elements.Visitor visitor) {
-    elements.scan(from, (field, value) -> hasExpired(field) || visitor.visit(field, value));
+  public void scan(Bytes from, Database.InPlace visitor) {
+    elements.scanInPlace(
+        from,
+        hasExpiredFields()
+            ? (field, value) -> hasExpired(field.bytes()) || visitor.visit(field, value)
+            : visitor);
   }
 
   @Override

@@ -204,16 +204,12 @@ public final class StoredList implements Items {
 
   /** Visits the items from a place on, towards this end. */
   private void visit(long place, End towards, ItemVisitor visitor) {
-    if (towards == End.LAST) {
-      tables.elements().scan(key(place), (key, item) -> visit(key, item, visitor));
-    } else {
-      tables.elements().scanDown(key(place + 1), (key, item) -> visit(key, item, visitor));
-    }
-  }
-
-  private boolean visit(Bytes key, Bytes item, ItemVisitor visitor) {
-    ByteReader from = ByteReader.of(key);
-    return from.readLong() == id && visitor.visit(from.readLong(), item);
+    tables
+        .elements()
+        .scanInPlace(
+            key(towards == End.LAST ? place : place + 1),
+            towards == End.FIRST,
+            (name, item) -> visitor.visit(ByteReader.longAt(name), item));
   }
 
   // ---------------------------------------------------------------- between the ends
@@ -273,7 +269,7 @@ public final class StoredList implements Items {
             return false;
           }
           places.add(place);
-          return moved.add(item);
+          return moved.add(item.bytes());
         });
     boolean isLast = end[0] == Long.MAX_VALUE;
     long gap = isLast ? GAP : (end[0] - before) / (moved.size() + 2);
@@ -315,7 +311,7 @@ public final class StoredList implements Items {
         from,
         (place, item) -> {
           left[0] -= overhead + item.size();
-          return left[0] >= 0 && kept.add(item) && kept.size() < count;
+          return left[0] >= 0 && kept.add(item.bytes()) && kept.size() < count;
         });
     if (left[0] < 0) {
       return false;

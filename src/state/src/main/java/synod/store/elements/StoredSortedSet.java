@@ -2,7 +2,6 @@ package synod.store.elements;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import synod.base.Bytes;
 import synod.commands.Database.Names;
@@ -10,6 +9,7 @@ import synod.commands.Database.SortedSet;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.LoggedTable;
+import synod.store.tables.Tables;
 
 /**
  * Members whose values are scores, with a second record each for their order. In that record the
@@ -104,7 +104,7 @@ final class StoredSortedSet implements SortedSet {
           bytes[0] += elementBytes + member.size();
           return part.add(member) && part.size() < most && bytes[0] < PART_BYTES;
         };
-    order.scanFrom(first, false, (key, empty) -> visit(key, gather));
+    scan(order.keyAt(first), false, gather);
     return part;
   }
 
@@ -112,13 +112,14 @@ final class StoredSortedSet implements SortedSet {
 
   @Override
   public void scanFrom(long rank, boolean descending, MemberVisitor visitor) {
-    order.scanFrom(rankOfFirst() + rank, descending, (key, empty) -> visit(key, visitor));
+    Bytes first = order.keyAt(rankOfFirst() + rank);
+    scan(descending ? Tables.after(first) : first, descending, visitor);
   }
 
   @Override
   public void scanUp(double from, MemberVisitor visitor) {
     if (size() > 0) {
-      order.scan(place(from, Bytes.EMPTY), (key, empty) -> visit(key, visitor));
+      scan(place(from, Bytes.EMPTY), false, visitor);
     }
   }
 
@@ -126,18 +127,19 @@ final class StoredSortedSet implements SortedSet {
   public void scanDown(double from, MemberVisitor visitor) {
     if (size() > 0) {
       Bytes next = new ByteWriter(Long.BYTES).putLong(sortable(from) + 1).done();
-      order.scanDown(ElementTables.key(scores.id(), next), (key, empty) -> visit(key, visitor));
+      scan(ElementTables.key(scores.id(), next), true, visitor);
     }
   }
 
-  private boolean visit(Bytes key, MemberVisitor visitor) {
-    Optional<Bytes> place = ElementTables.name(scores.id(), key);
-    if (place.isEmpty()) {
-      return false;
-    }
-    ByteReader from = ByteReader.of(place.get());
-    long sortable = from.readLong();
-    return visitor.visit(from.readRest(), scoreOf(sortable));
+  private void scan(Bytes start, boolean descending, MemberVisitor visitor) {
+    boolean isOwn = ByteReader.longAt(start, 0) == scores.id();
+    order.scanInPlace(
+        start,
+        descending,
+        (place, empty) ->
+            isOwn
+                && visitor.visit(
+                    place.skip(Long.BYTES).bytes(), scoreOf(ByteReader.longAt(place))));
   }
 
   private Bytes place(double score, Bytes member) {

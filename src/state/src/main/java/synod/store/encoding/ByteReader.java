@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import synod.base.Bytes;
+import synod.commands.Slice;
 
 /**
  * Reads part of an array from start to end. The reader checks every length against the bytes that
@@ -50,6 +51,11 @@ public final class ByteReader {
       throw of(array, at, array.length).truncated(Long.BYTES);
     }
     return (long) LONG.get(array, at);
+  }
+
+  /** The first eight bytes of a slice. It must have them. */
+  public static long longAt(Slice slice) {
+    return (long) LONG.get(slice.array(), slice.from());
   }
 
   public boolean atEnd() {

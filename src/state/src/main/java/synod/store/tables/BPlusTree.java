@@ -264,6 +264,11 @@ final class BPlusTree {
 
   /** Returns a cursor that is valid for one scan. */
   TreeScan scan(Tables.Visitor visitor) {
+    return scanLeaves(TreeScan.copying(visitor));
+  }
+
+  /** The same for a visitor that reads in the leaves. */
+  TreeScan scanLeaves(TreeScan.LeafVisitor visitor) {
     steps++;
     int before = edits;
     return new TreeScan(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
+import synod.commands.Slice;
 import synod.heap.HeapPlan;
 
 /**
@@ -343,6 +344,17 @@ final class LeafNode implements BPlusTree.Node {
     return longValue == null ? head(record) : part(record, 0, valueBytes(record));
   }
 
+  Slice keyInPlace(int record) {
+    return new Slice(page, keyAt(record), valueAt(record));
+  }
+
+  /** Copies only a long value. */
+  Slice valueInPlace(int record) {
+    return longValue == null
+        ? new Slice(page, valueAt(record), start(record + 1))
+        : Slice.of(Bytes.of(value(record)));
+  }
+
   /** Copies a value without its {@link #tail}. */
   byte[] head(int record) {
     return Arrays.copyOfRange(page, valueAt(record), start(record + 1));
@@ -371,7 +383,7 @@ final class LeafNode implements BPlusTree.Node {
     return start(record + 1) - valueAt(record) + (longValue == null ? 0 : longValue.length());
   }
 
-  private int keyLength(int record) {
+  int keyLength(int record) {
     return (int) INT.get(page, start(record));
   }
 

@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Prices;
+import synod.commands.Database.InPlace;
+import synod.store.encoding.ByteReader;
 import synod.store.tables.Tables.Found;
 import synod.store.tables.Tables.Visitor;
 
@@ -143,13 +145,21 @@ public final class LoggedTable {
     tables.scanDown(table, before, counted(visitor));
   }
 
-  /** Visits the record with this rank, and then those after or before it. */
-  public void scanFrom(long rank, boolean descending, Visitor visitor) {
-    if (descending) {
-      scanDown(Tables.after(keyAt(rank)), visitor);
-    } else {
-      scan(keyAt(rank), visitor);
-    }
+  /**
+   * Visits the records whose keys begin with the same id of eight bytes as {@code start}: from that
+   * key on, or those before it in descending order. The visitor gets the keys without the id.
+   */
+  public void scanInPlace(Bytes start, boolean descending, InPlace visitor) {
+    long id = ByteReader.longAt(start, 0);
+    tables.scanInPlace(
+        table,
+        start,
+        descending,
+        (key, value) -> {
+          visited++;
+          worked(prices.visit(), key.size() + value.size());
+          return ByteReader.longAt(key) == id && visitor.visit(key.skip(Long.BYTES), value);
+        });
   }
 
   private Visitor counted(Visitor visitor) {

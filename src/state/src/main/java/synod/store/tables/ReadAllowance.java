@@ -1,9 +1,8 @@
 package synod.store.tables;
 
-import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
-import synod.store.tables.Tables.Visitor;
+import synod.store.tables.TreeScan.LeafVisitor;
 
 /**
  * The work that a {@linkplain Tables#readWithin read} may still do while it holds the lock of the
@@ -40,31 +39,14 @@ final class ReadAllowance {
   }
 
   /** Returns a visitor that spends steps for each record. */
-  Visitor charging(Visitor visitor) {
-    return left == UNLIMITED ? visitor : new Charging(visitor);
-  }
-
-  private final class Charging implements Visitor {
-    private final Visitor visitor;
-
-    Charging(Visitor visitor) {
-      this.visitor = visitor;
+  LeafVisitor charging(LeafVisitor visitor) {
+    if (left == UNLIMITED) {
+      return visitor;
     }
-
-    @Override
-    public boolean visit(Bytes key, Bytes value) {
-      charge(key, value.size());
-      return visitor.visit(key, value);
-    }
-
-    @Override
-    public boolean visit(Bytes key, Bytes head, LongValue tail) {
-      charge(key, tail.length());
-      return visitor.visit(key, head, tail);
-    }
-
-    private void charge(Bytes key, int valueBytes) {
-      spend(STEPS.visit() + (key.size() + valueBytes) / STEPS.copiedBytesPerStep());
-    }
+    return (leaf, record) -> {
+      int bytes = leaf.keyLength(record) + leaf.valueBytes(record);
+      spend(STEPS.visit() + bytes / STEPS.copiedBytesPerStep());
+      return visitor.visit(leaf, record);
+    };
   }
 }

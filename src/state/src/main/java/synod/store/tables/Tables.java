@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.StoreException;
+import synod.commands.Database.InPlace;
 import synod.store.tables.BPlusTree.Removal;
 
 /**
@@ -192,12 +193,27 @@ public final class Tables {
    * @return false if the visitor has ended the scan
    */
   public synchronized boolean scan(Table table, Bytes from, @Nullable Bytes end, Visitor visitor) {
-    return tree(table).scan(allowance.charging(visitor)).up(from, end);
+    return scan(table, TreeScan.copying(visitor)).up(from, end);
   }
 
   /** The same for the records before a key, the last one first. */
   synchronized boolean scanDown(Table table, Bytes before, Visitor visitor) {
-    return tree(table).scan(allowance.charging(visitor)).down(before);
+    return scan(table, TreeScan.copying(visitor)).down(before);
+  }
+
+  /** Like {@link #scan} or {@link #scanDown}, and copies only long values. */
+  synchronized void scanInPlace(Table table, Bytes start, boolean descending, InPlace visitor) {
+    TreeScan scan =
+        scan(table, (leaf, at) -> visitor.visit(leaf.keyInPlace(at), leaf.valueInPlace(at)));
+    if (descending) {
+      scan.down(start);
+    } else {
+      scan.up(start, null);
+    }
+  }
+
+  private TreeScan scan(Table table, TreeScan.LeafVisitor visitor) {
+    return tree(table).scanLeaves(allowance.charging(visitor));
   }
 
   /** Runs several reads between two slots. */

@@ -12,7 +12,22 @@ import synod.store.tables.BPlusTree.Node;
  *
  * @param visited is called for each visit, and returns whether the tree is still unchanged
  */
-record TreeScan(Node root, Tables.Visitor visitor, BooleanSupplier visited) {
+record TreeScan(Node root, LeafVisitor visitor, BooleanSupplier visited) {
+  /** Visits one record of a leaf, and returns whether to continue. */
+  interface LeafVisitor {
+    boolean visit(LeafNode leaf, int record);
+  }
+
+  /** Gives a visitor copies of the records. */
+  static LeafVisitor copying(Tables.Visitor visitor) {
+    return (leaf, record) -> {
+      Bytes key = Bytes.of(leaf.key(record));
+      Bytes head = Bytes.of(leaf.head(record));
+      LongValue tail = leaf.tail();
+      return tail == null ? visitor.visit(key, head) : visitor.visit(key, head, tail);
+    };
+  }
+
   /**
    * Visits the records from one key to before another.
    *
@@ -50,10 +65,7 @@ record TreeScan(Node root, Tables.Visitor visitor, BooleanSupplier visited) {
   }
 
   private boolean visit(LeafNode leaf, int record) {
-    Bytes key = Bytes.of(leaf.key(record));
-    Bytes head = Bytes.of(leaf.head(record));
-    LongValue tail = leaf.tail();
-    boolean goesOn = tail == null ? visitor.visit(key, head) : visitor.visit(key, head, tail);
+    boolean goesOn = visitor.visit(leaf, record);
     if (!visited.getAsBoolean() && goesOn) {
       throw new ConcurrentModificationException("a visitor has changed the tree");
     }
