@@ -229,6 +229,9 @@ public final class Level {
   /** {@code KEYS} and the scans visit only the names that begin as their pattern does. */
   public static final int SOUGHT_PREFIXES = 14;
 
+  /** A small collection is one record, and lists and streams keep runs of elements. */
+  public static final int PACKED_COLLECTIONS = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

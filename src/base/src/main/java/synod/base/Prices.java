@@ -31,6 +31,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param garbageKeysPerExtra it deletes one more for so many such keys, so no load outruns it
    * @param garbageNameBytes so many bytes of a name count as one more element
    * @param garbagePerWritten bytes of them that a command deletes for each byte that it writes
+   * @param repackedElements elements of earlier levels that a slot packs
    * @param expiredSessions sessions past their deadline that a slot removes
    * @param stepsOfSlot after so many steps, a slot gives each gateway only a share
    * @param stepsOfGateway that share
@@ -57,6 +58,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int garbageKeysPerExtra,
       int garbageNameBytes,
       int garbagePerWritten,
+      int repackedElements,
       int expiredSessions,
       long stepsOfSlot,
       long stepsOfGateway,
@@ -83,6 +85,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* garbageKeysPerExtra= */ 4,
           /* garbageNameBytes= */ 4096,
           /* garbagePerWritten= */ 2,
+          /* repackedElements= */ since(level, 14, 2048, 0),
           /* expiredSessions= */ 8,
           /* stepsOfSlot= */ 5_000_000,
           /* stepsOfGateway= */ 625_000,
@@ -205,6 +208,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param search finding or changing an element
    * @param visit each element of a scan
    * @param copiedBytesPerStep bytes of keys and elements that are read or written
+   * @param packedBytesPerStep bytes of a packed collection that is written
+   * @param packedPerStep elements that a search passes in a packed collection
    * @param changedKey each key of the slot, for a scan below level 8
    * @param copiedElement an element of {@code COPY}
    * @param restoredElement an element that {@code RESTORE} stores
@@ -245,6 +250,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int search,
       int visit,
       int copiedBytesPerStep,
+      int packedBytesPerStep,
+      int packedPerStep,
       int changedKey,
       int copiedElement,
       int restoredElement,
@@ -285,6 +292,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* search= */ 25,
           /* visit= */ 6,
           /* copiedBytesPerStep= */ 64,
+          /* packedBytesPerStep= */ since(level, 14, 256, 0),
+          /* packedPerStep= */ since(level, 14, 4, 0),
           /* changedKey= */ 8,
           /* copiedElement= */ 50,
           /* restoredElement= */ 150,

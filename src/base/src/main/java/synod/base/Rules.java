@@ -316,6 +316,11 @@ public record Rules(int level, Prices prices) {
     return level >= Level.COUNTED_VERSIONS;
   }
 
+  /** New collections are packed, and a small one of an earlier level when it changes. */
+  public boolean packsCollections() {
+    return level >= Level.PACKED_COLLECTIONS;
+  }
+
   /** The session of a gateway saves each answer with the user of its command. */
   public boolean ownsAnswers() {
     return level >= Level.OWNED_SESSIONS;

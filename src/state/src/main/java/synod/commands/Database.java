@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -98,6 +99,9 @@ public interface Database {
   long maxSteps();
 
   ScriptCredit credit();
+
+  /** Whether a script has called the present command. */
+  boolean isInScript();
 
   /**
    * Does the work of one command on {@code count} items, in parts of at least {@code step}, and
@@ -346,25 +350,50 @@ public interface Database {
     /** Copies the value and its expiry to another key, and replaces what that key holds. */
     void copyTo(Key target);
 
-    /**
-     * Returns the elements of a set or a stream, none if the key does not exist. The key is created
-     * with its first element, and deleted with its last one.
-     */
-    Elements elements(DataType type);
+    /** How the value of an existing key is stored. */
+    Encoding encoding();
 
-    /** Like {@link #elements}, for a hash. */
+    /**
+     * Returns the members of a set, none if the key does not exist. The key is created with its
+     * first element, and deleted with its last one. After a change through the result, all earlier
+     * results for this key are invalid.
+     */
+    Elements members();
+
+    /** Like {@link #members}, for a stream. */
+    StreamRecords stream();
+
+    /** Like {@link #members}, for a hash. */
     HashFields fields();
 
-    /** Like {@link #elements}, for a sorted set. */
+    /** Like {@link #members}, for a sorted set. */
     SortedSet sortedSet();
 
-    /** Like {@link #elements}, for a list. */
+    /** Like {@link #members}, for a list. */
     Items items();
   }
 
-  /** Names in the order of their bytes. A rank is the number of names before one. */
+  /** How a value is stored. Only {@code OBJECT ENCODING} asks. */
+  enum Encoding {
+    /** A string, or a collection with records of its own. */
+    PLAIN,
+    /** The record of the key has all elements. */
+    PACKED,
+    /** The same for a set of integers. */
+    INTEGERS
+  }
+
+  /** Names in an order. A rank is the number of names before one. */
   interface Names {
     long size();
+
+    /**
+     * Whether the order is that of their bytes. Otherwise the names are few and short, have the
+     * order that they have in Redis, and must be visited all at once.
+     */
+    default boolean isSorted() {
+      return true;
+    }
 
     /** The name need not exist. */
     long rank(Bytes name);
@@ -376,15 +405,20 @@ public interface Database {
     void scanNames(Bytes from, Predicate<Bytes> visitor);
   }
 
-  /**
-   * The members of a set with empty values, or the records of a {@linkplain synod.commands.stream
-   * stream}.
-   */
+  /** Names with values. The members of a set have empty ones. */
   interface Elements extends Names {
     Optional<Bytes> get(Bytes name);
 
     /** Returns the old value. */
     Optional<Bytes> put(Bytes name, Bytes value);
+
+    /** Announces that so many names will be put. It can save time, as in Redis. */
+    default void expect(long names) {}
+
+    /** Gives an empty set these different members. A small one keeps their order. */
+    default void fill(Collection<Bytes> members) {
+      members.forEach(member -> put(member, Bytes.EMPTY));
+    }
 
     /** Returns the old value. */
     Optional<Bytes> remove(Bytes name);
@@ -392,38 +426,18 @@ public interface Database {
     /** Removes elements. Each must exist, and be named once. */
     void removeAll(List<Bytes> names);
 
-    /** Removes {@code count} elements from a rank on. They must exist, and be at least one. */
-    void removeRange(long rank, long count);
-
     /**
      * Visits the elements from this name on, in order, until the visitor returns false. The visitor
      * must not change them.
      */
-    default void scan(Bytes from, Visitor visitor) {
-      scanInPlace(from, (name, value) -> visitor.visit(name.bytes(), value.bytes()));
-    }
-
-    /** The same without copies. */
     void scanInPlace(Bytes from, InPlace visitor);
+
+    /** Visits the name with this rank, which must exist, and then those after or before it. */
+    void scanFrom(long rank, boolean descending, Predicate<Bytes> visitor);
 
     @Override
     default void scanNames(Bytes from, Predicate<Bytes> visitor) {
       scanInPlace(from, (name, value) -> visitor.test(name.bytes()));
-    }
-
-    /** The same for the elements before this name, in reverse order. */
-    void scanDown(Bytes before, Visitor visitor);
-
-    /**
-     * Lets later slots delete all elements whose names have this prefix. The caller knows their
-     * number, and never uses the prefix again. Another element must stay.
-     */
-    void discard(Bytes prefix, long count);
-
-    /** Visits one element. */
-    interface Visitor {
-      /** Returns whether to continue. */
-      boolean visit(Bytes name, Bytes value);
     }
   }
 
@@ -443,13 +457,16 @@ public interface Database {
     /** Adds a member, or changes its score. */
     void put(Bytes member, double score);
 
+    /** See {@link Elements#expect}. */
+    default void expect(long members) {}
+
     /** Returns whether there was such a member. */
     boolean remove(Bytes member);
 
     /** Removes {@code count} members from a rank on. They must exist, and be at least one. */
     void removeRange(long rank, long count);
 
-    /** The members in the order of their bytes. */
+    /** The members, in an order of their own. */
     Names members();
 
     /** The number of members that would precede this one, if it had this score. */
@@ -488,6 +505,11 @@ public interface Database {
     /** Adds an item at an end. */
     void add(End end, Bytes item);
 
+    /** Adds one item after the other. */
+    default void addAll(End end, List<Bytes> items) {
+      items.forEach(item -> add(end, item));
+    }
+
     /** Removes the item at an end. The list must have one. */
     Bytes remove(End end);
 
@@ -517,7 +539,7 @@ public interface Database {
       /**
        * Returns whether to continue.
        *
-       * @param place names the item until another one is added
+       * @param place names the item until the list changes
        */
       boolean visit(long place, Slice item);
     }

@@ -54,6 +54,16 @@ public final class Decimal {
   }
 
   public static Bytes write(long number) {
-    return Bytes.utf8(Long.toString(number));
+    int digits = 1;
+    for (long rest = number / 10; rest != 0; rest /= 10) {
+      digits++;
+    }
+    byte[] text = new byte[digits + (number < 0 ? 1 : 0)];
+    text[0] = '-';
+    long rest = number;
+    for (int at = text.length - 1; digits-- > 0; at--, rest /= 10) {
+      text[at] = (byte) ('0' + Math.abs(rest % 10));
+    }
+    return Bytes.of(text);
   }
 }

@@ -17,6 +17,9 @@ public interface HashFields extends Database.Names {
   /** Sets a field, which then does not expire. Returns whether it is new. */
   boolean put(Bytes field, Bytes value);
 
+  /** See {@link Database.Elements#expect}. */
+  void expect(long fields);
+
   /** Sets a field, and keeps its expiry if it has one. */
   void update(Bytes field, Bytes value);
 

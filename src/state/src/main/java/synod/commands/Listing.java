@@ -17,7 +17,10 @@ import synod.base.Rules;
  * Otherwise all items are one page, within the limit of a reply. Not safe for several threads.
  */
 public final class Listing extends Reply.LazyItems {
-  /** A page ends after so many elements, wanted or not, or so many bytes. */
+  /**
+   * A page ends after so many elements, wanted or not, or so many bytes. It holds more than a
+   * collection whose names are not {@linkplain Database.Names#isSorted sorted}.
+   */
   private static final int PAGE_ELEMENTS = 2048;
 
   private static final int PAGE_BYTES = 128 << 10;

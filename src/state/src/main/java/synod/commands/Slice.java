@@ -50,6 +50,10 @@ public final class Slice {
     return Arrays.equals(array, from, to, other.array(), 0, other.size());
   }
 
+  public boolean startsWith(Bytes prefix) {
+    return size() >= prefix.size() && new Slice(array, from, from + prefix.size()).is(prefix);
+  }
+
   /** As {@link Bytes#compareTo}. */
   public int compareWith(Bytes other) {
     return Arrays.compareUnsigned(array, from, to, other.array(), 0, other.size());

@@ -67,7 +67,7 @@ public record Audit(StateSummary recorded, StateSummary counted) {
           records.forEach(this::dropKeys);
           digest += records.digest();
         }
-        case ELEMENTS -> digest += records.digest();
+        case ELEMENTS, RUNS -> digest += records.digest();
         case STATE -> records.forEach((key, summary) -> setRecorded(summary));
         default -> sessionDigest += table.isBesideKeys() ? records.digest() : 0;
       }

@@ -16,7 +16,7 @@ sealed interface Operand {
   }
 
   static Operand ofSet(Database.Key key) {
-    return new Plain(key.elements(DataType.SET));
+    return new Plain(key.members());
   }
 
   long size();

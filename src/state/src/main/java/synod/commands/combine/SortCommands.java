@@ -5,7 +5,6 @@ import static synod.commands.usage.RedisCommand.adds;
 import static synod.commands.usage.RedisCommand.reads;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +127,20 @@ public final class SortCommands {
     }
   }
 
+  /** As in Redis, a set is sorted by its bytes if the result may get into the state. */
+  private void sortIfKept(Database.Key key) {
+    boolean mayBeKept = target.isPresent() || database.isInScript();
+    if (mayBeKept && key.type().equals(Optional.of(DataType.SET)) && !key.members().isSorted()) {
+      sorts = true;
+      alphabetic = true;
+      by = Optional.empty();
+    }
+  }
+
   private Reply run(Database.Key key) {
+    if (!sorts) {
+      sortIfKept(key);
+    }
     List<Bytes> elements =
         sorts ? sorted(read(key, false, 0, Long.MAX_VALUE)) : read(key, descending, offset, count);
     MemoryLimit limit = target.isPresent() ? memory : MemoryLimit.ofReply(database);
@@ -172,13 +184,9 @@ public final class SortCommands {
         }
       }
       case SET -> {
-        Elements set = key.elements(DataType.SET);
-        if (skipped < set.size() && backwards) {
-          Bytes first = set.nameAt(set.size() - 1 - skipped);
-          Bytes before = Bytes.of(Arrays.copyOf(first.array(), first.size() + 1));
-          set.scanDown(before, (member, empty) -> gather.test(member));
-        } else if (skipped < set.size()) {
-          set.scanNames(set.nameAt(skipped), gather);
+        Elements set = key.members();
+        if (skipped < set.size()) {
+          set.scanFrom(backwards ? set.size() - 1 - skipped : skipped, backwards, gather);
         }
       }
       default -> throw CommandError.wrongType();

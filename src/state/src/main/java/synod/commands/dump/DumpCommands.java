@@ -65,7 +65,7 @@ public final class DumpCommands {
     return switch (type) {
       case STRING -> new Dumped.Text(key.string().orElseThrow());
       case HASH -> fields(key.fields(), limit, database);
-      case SET -> members(key.elements(type), limit);
+      case SET -> members(key.members(), limit);
       case SORTED_SET -> scores(key.sortedSet(), limit);
       case LIST -> items(key.items(), limit);
       case STREAM -> new StreamDump(database, key.name()).read();
@@ -91,7 +91,7 @@ public final class DumpCommands {
 
   private static Dumped members(Elements set, MemoryLimit limit) {
     Set<Bytes> names = new LinkedHashSet<>();
-    set.scan(Bytes.EMPTY, (name, value) -> names.add(name) && limit.add(name));
+    set.scanNames(Bytes.EMPTY, name -> names.add(name) && limit.add(name));
     return new Dumped.Members(names);
   }
 
@@ -194,15 +194,15 @@ public final class DumpCommands {
       store(hash, key, database);
     } else if (value instanceof Dumped.Members set) {
       pay(set.names().size(), database);
-      Elements elements = key.elements(DataType.SET);
-      set.names().forEach(name -> elements.put(name, Bytes.EMPTY));
+      key.members().fill(set.names());
     } else if (value instanceof Dumped.Scores sorted) {
       pay(sorted.scores().size(), database);
-      sorted.scores().forEach(key.sortedSet()::put);
+      SortedSet members = key.sortedSet();
+      members.expect(sorted.scores().size());
+      sorted.scores().forEach(members::put);
     } else if (value instanceof Dumped.Items list) {
       pay(list.items().size(), database);
-      Items items = key.items();
-      list.items().forEach(item -> items.add(End.LAST, item));
+      key.items().addAll(End.LAST, list.items());
     } else if (value instanceof DumpedStream stream) {
       pay(stream.entries().size(), database);
       new StreamDump(database, key.name()).store(stream);
@@ -213,6 +213,7 @@ public final class DumpCommands {
   private static void store(Dumped.Fields hash, Database.Key key, Database database) {
     pay(hash.values().size() + hash.expiries().size(), database);
     HashFields fields = key.fields();
+    fields.expect(hash.values().size());
     for (Map.Entry<Bytes, Bytes> field : hash.values().entrySet()) {
       Long time = hash.expiries().get(field.getKey());
       Lifetime lifetime = time == null ? new Lifetime.Unlimited() : new Lifetime.Until(time);

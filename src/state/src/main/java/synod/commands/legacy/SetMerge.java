@@ -26,7 +26,7 @@ enum SetMerge implements SetCommands.Combiner {
   }
 
   private static List<Bytes> members(Database.Key key, MemoryLimit limit) {
-    return SetOperation.list(key.elements(Database.DataType.SET), limit);
+    return SetOperation.list(key.members(), limit);
   }
 
   private List<Bytes> merge(List<Bytes> first, List<Bytes> second) {

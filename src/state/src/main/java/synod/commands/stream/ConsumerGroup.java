@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Database;
 import synod.commands.RefusalCode;
+import synod.commands.Section;
 
 /**
  * A group of consumers that share the entries of a stream. An entry is pending from its delivery

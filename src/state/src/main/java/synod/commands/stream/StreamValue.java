@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.commands.Database;
-import synod.commands.Database.DataType;
 import synod.commands.RefusalCode;
+import synod.commands.Section;
+import synod.commands.StreamRecords;
 
 /**
  * The stream of one key. Each method stores its change at once. An object holds a copy of the
@@ -23,7 +25,7 @@ public final class StreamValue {
   private final Database database;
   private final Database.Key key;
   private final Section all;
-  private final Section entries;
+  private final StreamRecords.Entries entries;
   private final Section groups;
 
   private long length;
@@ -44,8 +46,8 @@ public final class StreamValue {
   public StreamValue(Database database, Bytes key) {
     this.database = database;
     this.key = database.key(key);
-    this.all = new Section(this.key.elements(DataType.STREAM), Bytes.EMPTY);
-    this.entries = all.below('e');
+    this.all = new Section(this.key.stream(), Bytes.EMPTY);
+    this.entries = all.elements().entries();
     this.groups = all.below('g');
     ByteBuffer header =
         ByteBuffer.wrap(all.get(HEADER).map(Bytes::array).orElseGet(() -> new byte[HEADER_BYTES]));
@@ -86,7 +88,7 @@ public final class StreamValue {
   /** The id of the newest entry; {@link EntryId#ZERO} if there is none. */
   public EntryId newest() {
     List<EntryId> found = new ArrayList<>(1);
-    entries.scanDown(past.last().bytes(), (id, fields) -> !found.add(EntryId.read(id)));
+    entries.scan(past.last().bytes(), true, (id, fields) -> !found.add(EntryId.read(id)));
     return found.isEmpty() ? EntryId.ZERO : found.get(0);
   }
 
@@ -104,7 +106,7 @@ public final class StreamValue {
 
   /** The id must be greater than {@link Past#last}. */
   public void add(StreamEntry entry) {
-    entries.put(entry.id().bytes(), entry.encodeFields());
+    entries.add(entry.id().bytes(), entry.fields());
     first = length == 0 ? entry.id() : first;
     length++;
     long added = past.added() == Long.MAX_VALUE ? Long.MAX_VALUE : past.added() + 1;
@@ -121,12 +123,12 @@ public final class StreamValue {
 
   /** There must be an entry with this rank. */
   EntryId idAt(long rank) {
-    return EntryId.read(entries.nameAt(rank));
+    return EntryId.read(entries.idAt(rank));
   }
 
   /** Returns whether there was such an entry. */
   public boolean delete(EntryId id) {
-    if (entries.remove(id.bytes()).isEmpty()) {
+    if (!entries.remove(id.bytes())) {
       return false;
     }
     length--;
@@ -160,14 +162,14 @@ public final class StreamValue {
 
   private EntryId firstFrom(EntryId from) {
     List<EntryId> found = new ArrayList<>(1);
-    entries.scan(from.bytes(), (id, fields) -> !found.add(EntryId.read(id)));
+    entries.scan(from.bytes(), false, (id, fields) -> !found.add(EntryId.read(id)));
     return found.isEmpty() ? EntryId.ZERO : found.get(0);
   }
 
   /** Visits the ids of all entries, the oldest first. */
   public void scanIds(Predicate<EntryId> visitor) {
     if (length > 0) {
-      entries.scan(first.bytes(), (id, fields) -> visitor.test(EntryId.read(id)));
+      entries.scan(first.bytes(), false, (id, fields) -> visitor.test(EntryId.read(id)));
     }
   }
 
@@ -176,17 +178,19 @@ public final class StreamValue {
     if (length > 0) {
       entries.scan(
           from.atLeast(first).bytes(),
+          false,
           (id, fields) -> visitor.test(decode(EntryId.read(id), fields)));
     }
   }
 
   /** Visits the entries from this id down. */
   public void scanDown(EntryId from, Predicate<StreamEntry> visitor) {
-    entries.scanDown(from.bytes(), (id, fields) -> visitor.test(decode(EntryId.read(id), fields)));
+    entries.scan(
+        from.bytes(), true, (id, fields) -> visitor.test(decode(EntryId.read(id), fields)));
   }
 
-  private StreamEntry decode(EntryId id, Bytes fields) {
-    StreamEntry entry = StreamEntry.decode(id, fields);
+  private StreamEntry decode(EntryId id, Supplier<List<Bytes>> fields) {
+    StreamEntry entry = new StreamEntry(id, fields.get());
     database.addWork((long) database.prices().steps().streamArgument() * entry.fields().size());
     return entry;
   }

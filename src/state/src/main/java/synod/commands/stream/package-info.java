@@ -1,12 +1,11 @@
 /**
- * Streams and their consumer groups, kept in the {@link synod.commands.Database.Elements} of one
- * key. So snapshots, digests, expiry and {@code RENAME} treat a stream like a hash.
+ * Streams and their consumer groups, kept in the {@link synod.commands.StreamRecords} of one key.
+ * So snapshots, digests, expiry and {@code RENAME} treat a stream like a hash.
  *
  * <pre>
  *   name of the element                value
  *   'h'                                length, first id, last id, last deleted id, entries added,
  *                                      numbers given, groups
- *   'e' id                             the fields and values of an entry, each after its length
  *   'g' name                           a group: number, last delivered id, entries read, pending
  *                                      entries, consumers
  *   'm' group 'c' name                 a consumer: number, seen at, active at, pending entries

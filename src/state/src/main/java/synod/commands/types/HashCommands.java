@@ -187,6 +187,7 @@ public final class HashCommands {
 
   /** Returns how many fields are new. */
   private static long put(List<Bytes> pairs, HashFields hash) {
+    hash.expect(pairs.size() / 2);
     long added = 0;
     for (int i = 0; i < pairs.size(); i += 2) {
       added += hash.put(pairs.get(i), pairs.get(i + 1)) ? 1 : 0;

@@ -184,7 +184,7 @@ public final class ListCommands {
                   arguments.from(2),
                   items -> {
                     Items list = list(arguments, database);
-                    items.forEach(item -> list.add(end, item));
+                    list.addAll(end, items);
                     database.key(arguments.get(1)).emit(pushEvent(end));
                     return items.size();
                   }));

@@ -41,7 +41,7 @@ public final class ObjectCommands {
                   3,
                   Keys.SECOND,
                   O_1,
-                  "key: the encoding that Redis would choose for a large value of its type",
+                  "key: how it is stored, by the name that Redis has for that form",
                   (arguments, database) ->
                       ofKey(key -> Reply.text(encoding(key, database))).run(arguments, database))
               .in(Category.KEYSPACE)
@@ -118,6 +118,14 @@ public final class ObjectCommands {
   }
 
   private static String encoding(Database.Key key, Database database) {
+    return switch (key.encoding()) {
+      case PACKED -> "listpack";
+      case INTEGERS -> "intset";
+      case PLAIN -> plainEncoding(key, database);
+    };
+  }
+
+  private static String plainEncoding(Database.Key key, Database database) {
     return switch (key.type().orElseThrow()) {
       case STRING -> isInteger(key, database) ? "int" : "raw";
       case SORTED_SET -> "skiplist";

@@ -150,7 +150,7 @@ public final class Scan {
    */
   Reply run(Paging paging, Database.Names names, BiConsumer<Bytes, Consumer<Bytes>> output) {
     Page page = new Page(output);
-    long following = paging.fill(this, page, names);
+    long following = names.isSorted() ? paging.fill(this, page, names) : page.visitAll(names);
     return new Reply.Array(
         List.of(new Reply.Bulk(Decimal.write(following)), new Reply.Array(page.items)));
   }
@@ -205,6 +205,18 @@ public final class Scan {
           });
       pattern.check();
       return next.stream().findFirst();
+    }
+
+    /** As in Redis, a packed collection needs one call, whatever the cursor is. Returns 0. */
+    private long visitAll(Database.Names names) {
+      names.scanNames(
+          Bytes.EMPTY,
+          name -> {
+            visit(name);
+            return true;
+          });
+      pattern.check();
+      return 0;
     }
 
     void visit(Bytes name) {

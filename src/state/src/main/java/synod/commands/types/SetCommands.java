@@ -17,7 +17,6 @@ import synod.commands.Arguments;
 import synod.commands.Bulk;
 import synod.commands.CommandError;
 import synod.commands.Database;
-import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.commands.Listing;
 import synod.commands.MemoryLimit;
@@ -99,7 +98,7 @@ public final class SetCommands {
   private SetCommands() {}
 
   private static Elements set(Bytes key, Database database) {
-    return database.key(key).elements(DataType.SET);
+    return database.key(key).members();
   }
 
   private static Elements set(Arguments arguments, Database database) {
@@ -114,7 +113,7 @@ public final class SetCommands {
   }
 
   /** Returns whether the member is new. A known one is no change. */
-  private static boolean add(Bytes member, Elements set) {
+  public static boolean add(Bytes member, Elements set) {
     boolean isNew = set.get(member).isEmpty();
     if (isNew) {
       set.put(member, Bytes.EMPTY);
@@ -161,7 +160,13 @@ public final class SetCommands {
   }
 
   private static Reply add(Arguments arguments, Database database) {
-    return count(arguments, database, (set, member) -> add(member, set));
+    return count(
+        arguments,
+        database,
+        (set, member) -> {
+          set.expect(arguments.size() - 2);
+          return add(member, set);
+        });
   }
 
   private static Reply remove(Arguments arguments, Database database) {
@@ -242,12 +247,11 @@ public final class SetCommands {
         new Reply.Members(replies(operation.apply(arguments.from(1), database), database));
   }
 
-  public static RedisCommand.Function stored(Combiner operation) {
+  private static RedisCommand.Function stored(Combiner operation) {
     return (arguments, database) -> {
       List<Bytes> result = operation.apply(arguments.from(2), database);
       database.key(arguments.get(1)).delete();
-      Elements to = set(arguments, database);
-      result.forEach(member -> add(member, to));
+      set(arguments, database).fill(result);
       return new Reply.Int(result.size());
     };
   }

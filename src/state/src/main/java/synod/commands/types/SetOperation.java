@@ -3,18 +3,20 @@ package synod.commands.types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import synod.base.Bytes;
 import synod.commands.Database;
-import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
+import synod.commands.Decimal;
 import synod.commands.MemoryLimit;
 
-/** Combines sets. All lists of members are in the order of their bytes. */
+/** Combines sets. The result has the order that Redis gives it, where that is certain. */
 public enum SetOperation implements SetCommands.Combiner {
   UNION,
   INTERSECTION,
@@ -42,7 +44,7 @@ public enum SetOperation implements SetCommands.Combiner {
   }
 
   private static Elements set(Bytes key, Database database) {
-    return database.key(key).elements(DataType.SET);
+    return database.key(key).members();
   }
 
   public static List<Bytes> list(Elements set, MemoryLimit limit) {
@@ -56,10 +58,25 @@ public enum SetOperation implements SetCommands.Combiner {
     return found;
   }
 
-  /** The sort only merges, since the members of each set are in order. */
   private static List<Bytes> union(List<Elements> sets, MemoryLimit limit) {
     List<Bytes> all = new ArrayList<>();
     sets.forEach(set -> all.addAll(list(set, limit)));
+    return sets.stream().allMatch(Elements::isSorted) ? merged(all) : inOrderOfArrival(all);
+  }
+
+  /** Redis gathers a union in a new set, which sorts its members while all are integers. */
+  private static List<Bytes> inOrderOfArrival(List<Bytes> all) {
+    List<Bytes> distinct = new ArrayList<>(new LinkedHashSet<>(all));
+    long integers =
+        distinct.stream().map(Decimal::parse).takeWhile(OptionalLong::isPresent).count();
+    distinct
+        .subList(0, (int) integers)
+        .sort(Comparator.comparingLong(member -> Decimal.parse(member).orElseThrow()));
+    return distinct;
+  }
+
+  /** The sort only merges, since the members of each set are in order. */
+  private static List<Bytes> merged(List<Bytes> all) {
     Collections.sort(all);
     List<Bytes> distinct = new ArrayList<>();
     for (Bytes member : all) {

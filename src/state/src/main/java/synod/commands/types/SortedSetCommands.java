@@ -119,6 +119,7 @@ public final class SortedSetCommands {
     work.spend((long) work.prices().steps().addedMember() * members.size());
     database.key(key).delete();
     SortedSet set = database.key(key).sortedSet();
+    set.expect(members.size());
     for (Scored each : members) {
       work.check();
       set.put(each.member(), each.score());
@@ -245,6 +246,7 @@ public final class SortedSetCommands {
     }
 
     long count(List<Scored> members) {
+      set.expect(members.size());
       members.forEach(this::add);
       return options.contains("CH") ? added + changed : added;
     }

@@ -154,7 +154,7 @@ public final class CacheTrim {
       put(space.table(), stored, record);
       expiry.move(space, stored, Lifetime.NEVER, expiresAt);
       expiry.moveFields(space, name, Lifetime.NEVER, StoredValue.firstFieldExpiry(record));
-      StoredValue.elements(record).ifPresent(elements -> ids.add(elements.id()));
+      StoredValue.idOfRecords(record).ifPresent(ids::add);
     }
 
     /** Those of flushed databases, whose keys it has left out. */
@@ -180,7 +180,7 @@ public final class CacheTrim {
 
   private void addElements(Records records, long[] ids) {
     Table table = records.table();
-    if (table == Table.ELEMENTS || table == Table.ORDER || table == Table.GARBAGE) {
+    if (table.isOfElements()) {
       records.forEach(
           (key, value) -> {
             if (Arrays.binarySearch(ids, ByteReader.of(key).readLong()) >= 0) {

@@ -38,6 +38,7 @@ public final class ElementCopy {
     }
     copy(tables.elements());
     copy(tables.order());
+    copy(tables.runs());
   }
 
   /** No prefix in the set begins with another one, so only the nearest can match. */

@@ -9,21 +9,25 @@ import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Prices;
 import synod.base.Rules;
+import synod.commands.Database.DataType;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
+import synod.store.tables.ElementsInfo;
+import synod.store.tables.ElementsInfo.Form;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
 
 /**
- * The elements of all hashes, sets, sorted sets, lists and streams. The record of a key holds the
- * id of its elements, so a key with a million of them is renamed and deleted at once.
+ * The elements that are not in the record of their key. That record holds the id of its elements,
+ * so a key with a million of them is renamed and deleted at once.
  *
  * <pre>
  *   ELEMENTS   id (8 bytes), name              value of a field, or score of a member (8 bytes)
  *              id (8 bytes), place (8)     item of a list
  *   ORDER      id (8 bytes), score (8), member empty; for sorted sets only
+ *   RUNS       id (8 bytes), place or id       a run of items or entries
  *   GARBAGE    id (8 bytes), prefix of names   empty: these elements are to be deleted
  * </pre>
  *
@@ -35,8 +39,10 @@ public final class ElementTables {
   private final Prices prices;
   private final boolean hasRanks;
   private final boolean hasOneZero;
+  private final boolean packs;
   private final LoggedTable elements;
   private final LoggedTable order;
+  private final LoggedTable runs;
   private final LoggedTable garbage;
   private LongConsumer onDiscard = id -> {};
 
@@ -52,6 +58,8 @@ public final class ElementTables {
     this.hasOneZero = rules.sharesEdgeCases();
     this.elements = new LoggedTable(tables, Table.ELEMENTS, undo);
     this.order = new LoggedTable(tables, Table.ORDER, undo);
+    this.packs = rules.packsCollections();
+    this.runs = new LoggedTable(tables, Table.RUNS, undo);
     this.garbage = new LoggedTable(tables, Table.GARBAGE, undo);
   }
 
@@ -71,7 +79,31 @@ public final class ElementTables {
 
   /** What all operations have cost, in steps of a script. */
   public long work() {
-    return elements.work() + order.work();
+    return elements.work() + order.work() + runs.work();
+  }
+
+  /** Charges a search that has passed so many packed elements. */
+  void countPassed(int count) {
+    runs.countSteps(1 + count / prices.steps().packedPerStep());
+  }
+
+  /** The same for a scan, which decodes them. */
+  void countVisited(int count) {
+    runs.countSteps(prices.steps().visit() * count);
+  }
+
+  boolean packs() {
+    return packs;
+  }
+
+  /** The elements of a key that does not exist. */
+  public ElementsInfo empty(DataType type) {
+    Form packed = type == DataType.SET ? Form.INTEGERS : Form.PACKED;
+    return ElementsInfo.empty(type, packs ? packed : Form.OLD);
+  }
+
+  LoggedTable runs() {
+    return runs;
   }
 
   /** The records of one id in the table of elements. */
@@ -102,7 +134,7 @@ public final class ElementTables {
   public long footprint(long id) {
     Bytes from = key(id, Bytes.EMPTY);
     Bytes end = key(id + 1, Bytes.EMPTY);
-    return elements.footprint(from, end) + order.footprint(from, end);
+    return elements.footprint(from, end) + order.footprint(from, end) + runs.footprint(from, end);
   }
 
   /** No key refers to this id any more. */
@@ -121,6 +153,17 @@ public final class ElementTables {
     onDiscard = listener;
   }
 
+  /** Deletes all records of an id at once. They must be few. */
+  void delete(long id) {
+    for (LoggedTable table : List.of(elements, order)) {
+      long first = table.rank(key(id, Bytes.EMPTY));
+      long count = table.rank(key(id + 1, Bytes.EMPTY)) - first;
+      if (count > 0) {
+        table.cut(first, count);
+      }
+    }
+  }
+
   public boolean isDiscarded(long id) {
     return garbage.get(key(id, Bytes.EMPTY)).isPresent();
   }
@@ -137,6 +180,7 @@ public final class ElementTables {
     for (Bytes prefix : firstKeys(garbage, Bytes.EMPTY, key -> true, left)) {
       left -= 1 + deleteFrom(elements, prefix, left);
       left -= deleteFrom(order, prefix, left);
+      left -= deleteFrom(runs, prefix, left);
       if (left <= 0) {
         return;
       }
@@ -146,12 +190,12 @@ public final class ElementTables {
 
   /** Deletes garbage for what the last command has written. Runs between commands. */
   public void deleteGarbageForWrites() {
-    long written = elements.written() + order.written();
+    long written = elements.written() + order.written() + runs.written();
     owedBytes = hasRanks ? prices.quotas().garbagePerWritten() * (written - writtenBefore) : 0;
     writtenBefore = written;
     while (owedBytes > 0 && garbage.size() > 0) {
       Bytes prefix = garbage.keyAt(0);
-      if (cutOwed(elements, prefix) && cutOwed(order, prefix)) {
+      if (cutOwed(elements, prefix) && cutOwed(order, prefix) && cutOwed(runs, prefix)) {
         garbage.delete(prefix);
       }
     }
@@ -206,6 +250,6 @@ public final class ElementTables {
 
   /** What the changes so far add to the digest. */
   public long digestChange() {
-    return elements.digestChange();
+    return elements.digestChange() + runs.digestChange();
   }
 }

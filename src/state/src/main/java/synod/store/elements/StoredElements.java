@@ -1,23 +1,29 @@
 package synod.store.elements;
 
+import static synod.store.tables.ElementsInfo.NO_ID;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import synod.base.Bytes;
-import synod.commands.Database.DataType;
-import synod.commands.Database.Elements;
 import synod.commands.Database.InPlace;
-import synod.commands.Database.SortedSet;
-import synod.store.tables.StoredValue.ElementsInfo;
+import synod.commands.Slice;
+import synod.commands.StreamRecords;
+import synod.store.tables.ElementsInfo;
+import synod.store.tables.ElementsInfo.Form;
+import synod.store.tables.Tables;
 
-/** The elements of one key, in {@link ElementTables}. */
-public final class StoredElements implements Elements {
-  /** The elements get an id with the first of them. */
-  static final long NO_ID = 0;
-
+/** The elements of one key, each a record in {@link ElementTables}. */
+public final class StoredElements implements StreamRecords {
   private final ElementTables tables;
   private final Owner owner;
-  private final DataType type;
+
+  /** All but its id and size. */
+  private ElementsInfo info;
+
+  /** The elements get an id with the first of them. */
   private long id;
+
   private long size;
 
   /** The key of the elements. */
@@ -30,14 +36,9 @@ public final class StoredElements implements Elements {
   public StoredElements(ElementTables tables, Owner owner, ElementsInfo before) {
     this.tables = tables;
     this.owner = owner;
-    this.type = before.type();
+    this.info = before;
     this.id = before.id();
     this.size = before.size();
-  }
-
-  /** Of a key that does not exist. */
-  public static ElementsInfo none(DataType type) {
-    return new ElementsInfo(type, NO_ID, 0);
   }
 
   @Override
@@ -57,11 +58,11 @@ public final class StoredElements implements Elements {
     Optional<Bytes> before = size == 0 ? Optional.empty() : tables.elements().get(key);
     tables.elements().put(key, value);
     size += before.isPresent() ? 0 : 1;
-    owner.changed(new ElementsInfo(type, id, size));
+    save();
     return before;
   }
 
-  /** Is {@link #NO_ID} before {@link #ensureId}, if there are no elements. */
+  /** Is {@link ElementsInfo#NO_ID} before {@link #ensureId}, if there are no elements. */
   long id() {
     return id;
   }
@@ -115,8 +116,17 @@ public final class StoredElements implements Elements {
   }
 
   @Override
-  public void scanDown(Bytes before, Visitor visitor) {
-    scan(before, true, (name, value) -> visitor.visit(name.bytes(), value.bytes()));
+  public void scanDown(Bytes before, InPlace visitor) {
+    scan(before, true, visitor);
+  }
+
+  @Override
+  public void scanFrom(long rank, boolean descending, Predicate<Bytes> visitor) {
+    Bytes first = nameAt(rank);
+    scan(
+        descending ? Tables.after(first) : first,
+        descending,
+        (name, value) -> visitor.test(name.bytes()));
   }
 
   private void scan(Bytes start, boolean descending, InPlace visitor) {
@@ -142,11 +152,23 @@ public final class StoredElements implements Elements {
 
   private void removed(long count) {
     size -= count;
-    owner.changed(new ElementsInfo(type, id, size));
+    save();
   }
 
-  /** The same elements with their scores. */
-  public SortedSet sorted() {
-    return new StoredSortedSet(this, tables);
+  /** Gives the key its new record. */
+  void save() {
+    owner.changed(info.with(id, size));
+  }
+
+  // ---------------------------------------------------------------- streams
+
+  @Override
+  public Entries entries() {
+    return tables.packs() ? new PackedEntries(tables, this, info) : new StoredEntries(this);
+  }
+
+  /** Sets what the next record of the key has of its entries. */
+  void setPacked(Slice packed) {
+    info = info.with(Form.PACKED, packed);
   }
 }

@@ -1,14 +1,15 @@
 package synod.store.elements;
 
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
+import synod.store.tables.ElementsInfo.FieldTimes;
 import synod.store.tables.Hash64;
 import synod.store.tables.LoggedTable;
-import synod.store.tables.StoredValue.FieldTimes;
 
 /**
  * When the fields of one hash expire. The records are in the table {@code ORDER} under the id of
@@ -25,12 +26,12 @@ final class StoredFieldTimes {
   private static final int PREFIX = Long.BYTES + 1;
 
   private final LoggedTable table;
-  private final StoredElements fields;
+  private final LongSupplier id;
   private FieldTimes summary;
 
-  StoredFieldTimes(LoggedTable table, StoredElements fields, FieldTimes summary) {
+  StoredFieldTimes(LoggedTable table, LongSupplier id, FieldTimes summary) {
     this.table = table;
-    this.fields = fields;
+    this.id = id;
     this.summary = summary;
   }
 
@@ -40,7 +41,7 @@ final class StoredFieldTimes {
 
   private Bytes byField(Bytes field) {
     return new ByteWriter(PREFIX + field.size())
-        .putLong(fields.id())
+        .putLong(id.getAsLong())
         .putByte(BY_FIELD)
         .raw(field)
         .done();
@@ -48,7 +49,7 @@ final class StoredFieldTimes {
 
   private Bytes byTime(long time, Bytes field) {
     return new ByteWriter(PREFIX + Long.BYTES + field.size())
-        .putLong(fields.id())
+        .putLong(id.getAsLong())
         .putByte(BY_TIME)
         .putLong(time)
         .raw(field)

@@ -10,16 +10,16 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Database;
-import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.store.tables.CommandClock;
+import synod.store.tables.ElementsInfo;
 import synod.store.tables.LoggedTable;
 import synod.store.tables.StoredValue;
-import synod.store.tables.StoredValue.ElementsInfo;
 
 /**
- * The fields of one hash: its elements, and the times of those that expire.
+ * The fields of one hash: its elements, and the times of those that expire. As in Valkey, the first
+ * such time makes a hash large.
  *
  * <p>Each slot first removes expired fields ({@code ExpiredFields}), but only a bounded amount.
  * This class hides the rest. A hash never keeps expired fields alone: it discards them with its
@@ -33,7 +33,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   private final long now;
 
   private final int minFieldBytes;
-  private final StoredElements elements;
+  private final GrowingElements elements;
   private final StoredFieldTimes times;
 
   /** Of each expired field in order: how many living fields precede it. Null until it is needed. */
@@ -49,8 +49,8 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
     this.time = time;
     this.now = isImporting ? Long.MIN_VALUE : time.now();
     this.minFieldBytes = tables.prices().quotas().expiredFieldBytes();
-    this.elements = new StoredElements(tables, this, before);
-    this.times = new StoredFieldTimes(tables.order(), elements, before.times());
+    this.elements = new GrowingElements(tables, this, before);
+    this.times = new StoredFieldTimes(tables.order(), () -> elements.large().id(), before.times());
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   @Override
   public void changed(ElementsInfo next) {
     gaps = null;
-    key.changed(times.summary().count() == 0 ? next : next.with(times.summary()));
+    key.changed(next.with(times.summary()));
   }
 
   // ---------------------------------------------------------------- reads
@@ -110,6 +110,11 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   @Override
   public void scanNames(Bytes from, Predicate<Bytes> visitor) {
     elements.scanNames(from, field -> hasExpired(field) || visitor.test(field));
+  }
+
+  @Override
+  public boolean isSorted() {
+    return elements.isSorted();
   }
 
   @Override
@@ -172,6 +177,11 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   }
 
   @Override
+  public void expect(long fields) {
+    elements.expect(fields);
+  }
+
+  @Override
   public void update(Bytes field, Bytes value) {
     if (hasExpired(field)) {
       times.set(field, Expiry.NONE);
@@ -195,7 +205,7 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
     Optional<Bytes> value = elements.get(field);
     if (value.isPresent()) {
       times.forget();
-      elements.clear();
+      elements.large().clear();
     }
     return value;
   }
@@ -205,8 +215,9 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
     if (expiry.at() < now) {
       remove(field);
     } else {
+      StoredElements large = elements.large();
       times.set(field, expiry.withinLog());
-      changed(new ElementsInfo(DataType.HASH, elements.id(), elements.size()));
+      large.save();
     }
   }
 

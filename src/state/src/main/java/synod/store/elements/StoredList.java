@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import synod.base.Bytes;
 import synod.commands.CommandError;
-import synod.commands.Database.DataType;
 import synod.commands.Database.Items;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
-import synod.store.tables.StoredValue.ElementsInfo;
-import synod.store.tables.StoredValue.ListPlaces;
+import synod.store.tables.ElementsInfo;
+import synod.store.tables.ElementsInfo.ListPlaces;
+import synod.store.tables.LoggedTable;
 
 /**
- * The items of a list, in {@link ElementTables}. Each has a place, and the places have the order of
- * the list. The key knows the places of both ends, so these cost the same however long the list is.
+ * A list with a record for each item: one of an earlier level, or the runs of a {@link PackedList}.
+ * Each item has a place, and the places have the order of the list. The key knows the places of
+ * both ends, so these cost the same however long the list is.
  *
  * <p>New items are {@link #GAP} away from their neighbours. While no item came or went between
  * others, the index of an item tells its place. Afterwards it is a search by rank; before {@link
@@ -42,7 +43,9 @@ public final class StoredList implements Items {
   private static final long MAX_COUNTED = 1_000_000;
 
   private final ElementTables tables;
+  private final LoggedTable table;
   private final StoredElements.Owner owner;
+  private final ElementsInfo before;
   private long id;
   private long size;
   private long first;
@@ -50,7 +53,14 @@ public final class StoredList implements Items {
   private boolean isEven;
 
   public StoredList(ElementTables tables, StoredElements.Owner owner, ElementsInfo before) {
+    this(tables, tables.elements(), owner, before);
+  }
+
+  StoredList(
+      ElementTables tables, LoggedTable table, StoredElements.Owner owner, ElementsInfo before) {
     this.tables = tables;
+    this.table = table;
+    this.before = before;
     this.owner = owner;
     this.id = before.id();
     this.size = before.size();
@@ -69,7 +79,7 @@ public final class StoredList implements Items {
   }
 
   private void changed() {
-    owner.changed(new ElementsInfo(DataType.LIST, id, size, new ListPlaces(first, last, isEven)));
+    owner.changed(before.with(id, size).with(new ListPlaces(first, last, isEven)));
   }
 
   // ---------------------------------------------------------------- ends
@@ -82,7 +92,7 @@ public final class StoredList implements Items {
 
   private void append(End end, Bytes item) {
     if (size == 0) {
-      id = id == StoredElements.NO_ID ? owner.newId() : id;
+      id = id == ElementsInfo.NO_ID ? owner.newId() : id;
       first = MIDDLE;
       last = MIDDLE;
       isEven = true;
@@ -91,14 +101,14 @@ public final class StoredList implements Items {
     } else {
       last += GAP;
     }
-    tables.elements().put(key(end == End.FIRST ? first : last), item);
+    table.put(key(end == End.FIRST ? first : last), item);
     size++;
   }
 
   @Override
   public Bytes remove(End end) {
     long place = end == End.FIRST ? first : last;
-    Bytes item = tables.elements().get(key(place)).orElseThrow();
+    Bytes item = table.get(key(place)).orElseThrow();
     remove(place);
     return item;
   }
@@ -119,17 +129,17 @@ public final class StoredList implements Items {
     long inner = placeOf(end, count - 1);
     long newEnd = count < size ? placeOf(end, count) : inner;
     if (end == End.FIRST) {
-      tables.elements().cut(key(first), key(inner));
+      table.cut(key(first), key(inner));
       first = newEnd;
     } else {
-      tables.elements().cut(key(inner), key(last));
+      table.cut(key(inner), key(last));
       last = newEnd;
     }
     size -= count;
   }
 
   private void remove(long place) {
-    tables.elements().delete(key(place));
+    table.delete(key(place));
     size--;
     if (size > 0) {
       if (place == first) {
@@ -173,8 +183,7 @@ public final class StoredList implements Items {
       return end == End.FIRST ? first + index * GAP : last - index * GAP;
     }
     if (tables.hasRanks()) {
-      return placeAt(
-          tables.elements().rank(key(first)) + (end == End.FIRST ? index : size - 1 - index));
+      return placeAt(table.rank(key(first)) + (end == End.FIRST ? index : size - 1 - index));
     }
     boolean isNear = index <= size / 2;
     if (Math.min(index, size - 1 - index) > MAX_COUNTED) {
@@ -197,26 +206,24 @@ public final class StoredList implements Items {
 
   /** The place of the item with this rank in the whole table. */
   private long placeAt(long rank) {
-    ByteReader key = ByteReader.of(tables.elements().keyAt(rank));
+    ByteReader key = ByteReader.of(table.keyAt(rank));
     key.readLong();
     return key.readLong();
   }
 
   /** Visits the items from a place on, towards this end. */
-  private void visit(long place, End towards, ItemVisitor visitor) {
-    tables
-        .elements()
-        .scanInPlace(
-            key(towards == End.LAST ? place : place + 1),
-            towards == End.FIRST,
-            (name, item) -> visitor.visit(ByteReader.longAt(name), item));
+  void visit(long place, End towards, ItemVisitor visitor) {
+    table.scanInPlace(
+        key(towards == End.LAST ? place : place + 1),
+        towards == End.FIRST,
+        (name, item) -> visitor.visit(ByteReader.longAt(name), item));
   }
 
   // ---------------------------------------------------------------- between the ends
 
   @Override
   public void set(long place, Bytes item) {
-    tables.elements().put(key(place), item);
+    table.put(key(place), item);
     changed();
   }
 
@@ -226,8 +233,8 @@ public final class StoredList implements Items {
       places.forEach(this::remove);
       return;
     }
-    long rank = tables.elements().rank(key(first));
-    tables.elements().delete(places.stream().map(this::key).toList());
+    long rank = table.rank(key(first));
+    table.delete(places.stream().map(this::key).toList());
     size -= places.size();
     if (size > 0) {
       first = placeAt(rank);
@@ -244,27 +251,27 @@ public final class StoredList implements Items {
       return;
     }
     long other = next(place, side);
-    long before = Math.min(place, other);
+    long lower = Math.min(place, other);
     long after = Math.max(place, other);
     isEven = false;
-    long free = after - before > 1 ? before + (after - before) / 2 : makeRoom(before);
-    tables.elements().put(key(free), item);
+    long free = after - lower > 1 ? lower + (after - lower) / 2 : makeRoom(lower);
+    table.put(key(free), item);
     size++;
     changed();
   }
 
   /** Moves the items after a place apart, and returns a free place between it and them. */
-  private long makeRoom(long before) {
+  private long makeRoom(long lower) {
     List<Long> places = new ArrayList<>();
     List<Bytes> moved = new ArrayList<>();
     long[] end = {Long.MAX_VALUE};
     visit(
-        before + 1,
+        lower + 1,
         End.LAST,
         (place, item) -> {
           // The more items there are, the wider the gaps, so that the next insertions move few.
           long items = moved.size() + 2L;
-          if (place - before >= items * MIN_GAP * (Long.SIZE - Long.numberOfLeadingZeros(items))) {
+          if (place - lower >= items * MIN_GAP * (Long.SIZE - Long.numberOfLeadingZeros(items))) {
             end[0] = place;
             return false;
           }
@@ -272,13 +279,13 @@ public final class StoredList implements Items {
           return moved.add(item.bytes());
         });
     boolean isLast = end[0] == Long.MAX_VALUE;
-    long gap = isLast ? GAP : (end[0] - before) / (moved.size() + 2);
-    places.forEach(place -> tables.elements().delete(key(place)));
+    long gap = isLast ? GAP : (end[0] - lower) / (moved.size() + 2);
+    places.forEach(place -> table.delete(key(place)));
     for (int i = 0; i < moved.size(); i++) {
-      tables.elements().put(key(before + (i + 2) * gap), moved.get(i));
+      table.put(key(lower + (i + 2) * gap), moved.get(i));
     }
-    last = isLast ? before + (moved.size() + 1) * gap : last;
-    return before + gap;
+    last = isLast ? lower + (moved.size() + 1) * gap : last;
+    return lower + gap;
   }
 
   /** Removes the others, or lets a later slot do it and copies those that stay. */
@@ -301,6 +308,52 @@ public final class StoredList implements Items {
     }
   }
 
+  // ---------------------------------------------------------------- for runs
+
+  long placeAt(End end) {
+    return end == End.FIRST ? first : last;
+  }
+
+  Bytes get(long place) {
+    return table.get(key(place)).orElseThrow();
+  }
+
+  /** Puts any number of items in the place of one. */
+  void replace(long place, List<Bytes> items) {
+    if (items.isEmpty()) {
+      remove(place);
+    } else {
+      set(place, items.get(0));
+    }
+    for (int i = items.size() - 1; i > 0; i--) {
+      insert(place, End.LAST, items.get(i));
+    }
+  }
+
+  /** Removes the items between an end and the item at a place. */
+  void removeBeyond(long place, End end) {
+    if (place != placeAt(end)) {
+      long index = isEven ? (place - first) / GAP : table.rank(key(place)) - table.rank(key(first));
+      keep(end == End.FIRST ? index : 0, end == End.FIRST ? size - index : index + 1);
+    }
+  }
+
+  /** Removes all items. Later slots delete the records of many. */
+  void clear() {
+    if (size > REMOVED_PER_COPIED) {
+      discard();
+      changed();
+    } else {
+      remove(End.FIRST, size);
+    }
+  }
+
+  private void discard() {
+    tables.discard(id);
+    id = ElementsInfo.NO_ID;
+    size = 0;
+  }
+
   /** Makes a new list of these items, unless they are too large. Returns whether it did. */
   private boolean copy(long from, long count, long maxBytes) {
     List<Bytes> kept = new ArrayList<>();
@@ -316,9 +369,7 @@ public final class StoredList implements Items {
     if (left[0] < 0) {
       return false;
     }
-    tables.discard(id);
-    id = StoredElements.NO_ID;
-    size = 0;
+    discard();
     kept.forEach(item -> append(End.LAST, item));
     changed();
     return true;

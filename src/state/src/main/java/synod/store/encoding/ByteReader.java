@@ -34,6 +34,10 @@ public final class ByteReader {
     return new ByteReader(array, 0, array.length);
   }
 
+  public static ByteReader of(Slice slice) {
+    return new ByteReader(slice.array(), slice.from(), slice.to());
+  }
+
   /** Reads the first bytes of an array. */
   public static ByteReader of(byte[] array, int end) {
     return of(array, 0, end);
@@ -142,6 +146,12 @@ public final class ByteReader {
   public Bytes readBytes(long length) {
     int from = claim(length);
     return Bytes.of(Arrays.copyOfRange(array, from, at));
+  }
+
+  /** The same without a copy. */
+  public Slice readSlice(long length) {
+    int from = claim(length);
+    return new Slice(array, from, at);
   }
 
   /** Copies all bytes that are left. */

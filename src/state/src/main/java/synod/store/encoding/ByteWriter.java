@@ -2,6 +2,7 @@ package synod.store.encoding;
 
 import synod.base.Bytes;
 import synod.base.Invariant;
+import synod.commands.Slice;
 
 /** Fills an array of a known size. {@link ByteSink.Counter} finds the size without a copy. */
 public final class ByteWriter implements ByteSink {
@@ -72,6 +73,12 @@ public final class ByteWriter implements ByteSink {
     byte[] source = bytes.array();
     System.arraycopy(source, 0, array, at, source.length);
     at += source.length;
+    return this;
+  }
+
+  public ByteWriter raw(Slice slice) {
+    System.arraycopy(slice.array(), slice.from(), array, at, slice.size());
+    at += slice.size();
     return this;
   }
 

@@ -49,6 +49,9 @@ public final class AgreedLimit {
 
   private boolean hasFlushed;
 
+  /** See {@link #excuse}. */
+  private long excused;
+
   AgreedLimit(Tables tables, Undo undo, Rules rules) {
     this.tables = tables;
     this.undo = undo;
@@ -111,6 +114,7 @@ public final class AgreedLimit {
 
   /** Ends a command. If it has deleted all keys, the size of the state is counted again. */
   void endCommand(Keyspace keys) {
+    excused = 0;
     limitUndo();
     if (hasFlushed) {
       hasFlushed = false;
@@ -150,13 +154,22 @@ public final class AgreedLimit {
   }
 
   /**
+   * The current command has removed elements, and yet the record of their key has grown by so many
+   * bytes: it has got a fencing token of its own, or the next run of a list. That is no reason to
+   * refuse a command that empties the store.
+   */
+  void excuse(long bytes) {
+    excused += bytes;
+  }
+
+  /**
    * Refuses the command that ends now if it has made the state grow too far.
    *
    * @param usedAtStart {@link #used} before the command
    * @param adds whether it has run a command that adds data
    */
   void check(long usedAtStart, boolean adds) {
-    if (used() <= usedAtStart) {
+    if (used() - excused <= usedAtStart) {
       return;
     }
     long limit = agreed.maxMemory();

@@ -159,7 +159,8 @@ public final class EventCollector {
 
   private void addChange(StagedKey key, long version, String event) {
     String what = key.header().isPresent() || isOfStore(event) ? event : "del";
-    KeyChange change = new KeyChange(version, what, key.database(), key.name(), key.header());
+    KeyChange change =
+        new KeyChange(version, what, key.database(), key.name(), key.header().withoutElements());
     if (key.draftBytes() == 0 && (!undo.isNested() || key.bulkyBytes() == 0)) {
       add(change, key);
     } else {

@@ -232,6 +232,12 @@ public final class Keyspace extends CommandContext {
   }
 
   @Override
+  public boolean isInScript() {
+    Credit credit = accounting.usedCredit();
+    return credit != null && credit.isInScript();
+  }
+
+  @Override
   public long inParts(int count, int step, Part part) {
     return Checkpoints.run(this, count, step, part);
   }

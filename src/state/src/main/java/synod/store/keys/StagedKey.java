@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -11,21 +12,28 @@ import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
+import synod.commands.Database.Encoding;
 import synod.commands.Database.Items;
 import synod.commands.Database.SortedSet;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
 import synod.commands.Lifetime;
+import synod.commands.StreamRecords;
 import synod.commands.WorkLimit;
 import synod.store.elements.ElementCopy;
+import synod.store.elements.GrowingElements;
+import synod.store.elements.GrowingSortedSet;
+import synod.store.elements.PackedList;
 import synod.store.elements.StoredElements;
 import synod.store.elements.StoredHash;
 import synod.store.elements.StoredList;
 import synod.store.events.SlotEvents;
+import synod.store.tables.ChangeInRead;
+import synod.store.tables.ElementsInfo;
+import synod.store.tables.ElementsInfo.Form;
 import synod.store.tables.KeyRecord;
 import synod.store.tables.Place;
 import synod.store.tables.StoredValue;
-import synod.store.tables.StoredValue.ElementsInfo;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
 import synod.store.tables.Undo;
@@ -42,6 +50,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
    * or -1 if none is known.
    */
   private long logged = -1;
+
+  /** The same for its last entry, which may be dropped when the present call ends. */
+  private long lastLogged = -1;
 
   /**
    * The index of this key's last change among the changes in {@link SlotEvents}, or -1 if it has
@@ -186,16 +197,25 @@ final class StagedKey extends CachedRecord implements Database.Key {
     }
     long kept = (long) keptForUndo(last, next) + keptOfDraft;
     setRecord(next, nextDraft);
-    if (keys.undo().isActive()) {
+    if (keys.undo().isActive() && !isRestoredAnyway(last)) {
       log(last, lastDraft, kept);
     }
     if (hasExpired) {
       keys.events().setExpired(keys.events().expired() + 1);
     }
-    keys.copied(next.size());
+    if (next.isPacked()) {
+      keys.addWork(next.size() / keys.prices().steps().packedBytesPerStep());
+    } else {
+      keys.copied(next.size());
+    }
     if (isVisible) {
       keys.events().touched(this);
     }
+  }
+
+  /** A command that adds many elements to a packed record must not retain each version of it. */
+  private boolean isRestoredAnyway(KeyRecord last) {
+    return last.isPacked() && keys.undo().isOfPresentEffect(lastLogged);
   }
 
   /**
@@ -209,10 +229,12 @@ final class StagedKey extends CachedRecord implements Database.Key {
           space.changed(this, count(last) - count(record));
           setRecord(last, lastDraft);
           logged = -1;
+          lastLogged = -1;
           keys.events().setExpired(expired);
           keys.events().forgetTouched();
         };
     Undo undo = keys.undo();
+    lastLogged = undo.nextNumber();
     Prices.Heap prices = keys.prices().heap();
     if (undo.isOfOuterEffect(logged)
         && lastDraft == null // the undo of its writes would keep it anyway
@@ -268,7 +290,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   private void discardElements() {
     if (record.isPresent() && !StoredValue.isString(record.head())) {
-      keys.elements().discard(StoredValue.elements(record.head()).orElseThrow().id());
+      StoredValue.idOfRecords(record.head()).ifPresent(keys.elements()::discard);
     }
   }
 
@@ -470,11 +492,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
   public void copyTo(Database.Key target) {
     StagedKey to = (StagedKey) target;
     KeyRecord original = live();
-    Optional<ElementsInfo> elements = StoredValue.elements(original.head());
+    OptionalLong elements = StoredValue.idOfRecords(original.head());
     Bytes copy;
     if (elements.isPresent()) {
       long id = keys.nextElementId();
-      new ElementCopy(keys.elements(), new WorkLimit(keys), elements.get().id(), id).run();
+      new ElementCopy(keys.elements(), new WorkLimit(keys), elements.getAsLong(), id).run();
       copy = StoredValue.copied(original.head(), keys.nextVersion(), id);
     } else {
       copy = StoredValue.renamed(original.head(), keys.nextVersion());
@@ -530,11 +552,23 @@ final class StagedKey extends CachedRecord implements Database.Key {
   // ---------------------------------------------------------------- elements
 
   @Override
-  public Elements elements(DataType type) {
-    if (type == DataType.HASH) {
-      throw new IllegalArgumentException("the elements of a hash include its expired fields");
+  public Encoding encoding() {
+    Optional<ElementsInfo> packed =
+        StoredValue.elements(record.head()).filter(all -> all.id() == ElementsInfo.NO_ID);
+    if (packed.isEmpty()) {
+      return Encoding.PLAIN;
     }
-    return stored(type);
+    return packed.get().form() == Form.INTEGERS ? Encoding.INTEGERS : Encoding.PACKED;
+  }
+
+  @Override
+  public Elements members() {
+    return new GrowingElements(keys.elements(), owner(), elementsOf(DataType.SET));
+  }
+
+  @Override
+  public StreamRecords stream() {
+    return new StoredElements(keys.elements(), owner(), elementsOf(DataType.STREAM));
   }
 
   @Override
@@ -545,21 +579,29 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public SortedSet sortedSet() {
-    return stored(DataType.SORTED_SET).sorted();
-  }
-
-  private StoredElements stored(DataType type) {
-    return new StoredElements(keys.elements(), owner(), elementsOf(type));
+    return new GrowingSortedSet(keys.elements(), owner(), elementsOf(DataType.SORTED_SET));
   }
 
   @Override
   public Items items() {
-    return new StoredList(keys.elements(), owner(), elementsOf(DataType.LIST));
+    ElementsInfo list = elementsOf(DataType.LIST);
+    return list.form().isPacked()
+        ? new PackedList(keys.elements(), owner(), list)
+        : new StoredList(keys.elements(), owner(), list);
+  }
+
+  /** Stores the same elements in another form. No client can notice that as a change. */
+  void changeForm(ElementsInfo now) {
+    Bytes last = record.head();
+    KeyRecord next = KeyRecord.of(StoredValue.withElements(last, StoredValue.version(last), now));
+    space.changed(this, 0);
+    countMemory(record, next);
+    setRecord(next, null);
   }
 
   private ElementsInfo elementsOf(DataType type) {
     if (!exists()) {
-      return StoredElements.none(type);
+      return keys.elements().empty(type);
     }
     Optional<ElementsInfo> found = StoredValue.elements(record.head());
     if (found.isEmpty() || found.get().type() != type) {
@@ -583,6 +625,9 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   private void elementsChanged(ElementsInfo now) {
+    if (keys.isReadOnly()) {
+      throw new ChangeInRead(Table.DATA);
+    }
     boolean exists = exists();
     if (!exists) {
       discardElements();
@@ -593,10 +638,19 @@ final class StagedKey extends CachedRecord implements Database.Key {
       return;
     }
     long version = keys.nextVersion();
+    KeyRecord last = record;
+    long growth = keys.budget().growth();
     replace(
         KeyRecord.of(
             exists
-                ? StoredValue.withElements(record.head(), version, now)
+                ? StoredValue.withElements(last.head(), version, now)
                 : StoredValue.encode(version, Expiry.NONE, version, now)));
+    if (last.isPacked() && record.size() > last.size() && hasMoreElements(last, now)) {
+      keys.limit().excuse(keys.budget().growth() - growth);
+    }
+  }
+
+  private static boolean hasMoreElements(KeyRecord some, ElementsInfo other) {
+    return StoredValue.elements(some.head()).orElseThrow().size() > other.size();
   }
 }

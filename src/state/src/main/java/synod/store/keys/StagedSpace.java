@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
@@ -348,8 +349,7 @@ final class StagedSpace {
    * the number of elements.
    */
   long footprintOfElements(Bytes header) {
-    return StoredValue.elements(header)
-        .map(all -> slot().elements().footprint(all.id()))
-        .orElse(0L);
+    OptionalLong id = StoredValue.idOfRecords(header);
+    return id.isPresent() ? slot().elements().footprint(id.getAsLong()) : 0;
   }
 }

@@ -35,8 +35,8 @@ final class StoredString implements StringParts {
   }
 
   /**
-   * Reads the header of a string, or the whole record of another type. Such a record is short, and
-   * all of it is needed to tell whether the key has expired.
+   * Reads the header of a string, or the whole record of another type. All of it is needed to tell
+   * whether the key has expired.
    */
   private static Optional<Part> header(Source source) {
     Optional<Part> first = source.read(0, StoredValue.MAX_HEADER);

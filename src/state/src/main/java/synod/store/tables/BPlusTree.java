@@ -27,6 +27,10 @@ import synod.store.tables.Tables.Part;
  */
 final class BPlusTree {
   private final Listener listener;
+
+  /** Whether it is the tree of {@link Table#RUNS}. */
+  private final boolean countsItems;
+
   private Node root = LeafNode.empty();
   private long size;
   private long bytes;
@@ -57,7 +61,8 @@ final class BPlusTree {
   private long unshared;
 
   /** Creates an empty tree. */
-  BPlusTree(Listener listener) {
+  BPlusTree(Listener listener, boolean countsItems) {
+    this.countsItems = countsItems;
     this.listener = listener;
     this.memory = ((LeafNode) root).memory();
   }
@@ -80,6 +85,9 @@ final class BPlusTree {
 
     /** The sum of their {@link Footprint}s. */
     long footprint();
+
+    /** The sum of their items, if they are runs. */
+    long items();
   }
 
   /** Is called before a range of records leaves its leaf. The end of the range is exclusive. */
@@ -105,7 +113,7 @@ final class BPlusTree {
    * Listener} must {@link #drop} each leaf from the result.
    */
   BPlusTree lend() {
-    BPlusTree lent = new BPlusTree(Listener.NONE);
+    BPlusTree lent = new BPlusTree(Listener.NONE, countsItems);
     lent.restore(this);
     lent.unshared = unshared;
     generation++;
@@ -161,7 +169,7 @@ final class BPlusTree {
   void clear() {
     if (size > 0) {
       unshared += memory;
-      restore(new BPlusTree(listener));
+      restore(new BPlusTree(listener, countsItems));
     }
   }
 
@@ -362,6 +370,40 @@ final class BPlusTree {
     return Bytes.of(((LeafNode) node).key((int) left));
   }
 
+  /** The number of items in the runs before a key. */
+  long itemsBefore(Bytes key) {
+    steps++;
+    Node node = root;
+    long before = 0;
+    while (node instanceof InnerNode inner) {
+      int child = inner.childOf(key.array());
+      before += inner.itemsBefore(child);
+      node = inner.child(child);
+    }
+    LeafNode leaf = (LeafNode) node;
+    return before + leaf.itemsBefore(leaf.rank(key.array()));
+  }
+
+  /** Finds the item with this number in all runs; the first one has the number 0. */
+  Tables.Item itemAt(long number) {
+    steps++;
+    Node node = root;
+    long left = number;
+    while (node instanceof InnerNode inner) {
+      int child = 0;
+      while (left >= inner.itemsOf(child)) {
+        left -= inner.itemsOf(child++);
+      }
+      node = inner.child(child);
+    }
+    LeafNode leaf = (LeafNode) node;
+    int record = 0;
+    while (left >= leaf.itemsOf(record)) {
+      left -= leaf.itemsOf(record++);
+    }
+    return new Tables.Item(Bytes.of(leaf.key(record)), (int) left, leaf.itemsOf(record));
+  }
+
   void put(Bytes key, Bytes value, Removal gone) {
     if (value.size() > LongValue.PAGE) {
       put(key, Bytes.EMPTY, LongValue.of(value.array(), 0), gone);
@@ -400,7 +442,7 @@ final class BPlusTree {
    */
   boolean overwrite(Place place, Bytes key, Bytes value) {
     LeafNode leaf = place.leaf();
-    boolean isOwn = place.tree() == this && leaf.isOf(generation);
+    boolean isOwn = place.tree() == this && leaf.isOf(generation) && !countsItems;
     if (!isOwn || !leaf.overwrite(place.record(), key.array(), value.array())) {
       return false;
     }
@@ -442,7 +484,7 @@ final class BPlusTree {
   private void change(byte[] key, Change change) {
     List<? extends Node> uppers = change(ownRoot(), key, change);
     if (!uppers.isEmpty()) {
-      InnerNode above = InnerNode.above(root, uppers).in(generation);
+      InnerNode above = InnerNode.above(root, uppers, countsItems).in(generation);
       mergeThin(above, 0, uppers.size());
       root = above;
     }
@@ -469,6 +511,7 @@ final class BPlusTree {
     List<? extends Node> uppers = change(ownChild(inner, child), key, change);
     inner.addToFootprint(child, footprint - oldFootprint);
     inner.addToSize(child, size - before);
+    inner.recountItems(child);
     inner.insertAfter(child, uppers);
     if (!uppers.isEmpty() || footprint < oldFootprint || merges != oldMerges) {
       mergeThin(inner, child, child + uppers.size());
@@ -505,6 +548,7 @@ final class BPlusTree {
       boolean isEmpty = remove(ownChild(inner, child), first, last, gone);
       inner.addToFootprint(child, footprint - oldFootprint);
       inner.addToSize(child, size - before);
+      inner.recountItems(child);
       if (isEmpty) {
         if (inner.child(child) instanceof LeafNode leaf) {
           discount(leaf);

@@ -4,7 +4,7 @@ package synod.store.tables;
 public final class ChangeInRead extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  ChangeInRead(Table table) {
+  public ChangeInRead(Table table) {
     super("a read must not change the table " + table, null, false, false);
   }
 }

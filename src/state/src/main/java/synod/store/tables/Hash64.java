@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import synod.base.Bytes;
 
 /**
@@ -17,6 +18,9 @@ public final class Hash64 {
 
   /** A whole number of words. */
   private static final int PIECE = 4096;
+
+  /** A packed collection of more bytes is hashed by its {@link #checksum}. */
+  private static final int SHORT_PACKED = 128;
 
   private Hash64() {}
 
@@ -37,8 +41,26 @@ public final class Hash64 {
     return mixRest(mix(hash, to - from), array, from, to);
   }
 
-  /** The same for the record of a key, which may be {@linkplain StoredValue#summed summed}. */
+  /**
+   * Like {@link #mix(long, byte[], int, int)}, for a record that is hashed again whenever one of
+   * its elements changes. Processors compute CRC-32C ten times as fast. It misses one difference in
+   * four billion.
+   */
+  static long checksum(long hash, byte[] array, int from, int to) {
+    CRC32C crc = new CRC32C();
+    crc.update(array, from, to - from);
+    return mix(hash, ((long) (to - from) << Integer.SIZE) | crc.getValue());
+  }
+
+  private static long checksum(long hash, Optional<Bytes> run) {
+    return run.isPresent() ? checksum(hash, run.get().array(), 0, run.get().size()) : 0;
+  }
+
+  /** Hashes the record of a key, which may be {@linkplain StoredValue#summed summed} or packed. */
   static long mixRecord(long hash, byte[] array, int from, int to) {
+    if (to - from > SHORT_PACKED && StoredValue.isPacked(array, from)) {
+      return checksum(hash, array, from, to);
+    }
     Optional<Bytes> header = StoredValue.summedHeader(array, from, to);
     if (header.isEmpty()) {
       return mix(hash, array, from, to);
@@ -49,9 +71,19 @@ public final class Hash64 {
 
   private static long mixRecord(long hash, KeyRecord record) {
     LongValue tail = record.tail();
-    return tail != null && record.isSummed()
-        ? mixSummed(hash, record.head(), tail.length(), tail.sum())
-        : difference(hash, record, KeyRecord.NONE);
+    if (tail != null) {
+      return record.isSummed()
+          ? mixSummed(hash, record.head(), tail.length(), tail.sum())
+          : difference(hash, record, KeyRecord.NONE);
+    }
+    if (hasChecksum(record)) {
+      return checksum(hash, record.head().array(), 0, record.size());
+    }
+    return record.isPresent() ? mix(hash, record.head()) : 0;
+  }
+
+  private static boolean hasChecksum(KeyRecord record) {
+    return record.isPacked() && record.size() > SHORT_PACKED;
   }
 
   private static long mixSummed(long hash, Bytes header, int length, long sum) {
@@ -59,8 +91,11 @@ public final class Hash64 {
   }
 
   /** The change of a sum of record hashes when a key gets another value, or is deleted. */
-  static long change(long seed, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
-    long hash = mix(seed, key);
+  static long change(Table table, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
+    long hash = mix(table.seed(), key);
+    if (table == Table.RUNS) {
+      return checksum(hash, after) - checksum(hash, before);
+    }
     if (before.isPresent()) {
       return after.isPresent()
           ? difference(hash, after.get(), before.get())
@@ -72,10 +107,11 @@ public final class Hash64 {
   /** The same for the record of a key. */
   static long change(long seed, Bytes key, KeyRecord before, KeyRecord after) {
     long hash = mix(seed, key);
+    if (hasChecksum(before) || hasChecksum(after) || before.isSummed() || after.isSummed()) {
+      return mixRecord(hash, after) - mixRecord(hash, before);
+    }
     if (before.tail() != null || after.tail() != null) {
-      return before.isSummed() || after.isSummed()
-          ? mixRecord(hash, after) - mixRecord(hash, before)
-          : difference(hash, after, before);
+      return difference(hash, after, before);
     }
     if (before.isPresent()) {
       return after.isPresent()

@@ -41,6 +41,9 @@ final class InnerNode implements Node {
   /** The same for their {@link Footprint}s. */
   private final long[] footprints = new long[CAPACITY];
 
+  /** The same for the items of {@link Table#RUNS}. Empty in other tables. */
+  private final long[] items;
+
   private byte[] prefix = NO_KEY;
   private int count;
   private long size;
@@ -48,14 +51,21 @@ final class InnerNode implements Node {
   /** See {@link BPlusTree#freeze}. */
   private long generation;
 
-  private InnerNode() {}
+  private InnerNode(boolean countsItems) {
+    this.items = new long[countsItems ? CAPACITY : 0];
+  }
+
+  private boolean countsItems() {
+    return items.length > 0;
+  }
 
   /** Returns this node if it is of that generation, else a copy that is. */
   InnerNode in(long wanted) {
     if (generation == wanted) {
       return this;
     }
-    InnerNode copy = new InnerNode();
+    InnerNode copy = new InnerNode(countsItems());
+    System.arraycopy(items, 0, copy.items, 0, items.length);
     System.arraycopy(children, 0, copy.children, 0, count);
     System.arraycopy(lowest, 0, copy.lowest, 0, count);
     System.arraycopy(heads, 0, copy.heads, 0, count);
@@ -74,8 +84,8 @@ final class InnerNode implements Node {
   }
 
   /** Returns a new root for the old root and the nodes that have split off from it. */
-  static InnerNode above(Node lower, List<? extends Node> uppers) {
-    InnerNode root = new InnerNode();
+  static InnerNode above(Node lower, List<? extends Node> uppers, boolean countsItems) {
+    InnerNode root = new InnerNode(countsItems);
     root.children[0] = lower;
     root.count = 1;
     root.insertAfter(0, uppers);
@@ -146,11 +156,36 @@ final class InnerNode implements Node {
     return sum;
   }
 
+  @Override
+  public long items() {
+    return itemsBefore(count);
+  }
+
+  long itemsOf(int child) {
+    return items[child];
+  }
+
+  long itemsBefore(int child) {
+    long sum = 0;
+    for (int i = 0; i < child; i++) {
+      sum += items[i];
+    }
+    return sum;
+  }
+
+  /** A child has changed. */
+  void recountItems(int child) {
+    if (countsItems()) {
+      items[child] = children[child].items();
+    }
+  }
+
   private void countRecords() {
     size = 0;
     for (int i = 0; i < count; i++) {
       sizes[i] = children[i].size();
       size += sizes[i];
+      recountItems(i);
     }
   }
 
@@ -219,6 +254,7 @@ final class InnerNode implements Node {
     heads[at] = head(key);
     sizes[at] = child.size();
     footprints[at] = child.footprint();
+    recountItems(at);
     count++;
     boolean isOnlyKey = count == 2;
     if (isOnlyKey || compareToPrefix(key) != 0) {
@@ -264,6 +300,7 @@ final class InnerNode implements Node {
     }
     sizes[at] += sizes[at + 1];
     footprints[at] += footprints[at + 1];
+    recountItems(at);
     remove(at + 1);
   }
 
@@ -284,6 +321,9 @@ final class InnerNode implements Node {
     System.arraycopy(heads, from, heads, to, count - from);
     System.arraycopy(sizes, from, sizes, to, count - from);
     System.arraycopy(footprints, from, footprints, to, count - from);
+    if (countsItems()) {
+      System.arraycopy(items, from, items, to, count - from);
+    }
   }
 
   /**
@@ -296,7 +336,7 @@ final class InnerNode implements Node {
       return List.of();
     }
     int first = lastIsNew ? MAX_CHILDREN : count / 2;
-    InnerNode upper = new InnerNode();
+    InnerNode upper = new InnerNode(countsItems());
     upper.generation = generation;
     upper.count = count - first;
     System.arraycopy(children, first, upper.children, 0, upper.count);

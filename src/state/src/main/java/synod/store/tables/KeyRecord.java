@@ -22,6 +22,7 @@ public final class KeyRecord {
 
   // Each access to a key needs these, so they are decoded once.
   private final boolean isPresent;
+  private final boolean isPacked;
   private final boolean mayHaveFieldTimes;
   private final long expiresAt;
 
@@ -29,13 +30,14 @@ public final class KeyRecord {
     this.head = head;
     this.tail = tail;
     this.isPresent = head.size() > 0;
-    this.mayHaveFieldTimes = StoredValue.mayHaveFieldTimes(head);
+    this.isPacked = isPresent && StoredValue.isPacked(head);
+    this.mayHaveFieldTimes = !isPacked && StoredValue.mayHaveFieldTimes(head);
     this.expiresAt = isPresent ? StoredValue.expiresAt(head) : Lifetime.NEVER;
   }
 
-  /** Keeps a short record, and copies a long one into pages. */
+  /** Copies a long string into pages, and keeps any other record. */
   public static KeyRecord of(Bytes whole) {
-    return whole.size() > LongValue.PAGE
+    return whole.size() > LongValue.PAGE && StoredValue.isString(whole)
         ? of(Bytes.EMPTY, LongValue.of(whole.array(), 0))
         : new KeyRecord(whole, null);
   }
@@ -47,6 +49,9 @@ public final class KeyRecord {
     }
     byte[] first = new byte[StoredValue.MAX_HEADER];
     tail.copy(0, first.length, first, 0);
+    if (!StoredValue.isString(Bytes.of(first))) {
+      return new KeyRecord(tail.after(Bytes.EMPTY), null);
+    }
     int start = StoredValue.startOfString(Bytes.of(first));
     return new KeyRecord(Bytes.of(Arrays.copyOf(first, start)), tail.skip(start));
   }
@@ -67,6 +72,16 @@ public final class KeyRecord {
 
   public boolean isPresent() {
     return isPresent;
+  }
+
+  /** Whether it holds the elements of a collection, or some of them. */
+  public boolean isPacked() {
+    return isPacked;
+  }
+
+  /** All that an event tells of a key: the value of a string, and the type of a collection. */
+  public KeyRecord withoutElements() {
+    return isPacked ? new KeyRecord(StoredValue.withoutPacked(head), null) : this;
   }
 
   /** The time in the log at which the key expires, or {@link Lifetime#NEVER}. */

@@ -250,6 +250,24 @@ final class LeafNode implements BPlusTree.Node {
     return count;
   }
 
+  @Override
+  public long items() {
+    return itemsBefore(count);
+  }
+
+  long itemsBefore(int end) {
+    long sum = 0;
+    for (int record = 0; record < end; record++) {
+      sum += itemsOf(record);
+    }
+    return sum;
+  }
+
+  /** The first byte of a value of {@link Table#RUNS}. A long value is one item. */
+  int itemsOf(int record) {
+    return longValue == null ? page[valueAt(record)] & 0xff : 1;
+  }
+
   /** The size of the page's content. */
   private int bytes() {
     return (int) entries[count];

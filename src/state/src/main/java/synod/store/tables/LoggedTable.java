@@ -34,6 +34,10 @@ public final class LoggedTable {
   private Optional<Bytes> found = Optional.empty();
   private @Nullable Place place;
 
+  /** The run that has changed last, and the number of the action that restores it. */
+  private @Nullable Bytes loggedRun;
+
+  private long loggedAt;
   private long digestChange;
   private long visited;
 
@@ -88,6 +92,12 @@ public final class LoggedTable {
     worked(prices.visit(), key.size() + valueBytes);
   }
 
+  /** The same for work within a record that the caller has read before. */
+  public void countSteps(int more) {
+    tables.spend(more);
+    worked(more, 0);
+  }
+
   private void worked(int price, int copied) {
     steps += price;
     bytes += copied;
@@ -126,6 +136,20 @@ public final class LoggedTable {
     Bytes key = tables.keyAt(table, rank);
     countSearch(key.size());
     return key;
+  }
+
+  /** Finds an item of {@link Table#RUNS} by the number of items between a key and it. */
+  public Tables.Item itemAt(Bytes from, long skipped) {
+    countSearch(0);
+    countSearch(0);
+    return tables.itemAt(tables.itemsBefore(from) + skipped);
+  }
+
+  /** The number of items in the runs from one key to before another. */
+  public long itemsBetween(Bytes from, Bytes end) {
+    countSearch(0);
+    countSearch(0);
+    return tables.itemsBefore(end) - tables.itemsBefore(from);
   }
 
   /** The sum of the {@link Footprint}s of the records from one key to before another. */
@@ -246,7 +270,34 @@ public final class LoggedTable {
     Undo.Charges log = charges();
     Optional<Bytes> last = write(key, next);
     undo.budget().grow(key.size(), last, next);
-    log.replaced(key, last, next, () -> write(key, last));
+    if (table == Table.RUNS) {
+      logRun(key, last, next);
+    } else {
+      log.replaced(key, last, next, () -> write(key, last));
+    }
+  }
+
+  /**
+   * A run may change once for each of its items. Of the changes that follow each other, only the
+   * first keeps the old run until the command ends.
+   */
+  private void logRun(Bytes key, Optional<Bytes> last, Optional<Bytes> next) {
+    Runnable putBack =
+        () -> {
+          loggedRun = null;
+          write(key, last);
+        };
+    boolean isAgain = key.equals(loggedRun);
+    if (isAgain && undo.isOfPresentEffect(loggedAt)) {
+      return;
+    }
+    if (isAgain && undo.isOfOuterEffect(loggedAt)) {
+      undo.addPassing(undo.prices().heap().oldRecord(), sizeOf(last), putBack);
+    } else {
+      loggedRun = key;
+      loggedAt = undo.nextNumber();
+      charges().replaced(key, last, next, putBack);
+    }
   }
 
   /** Returns the old value. */
@@ -259,7 +310,7 @@ public final class LoggedTable {
       last = tables.exchange(table, key, next);
     }
     forgetSearch();
-    digestChange += table.isInDigest() ? Hash64.change(table.seed(), key, last, next) : 0;
+    digestChange += table.isInDigest() ? Hash64.change(table, key, last, next) : 0;
     return last;
   }
 
@@ -276,6 +327,7 @@ public final class LoggedTable {
   private void cutRange(Bytes first, Bytes last) {
     Undo.Charges log = charges();
     List<Records> gone = new ArrayList<>();
+    loggedRun = null;
     forgetSearch();
     tables.cut(
         table,

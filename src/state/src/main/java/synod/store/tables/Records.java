@@ -53,12 +53,18 @@ public record Records(Table table, Bytes packed) {
       int key = at + LeafNode.HEADER;
       int value = key + keyBytes(at);
       long hash = Hash64.mix(seed, packed.array(), key, value);
-      sum +=
-          table.hasKeyRecords()
-              ? Hash64.mixRecord(hash, packed.array(), value, end(at))
-              : Hash64.mix(hash, packed.array(), value, end(at));
+      sum += mixValue(hash, value, end(at));
     }
     return sum;
+  }
+
+  private long mixValue(long hash, int from, int to) {
+    if (table.hasKeyRecords()) {
+      return Hash64.mixRecord(hash, packed.array(), from, to);
+    }
+    return table == Table.RUNS
+        ? Hash64.checksum(hash, packed.array(), from, to)
+        : Hash64.mix(hash, packed.array(), from, to);
   }
 
   /** The same for their {@link Footprint}s. */

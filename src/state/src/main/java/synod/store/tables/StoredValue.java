@@ -1,8 +1,8 @@
 package synod.store.tables;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.DataType;
@@ -11,6 +11,8 @@ import synod.commands.Lifetime;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;
+import synod.store.tables.ElementsInfo.FieldTimes;
+import synod.store.tables.ElementsInfo.Form;
 
 /**
  * The record of a key in {@link Table#DATA}.
@@ -24,17 +26,7 @@ import synod.store.encoding.MalformedException;
  *                         of the value. No token begins with such a byte
  *   time of day varint    only with a mark: of the expiry, in ms since 1970; 0 if there is none
  *   token       8 bytes   only if it is not the version
- *   value                 of a string; otherwise
- *     type      1 byte    position in {@link DataType}
- *     id        8 bytes   of its elements in {@code ElementTables}
- *     size      8 bytes   their number
- *     first     8 bytes   only for a list, as the next two: the place of the first item
- *     last      8 bytes   the place of the last item
- *     even      1 byte    1 if every two neighbours are equally far from each other
- *     count     8 bytes   only for a hash with fields that expire, as the next three: their number
- *     earliest  8 bytes   the first of their times
- *     latest    8 bytes   the last of their times
- *     checksum  8 bytes   of these fields with their times
+ *   value                 the bytes of a string, or else an {@link ElementsInfo}
  * </pre>
  *
  * <p>The version is that of the command, from the {@link VersionCounter}. The slot is not enough: a
@@ -59,50 +51,11 @@ public final class StoredValue {
   private static final int MARK_OF_TOKEN = 1;
   private static final int MARK_OF_LOCK = 2;
   private static final int MARK_OF_SUM = 4;
-  private static final List<DataType> TYPES = List.of(DataType.values());
+
+  /** A shorter record has no fields that expire, so it need not be decoded to find that out. */
+  private static final int MIN_WITH_FIELD_TIMES = HEADER + 1 + 2 * Long.BYTES + FieldTimes.BYTES;
 
   private StoredValue() {}
-
-  /**
-   * The elements of a value that is not a string.
-   *
-   * @param list where the items of a list are; {@link ListPlaces#NONE} for other types
-   * @param times when the fields of a hash expire; {@link FieldTimes#NONE} for other types
-   */
-  public record ElementsInfo(DataType type, long id, long size, ListPlaces list, FieldTimes times) {
-    public ElementsInfo(DataType type, long id, long size, ListPlaces list) {
-      this(type, id, size, list, FieldTimes.NONE);
-    }
-
-    public ElementsInfo(DataType type, long id, long size) {
-      this(type, id, size, ListPlaces.NONE);
-    }
-
-    public ElementsInfo with(FieldTimes others) {
-      return new ElementsInfo(type, id, size, list, others);
-    }
-  }
-
-  /**
-   * The fields of a hash that expire: see {@code StoredFieldTimes}.
-   *
-   * @param checksum brings their times into the digest of the state
-   */
-  public record FieldTimes(long count, long earliest, long latest, long checksum) {
-    public static final FieldTimes NONE = new FieldTimes(0, Lifetime.NEVER, 0, 0);
-
-    private static final int BYTES = 4 * Long.BYTES;
-
-    /** A shorter record has no such fields, so it need not be decoded to find that out. */
-    private static final int MIN_RECORD = HEADER + 1 + 2 * Long.BYTES + BYTES;
-  }
-
-  /** The places of the items of a list: see {@code StoredList}. */
-  public record ListPlaces(long first, long last, boolean isEven) {
-    public static final ListPlaces NONE = new ListPlaces(0, 0, true);
-
-    private static final int BYTES = 2 * Long.BYTES + 1;
-  }
 
   /**
    * Begins a record with its header.
@@ -185,19 +138,9 @@ public final class StoredValue {
   }
 
   public static Bytes encode(long version, Expiry expiry, long token, ElementsInfo elements) {
-    boolean isList = elements.type() == DataType.LIST;
-    FieldTimes times = elements.times();
-    int more = isList ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
-    ByteWriter value = begin(version | Long.MIN_VALUE, expiry, token, 0, 1 + 2 * Long.BYTES + more);
-    value.putByte(TYPES.indexOf(elements.type())).putLong(elements.id()).putLong(elements.size());
-    if (isList) {
-      ListPlaces list = elements.list();
-      value.putLong(list.first()).putLong(list.last()).putByte(list.isEven() ? 1 : 0);
-    } else if (times.count() > 0) {
-      value.putLong(times.count()).putLong(times.earliest()).putLong(times.latest());
-      value.putLong(times.checksum());
-    }
-    return value.done();
+    return elements
+        .write(begin(version | Long.MIN_VALUE, expiry, token, 0, elements.bytes()))
+        .done();
   }
 
   /** Encodes other elements with the expiry and the token of a record. */
@@ -289,8 +232,7 @@ public final class StoredValue {
   /** Encodes a copy of a value that is not a string. Its elements have another id. */
   public static Bytes copied(Bytes record, long version, long id) {
     ElementsInfo of = elements(record).orElseThrow();
-    ElementsInfo copy = new ElementsInfo(of.type(), id, of.size(), of.list(), of.times());
-    return encode(version, expiry(record), version, copy);
+    return encode(version, expiry(record), version, of.with(id, of.size()));
   }
 
   private static Bytes withHeader(
@@ -321,27 +263,40 @@ public final class StoredValue {
   }
 
   public static DataType type(Bytes record) {
-    return isString(record) ? DataType.STRING : atValue(record).readOneOf(TYPES);
+    return isString(record) ? DataType.STRING : ElementsInfo.typeOf(atValue(record).readByte());
   }
 
   /** Empty if the value is a string. */
   public static Optional<ElementsInfo> elements(Bytes record) {
-    if (isString(record)) {
-      return Optional.empty();
-    }
-    ByteReader from = atValue(record);
-    DataType type = from.readOneOf(TYPES);
-    long id = from.readLong();
-    long size = from.readLong();
-    ListPlaces list =
-        type == DataType.LIST
-            ? new ListPlaces(from.readLong(), from.readLong(), from.readByte() == 1)
-            : ListPlaces.NONE;
-    FieldTimes times =
-        from.atEnd()
-            ? FieldTimes.NONE
-            : new FieldTimes(from.readLong(), from.readLong(), from.readLong(), from.readLong());
-    return Optional.of(new ElementsInfo(type, id, size, list, times));
+    return isString(record) ? Optional.empty() : Optional.of(ElementsInfo.read(atValue(record)));
+  }
+
+  /** The id of a collection that has records of its own. */
+  public static OptionalLong idOfRecords(Bytes record) {
+    long id = elements(record).map(ElementsInfo::id).orElse(ElementsInfo.NO_ID);
+    return id == ElementsInfo.NO_ID ? OptionalLong.empty() : OptionalLong.of(id);
+  }
+
+  /** Whether the value is a collection in a {@linkplain Form#isPacked packed form}. */
+  static boolean isPacked(Bytes record) {
+    return !isString(record) && ElementsInfo.isPacked((byte) atValue(record).readByte());
+  }
+
+  /** The same for the record in a range of an array. It must be longer than any header. */
+  static boolean isPacked(byte[] array, int from) {
+    return array[from] < 0
+        && isPacked(Bytes.of(Arrays.copyOfRange(array, from, from + MAX_HEADER + 1)));
+  }
+
+  /** Whether the value is a collection in the form {@link Form#OLD}. */
+  public static boolean isOldCollection(Bytes record) {
+    return !isString(record) && ElementsInfo.isOld((byte) atValue(record).readByte());
+  }
+
+  /** The record of a packed collection without its elements. */
+  static Bytes withoutPacked(Bytes record) {
+    int packed = ElementsInfo.read(atValue(record)).packed().size();
+    return Bytes.of(Arrays.copyOf(record.array(), record.size() - packed));
   }
 
   /** When the first field of a hash expires; {@link Lifetime#NEVER} for all other values. */
@@ -353,7 +308,7 @@ public final class StoredValue {
 
   /** False if the value certainly has no fields that expire. */
   static boolean mayHaveFieldTimes(Bytes record) {
-    return record.size() >= FieldTimes.MIN_RECORD && !isString(record);
+    return record.size() >= MIN_WITH_FIELD_TIMES && !isString(record) && !isPacked(record);
   }
 
   /** Whether the value is a hash whose fields have all expired. */

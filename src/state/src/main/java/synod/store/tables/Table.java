@@ -17,9 +17,11 @@ public enum Table {
   CLIENTS(5),
   /** By session and number: {@code SavedAnswer}. */
   ANSWERS(6),
-  /** By id and name: {@code ElementTables}, as the next two. */
+  /** By id and name: {@code ElementTables}, as the next three. */
   ELEMENTS(7),
   ORDER(8),
+  /** The first byte of each value is its number of items, and the tree sums these up. */
+  RUNS(41),
   GARBAGE(9),
   /** By hash: {@code StoredScripts}. */
   SCRIPTS(10),
@@ -105,7 +107,12 @@ public enum Table {
     if (this == OTHER_DATA || this == OTHER_EXPIRY || this == SPACES || this == FIELD_EXPIRY) {
       return true;
     }
-    return this == DATA || this == EXPIRY || this == ELEMENTS || this == ORDER || this == GARBAGE;
+    return this == DATA || this == EXPIRY || isOfElements();
+  }
+
+  /** Whether its keys begin with the id of a collection. */
+  public boolean isOfElements() {
+    return this == ELEMENTS || this == ORDER || this == RUNS || this == GARBAGE;
   }
 
   /** Whether a digest of the state sums up the records of the table. Indexes follow from others. */

@@ -79,7 +79,7 @@ public final class Tables {
 
   public Tables() {
     for (Table table : ALL) {
-      setTree(table, new BPlusTree(toReaders(table)));
+      setTree(table, new BPlusTree(toReaders(table), table == Table.RUNS));
     }
     changed();
   }
@@ -303,6 +303,25 @@ public final class Tables {
   /** The number of records before a key. */
   public synchronized long rank(Table table, Bytes key) {
     return tree(table).rank(key);
+  }
+
+  /**
+   * An item in {@link Table#RUNS}.
+   *
+   * @param before the items of its run that precede it
+   * @param inRun all items of that run
+   */
+  public record Item(Bytes runKey, int before, int inRun) {}
+
+  /** The number of items in the runs before a key. */
+  synchronized long itemsBefore(Bytes key) {
+    return tree(Table.RUNS).itemsBefore(key);
+  }
+
+  /** The item with this number in all runs. It must exist. */
+  synchronized Item itemAt(long number) {
+    allowance.search();
+    return tree(Table.RUNS).itemAt(number);
   }
 
   /** The lowest key that is higher than this one. */

@@ -231,6 +231,11 @@ public final class Undo {
     return added;
   }
 
+  /** Whether an action that has not run was added since the present effect began. */
+  public boolean isOfPresentEffect(long number) {
+    return isActive() && number >= startOfInner;
+  }
+
   /** Whether an action that has not run was added since the effect around the present one began. */
   public boolean isOfOuterEffect(long number) {
     return isNested() && number >= startOfOuter;

@@ -94,7 +94,9 @@ class PayloadsTest {
     state.call(sample.arguments());
 
     assertEquals("OK", shown(restore("copy", sample.payload())));
-    assertEquals(state.call("dump k"), state.call("dump copy"));
+    // Before version 7.2, a small set of strings had no order of its own.
+    String read = sample.toString().matches("redis 6.*: SADD .*") ? "sort %s alpha" : "dump %s";
+    assertEquals(state.call(read.formatted("k")), state.call(read.formatted("copy")));
   }
 
   @Test

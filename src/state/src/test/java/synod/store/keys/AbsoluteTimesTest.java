@@ -123,7 +123,8 @@ class AbsoluteTimesTest {
   @ParameterizedTest
   @CsvSource({"set k v, 0", "hset k f v, 0", "set k v ex 5, 7", "hsetex k ex 5 fields 1 f v, 7"})
   void onlyATimeToLiveTakesMoreMemory(String request, long bytes) {
-    assertEquals(bytes, memoryAfter(request, Level.NEWEST) - memoryAfter(request, 8));
+    assertEquals(
+        bytes, memoryAfter(request, Level.PACKED_COLLECTIONS - 1) - memoryAfter(request, 8));
   }
 
   private long memoryAfter(String request, int atLevel) {

@@ -26,7 +26,11 @@ class ElementTablesTest {
     "zpopmin K",
     "rename K K",
     "sunionstore K K K",
-    "spop K"
+    "spop K",
+    "hset K long " + "x".repeat(100),
+    "zadd K N " + "x".repeat(100),
+    "rpush K F " + "x".repeat(300),
+    "lpop K"
   };
 
   private final StateMachineFixture state = new StateMachineFixture();
@@ -44,6 +48,7 @@ class ElementTablesTest {
   private long records() {
     return state.store.tables().size(Table.ELEMENTS)
         + state.store.tables().size(Table.ORDER)
+        + state.store.tables().size(Table.RUNS)
         + state.store.tables().size(Table.GARBAGE);
   }
 

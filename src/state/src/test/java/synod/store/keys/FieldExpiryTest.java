@@ -85,7 +85,7 @@ class FieldExpiryTest {
 
   @Test
   void aHashWithoutSuchFieldsHasNoRecordsForThem() {
-    call("hset h a 1");
+    call("hset h a 1 large " + "x".repeat(100));
     call("hset h a 1");
     long plain = state.store.tables().get(Table.DATA, bytes("h")).orElseThrow().size();
 
@@ -156,7 +156,7 @@ class FieldExpiryTest {
         IntStream.range(0, MANY).mapToObj(i -> "n" + i + " 1").collect(Collectors.joining(" "));
     call("hsetex h px 10 fields " + MANY + " " + pairs);
 
-    assertEquals(MANY + 2, records(Table.ELEMENTS));
+    assertEquals(MANY + 1, records(Table.ELEMENTS));
   }
 
   @Test
@@ -173,7 +173,7 @@ class FieldExpiryTest {
     assertEquals("1", call("hset z m1 2"));
     assertEquals("[m1]", call("hkeys z"));
     settle();
-    assertEquals(1, records(Table.ELEMENTS));
+    assertEquals(0, records(Table.ELEMENTS));
   }
 
   @Test

@@ -120,7 +120,7 @@ class StoredListTest {
     }
 
     assertEquals("OK", call("ltrim list 0 54999"));
-    assertEquals(55_000, state.store.tables().size(Table.ELEMENTS));
+    assertEquals(55_000 / 128, state.store.tables().size(Table.RUNS));
     assertEquals("OK", call("ltrim list 0 9"));
     assertEquals("10", call("llen list"));
     assertTrue(state.machine().audit().isConsistent());
@@ -136,7 +136,7 @@ class StoredListTest {
     state.noOp();
 
     assertEquals("0", call("exists list"));
-    assertEquals(0, state.store.tables().size(Table.ELEMENTS));
+    assertEquals(0, state.store.tables().size(Table.RUNS));
     assertEquals(0, state.store.tables().size(Table.GARBAGE));
   }
 }

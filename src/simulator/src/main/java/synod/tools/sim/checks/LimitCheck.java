@@ -71,7 +71,7 @@ public final class LimitCheck implements Observer {
   /** The plain bytes, so that the check does not depend on the count that it checks. */
   private static long keyBytes(Tables tables) {
     long[] bytes = {0};
-    for (Table table : List.of(Table.DATA, Table.ELEMENTS)) {
+    for (Table table : List.of(Table.DATA, Table.ELEMENTS, Table.RUNS)) {
       tables.scan(
           table,
           Bytes.EMPTY,
