@@ -118,6 +118,9 @@ public final class Gateway implements Role<Message.ToGateway> {
 
     /** Discards the messages for a peer that have not left this machine. */
     void resetLink(ReplicaId peer);
+
+    /** The gateway gives up the commands of clients that have timed out. */
+    void givesUpTimedOut();
   }
 
   /** The objects that the classes of one gateway share. */

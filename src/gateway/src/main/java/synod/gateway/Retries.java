@@ -184,6 +184,7 @@ final class Retries {
   }
 
   private void giveUpTimedOut() {
+    host.givesUpTimedOut();
     if (commands.giveUpIf(PiggybackedReads::hasTimedOut) && isLinkStalled()) {
       host.resetLink(sender.submittedTo());
     }

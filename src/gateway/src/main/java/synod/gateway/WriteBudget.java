@@ -21,9 +21,9 @@ import synod.store.log.Outcome;
  *       the latest when the writes up to the last granted one have ended.
  *   <li>While writes fail for lack of progress, nothing waits here. Each client then gets its error
  *       after one timeout.
- *   <li>The write of a client that has left goes on at once, since only the gateway gives it up
- *       after a cut. If it waited here, it could land after a newer one that the client has sent to
- *       another replica. Such writes take two further budgets, and then wait too.
+ *   <li>The write of a client that has left goes on at once. If it waited here, it could land after
+ *       a newer one that the client has sent to another replica. Such writes take two further
+ *       budgets, and then wait too.
  * </ol>
  */
 public final class WriteBudget {
@@ -80,6 +80,7 @@ public final class WriteBudget {
 
   private long arrivals;
   private long ticks;
+  private long losses;
   private boolean isOverloaded;
   private boolean isStalled;
   private boolean lacksQuorum;
@@ -210,6 +211,15 @@ public final class WriteBudget {
 
   public boolean isOverloaded() {
     return isOverloaded;
+  }
+
+  /** The way to the leader has failed, so the writes that wait may run much later. */
+  public void countLoss() {
+    losses++;
+  }
+
+  public long losses() {
+    return losses;
   }
 
   /** Whether writes fail for lack of progress. */

@@ -52,4 +52,7 @@ final class TestHost implements Gateway.Host {
 
   @Override
   public void resetLink(ReplicaId peer) {}
+
+  @Override
+  public void givesUpTimedOut() {}
 }

@@ -43,6 +43,11 @@ final class GatewayHost implements MemberView, Gateway.Host {
   }
 
   @Override
+  public void givesUpTimedOut() {
+    parts.writes().countLoss();
+  }
+
+  @Override
   public OptionalLong timeUnderLease() {
     return parts.lease().allowsRead()
         ? OptionalLong.of(parts.storage().clock().time())

@@ -94,7 +94,7 @@ final class Housekeeping {
     this.view = new GaugesView(parts, board, health);
     this.busy = router.busyReplicas();
     this.flow = router.flow();
-    this.writes = new WriteBudget(parts.loop()::nowMs, () -> parts.loop().cpuTime() / 1_000_000);
+    this.writes = parts.writes();
     this.followed = parts.membership().epoch();
     long now = parts.loop().nowMs();
     Settings.Liveness liveness = parts.settings().liveness();

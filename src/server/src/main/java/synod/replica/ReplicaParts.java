@@ -2,6 +2,7 @@ package synod.replica;
 
 import synod.config.Settings;
 import synod.gateway.Capacities;
+import synod.gateway.WriteBudget;
 import synod.heap.Accounts;
 import synod.heap.HeapPlan;
 import synod.paxos.ReplicaId;
@@ -26,6 +27,7 @@ record ReplicaParts(
     OwnCapacity capacity,
     Accounts accounts,
     Wakeup wakeup,
+    WriteBudget writes,
     Gauges gauges) {
   static ReplicaParts of(ReplicaId self, Settings settings, Platform platform) {
     ReplicaStorage storage = platform.storage();
@@ -40,6 +42,7 @@ record ReplicaParts(
         new OwnCapacity(settings, platform.heap()),
         new Accounts(() -> heapPlan(platform).clients()),
         new Wakeup(settings.liveness().suspect(), platform.loop()::cpuTime),
+        new WriteBudget(platform.loop()::nowMs, () -> platform.loop().cpuTime() / 1_000_000),
         new Gauges(platform.loop(), storage));
   }
 

@@ -37,12 +37,8 @@ import synod.server.pubsub.PubSubCommands;
  *       large writes come too fast. Otherwise the log could fill with writes that will be refused.
  *   <li>{@code gateway.Gateway} answers {@code BUSY} beyond {@code gateway.max-pending}, or if too
  *       many commands above 2 MiB are unanswered. Writes stay pending after their clients
- *       disconnect, and could fill the heap. It delays writes while clients have not read earlier
- *       large answers, so that no answer is lost.
- *   <li>{@code gateway.PendingCommands} limits the bytes in flight to the leader, so that one
- *       replica's writes do not delay those of the others.
- *   <li>{@code gateway.CongestionWindow} delays writes if the leader has not answered in time, so
- *       that retries cause no congestion.
+ *       disconnect, and could fill the heap.
+ *   <li>{@code gateway.Sender} has the table of the reasons why a write is not sent to the leader.
  *   <li>{@code paxos.proposer.CommandQueue} limits the bytes that wait for a slot ({@code
  *       proposer.max-waiting}), so that retries cannot fill the leader's heap. The gateway retries.
  *   <li>{@code paxos.proposer.Window} limits the open slots ({@code proposer.window}).

@@ -3,6 +3,7 @@ package synod.server.net;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
+import synod.gateway.WriteBudget;
 import synod.server.call.Call;
 import synod.server.call.Connection;
 import synod.server.call.Guards.Guard;
@@ -20,7 +21,8 @@ import synod.server.call.WaitReason;
  *
  * <p>A request blocks if it finds its keys empty, if it fails in an outage, or if its {@link
  * WaitReason} says so. A wait for flow control or for a working quorum does not count: it ends by
- * itself, and Valkey would have run the request at once. The exception is an {@link Overload}.
+ * itself, and Valkey would have run the request at once. The exceptions are an {@link Overload},
+ * and a client that has timed out before the way to the leader fails.
  *
  * <p>These limits remain:
  *
@@ -29,9 +31,6 @@ import synod.server.call.WaitReason;
  *       request blocks, as far as the memory for clients allows.
  *   <li>A write that is already on its way to the log keeps the connection until it has an outcome.
  *       That takes {@code gateway.command-timeout} at most.
- *   <li>Only the gateway gives up a write after a short cut or a change of leader. One that is
- *       still queued for the log then runs afterwards: see the overdraft of {@code
- *       gateway.WriteBudget}.
  *   <li>With {@code tls.clients = mutual}, a reset can overtake the check of the client's
  *       certificate. The client's requests are then lost ({@code guard_handshake}).
  *   <li>If a log-in waits for 60 s for the check of its password, the requests behind it are
@@ -69,6 +68,9 @@ final class Departure {
   /** The replies that had been written by then. */
   private long finishedBefore;
 
+  /** {@link WriteBudget#losses} by then. */
+  private long lossesBefore;
+
   /** {@link ConnectionWriter#lastProgressAt} by then. */
   private long progressBefore;
 
@@ -100,6 +102,7 @@ final class Departure {
       leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
       finishedBefore = requests.finished();
       progressBefore = writer.lastProgressAt();
+      lossesBefore = losses();
       unfinished = new UnfinishedWrites(connection, input, requests, shared, leaver.hasTimedOut());
       if (leaver.hasTimedOut()) {
         connection.pipeline().timeOut(this::stillReads);
@@ -174,8 +177,8 @@ final class Departure {
   }
 
   /**
-   * Drops the requests that have not run, under overload or if connections run out. A client that
-   * still takes replies keeps them.
+   * Drops the requests that have not run, under overload, if connections run out, or if the gateway
+   * has given up the writes of such clients. A client that still takes replies keeps them.
    */
   void shed() {
     if (leaver == null || connection.state().isClosing() || stillReads() || !hasQueuedWork()) {
@@ -186,7 +189,13 @@ final class Departure {
       if (requests.hasReadToRun()) {
         connection.close();
       }
+    } else if (leaver.hasTimedOut() && losses() != lossesBefore && requests.reason().isShed()) {
+      drop(Guard.OUTAGE, DROPPED);
     }
+  }
+
+  private long losses() {
+    return shared.replica().writeBudget().losses();
   }
 
   /** Retries that wait behind an endless script, and time out, could take all connections. */

@@ -138,11 +138,18 @@ final class LateWritesTest extends SimulatedFixture {
     takeLog();
   }
 
-  @Test
-  void aShortCutAlsoDropsSuchAWriteIfItWaitsForTheLog() {
+  /** The write of the first client that leaves uses up the overdraft of the write budget. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aShortCutAlsoDropsSuchAWriteIfItWaitsForTheLog(boolean isSecondToLeave) {
     restartServer(ExampleSettings.of(ExampleSettings.DEFAULTS.limits()));
     world.network().cut(machine.self(), new ReplicaId(1));
     TestClient staying = connect().call("SET", "large", "x".repeat(100_000));
+    if (isSecondToLeave) {
+      TestClient first = connect().call("SET", "other", "x".repeat(200_000));
+      pass(50);
+      first.close();
+    }
     TestClient timingOut = connect().call("SET", "k", "x".repeat(10_000));
     pass(300);
     assertTrue(ask("CLIENT", "LIST").contains("waits-for=throughput"));
