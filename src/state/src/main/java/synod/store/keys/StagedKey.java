@@ -21,14 +21,7 @@ import synod.commands.Lifetime;
 import synod.commands.StreamRecords;
 import synod.commands.WorkLimit;
 import synod.store.elements.ElementCopy;
-import synod.store.elements.GrowingElements;
-import synod.store.elements.GrowingSortedSet;
-import synod.store.elements.PackedList;
-import synod.store.elements.StoredElements;
-import synod.store.elements.StoredHash;
-import synod.store.elements.StoredList;
 import synod.store.events.SlotEvents;
-import synod.store.tables.ChangeInRead;
 import synod.store.tables.ElementsInfo;
 import synod.store.tables.ElementsInfo.Form;
 import synod.store.tables.KeyRecord;
@@ -288,7 +281,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     return existed;
   }
 
-  private void discardElements() {
+  void discardElements() {
     if (record.isPresent() && !StoredValue.isString(record.head())) {
       StoredValue.idOfRecords(record.head()).ifPresent(keys.elements()::discard);
     }
@@ -563,31 +556,27 @@ final class StagedKey extends CachedRecord implements Database.Key {
 
   @Override
   public Elements members() {
-    return new GrowingElements(keys.elements(), owner(), elementsOf(DataType.SET));
+    return new KeyElements(this, DataType.SET).members();
   }
 
   @Override
   public StreamRecords stream() {
-    return new StoredElements(keys.elements(), owner(), elementsOf(DataType.STREAM));
+    return new KeyElements(this, DataType.STREAM).stream();
   }
 
   @Override
   public HashFields fields() {
-    return new StoredHash(
-        keys.elements(), owner(), elementsOf(DataType.HASH), keys.time(), space.isImporting());
+    return new KeyElements(this, DataType.HASH).fields();
   }
 
   @Override
   public SortedSet sortedSet() {
-    return new GrowingSortedSet(keys.elements(), owner(), elementsOf(DataType.SORTED_SET));
+    return new KeyElements(this, DataType.SORTED_SET).sortedSet();
   }
 
   @Override
   public Items items() {
-    ElementsInfo list = elementsOf(DataType.LIST);
-    return list.form().isPacked()
-        ? new PackedList(keys.elements(), owner(), list)
-        : new StoredList(keys.elements(), owner(), list);
+    return new KeyElements(this, DataType.LIST).items();
   }
 
   /** Stores the same elements in another form. No client can notice that as a change. */
@@ -597,60 +586,5 @@ final class StagedKey extends CachedRecord implements Database.Key {
     space.changed(this, 0);
     countMemory(record, next);
     setRecord(next, null);
-  }
-
-  private ElementsInfo elementsOf(DataType type) {
-    if (!exists()) {
-      return keys.elements().empty(type);
-    }
-    Optional<ElementsInfo> found = StoredValue.elements(record.head());
-    if (found.isEmpty() || found.get().type() != type) {
-      throw CommandError.wrongType();
-    }
-    return found.get();
-  }
-
-  private StoredElements.Owner owner() {
-    return new StoredElements.Owner() {
-      @Override
-      public long newId() {
-        return keys.nextElementId();
-      }
-
-      @Override
-      public void changed(ElementsInfo now) {
-        elementsChanged(now);
-      }
-    };
-  }
-
-  private void elementsChanged(ElementsInfo now) {
-    if (keys.isReadOnly()) {
-      throw new ChangeInRead(Table.DATA);
-    }
-    boolean exists = exists();
-    if (!exists) {
-      discardElements();
-    }
-    if (now.size() == 0) {
-      replace(KeyRecord.NONE);
-      keys.events().notifications().lostLastElement(this);
-      return;
-    }
-    long version = keys.nextVersion();
-    KeyRecord last = record;
-    long growth = keys.budget().growth();
-    replace(
-        KeyRecord.of(
-            exists
-                ? StoredValue.withElements(last.head(), version, now)
-                : StoredValue.encode(version, Expiry.NONE, version, now)));
-    if (last.isPacked() && record.size() > last.size() && hasMoreElements(last, now)) {
-      keys.limit().excuse(keys.budget().growth() - growth);
-    }
-  }
-
-  private static boolean hasMoreElements(KeyRecord some, ElementsInfo other) {
-    return StoredValue.elements(some.head()).orElseThrow().size() > other.size();
   }
 }

@@ -81,7 +81,7 @@ public final class KeyRecord {
 
   /** All that an event tells of a key: the value of a string, and the type of a collection. */
   public KeyRecord withoutElements() {
-    return isPacked ? new KeyRecord(StoredValue.withoutPacked(head), null) : this;
+    return isPacked ? new KeyRecord(StoredValue.upToType(head), null) : this;
   }
 
   /** The time in the log at which the key expires, or {@link Lifetime#NEVER}. */

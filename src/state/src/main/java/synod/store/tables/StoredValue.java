@@ -263,7 +263,7 @@ public final class StoredValue {
   }
 
   public static DataType type(Bytes record) {
-    return isString(record) ? DataType.STRING : ElementsInfo.typeOf(atValue(record).readByte());
+    return isString(record) ? DataType.STRING : ElementsInfo.typeOf(kind(record) & 0xff);
   }
 
   /** Empty if the value is a string. */
@@ -279,7 +279,7 @@ public final class StoredValue {
 
   /** Whether the value is a collection in a {@linkplain Form#isPacked packed form}. */
   static boolean isPacked(Bytes record) {
-    return !isString(record) && ElementsInfo.isPacked((byte) atValue(record).readByte());
+    return !isString(record) && ElementsInfo.isPacked(kind(record));
   }
 
   /** The same for the record in a range of an array. It must be longer than any header. */
@@ -290,13 +290,21 @@ public final class StoredValue {
 
   /** Whether the value is a collection in the form {@link Form#OLD}. */
   public static boolean isOldCollection(Bytes record) {
-    return !isString(record) && ElementsInfo.isOld((byte) atValue(record).readByte());
+    return !isString(record) && ElementsInfo.isOld(kind(record));
   }
 
-  /** The record of a packed collection without its elements. */
-  static Bytes withoutPacked(Bytes record) {
-    int packed = ElementsInfo.read(atValue(record)).packed().size();
-    return Bytes.of(Arrays.copyOf(record.array(), record.size() - packed));
+  private static byte kind(Bytes collection) {
+    byte[] array = collection.array();
+    int at = startOfValue(array);
+    if (at == array.length) {
+      throw truncated(array);
+    }
+    return array[at];
+  }
+
+  /** The record of a collection up to its type. */
+  static Bytes upToType(Bytes record) {
+    return Bytes.of(Arrays.copyOf(record.array(), startOfValue(record.array()) + 1));
   }
 
   /** When the first field of a hash expires; {@link Lifetime#NEVER} for all other values. */
