@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static synod.storage.FirstReleaseTest.read;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import synod.backup.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Ballot;
@@ -28,6 +30,7 @@ import synod.paxos.ReplicaId;
 import synod.storage.files.DurableFiles;
 import synod.storage.files.WholeFile;
 import synod.store.KvStateMachine;
+import synod.store.StoreReader;
 import synod.store.Transfers;
 import synod.store.tables.StateSummary;
 import synod.tools.offline.directories.BackupRestore;
@@ -100,6 +103,24 @@ class BackupTest {
       assertEquals(OptionalLong.of(CLUSTER), restored.clusterId());
       assertEquals(Ballot.NONE, restored.journal().promised());
       machine.apply(begun.applied() + 1, Transfers.put(501, "a"));
+    }
+  }
+
+  @Test
+  void aRestoreKeepsTheOrderOfSmallHashesAndSets() throws IOException {
+    Path backups = Files.createDirectory(temporary.resolve("backups"));
+    WrittenHistory history = new WrittenHistory(backups, 0xa, WrittenHistory.START);
+    history.slot("hset hash name 1 email 2 age 3", "sadd integers 10 9 100");
+    history.slot("sadd mixed gone 9 100 10 b a", "srem mixed gone");
+    Path fresh = temporary.resolve("fresh");
+
+    BackupRestore.read(history.snapshot()).write(fresh, owner(1), CLUSTER);
+
+    try (DataDirectory restored = DataDirectory.open(fresh, owner(1))) {
+      StoreReader store = restored.machine().reader(summary -> 0);
+      assertEquals(List.of("name", "email", "age"), read(store, "hkeys", "hash"));
+      assertEquals(List.of("9", "10", "100"), read(store, "smembers", "integers"));
+      assertEquals(List.of("9", "100", "10", "b", "a"), read(store, "smembers", "mixed"));
     }
   }
 

@@ -153,7 +153,7 @@ class FirstReleaseTest {
     return texts;
   }
 
-  private static List<String> read(StoreReader store, String... arguments) {
+  static List<String> read(StoreReader store, String... arguments) {
     List<Bytes> command =
         Stream.of(arguments).map(one -> Bytes.of(one.getBytes(ISO_8859_1))).toList();
     return texts(store.read(command, CallLimits.NONE)).toList();

@@ -397,6 +397,9 @@ public final class ExportCommand {
         new StreamWrites(name, this::write).writeAll(stream);
         return;
       }
+      if (value instanceof Dumped.Members set) {
+        SetOrder.prepare(name, set.names()).forEach(this::write);
+      }
       RdbValue.writeElements(value, name, this::write);
     }
 
