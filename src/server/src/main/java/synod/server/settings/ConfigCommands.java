@@ -44,6 +44,17 @@ public final class ConfigCommands {
   /** It is in the log, and not in the file. */
   private static final String POLICY = "maxmemory-policy";
 
+  /** The limits of small collections. They are a part of the level, so nothing changes them. */
+  private static final Map<String, String> PACKED_LIMITS =
+      Map.of(
+          "hash-max-listpack-entries", "512",
+          "hash-max-listpack-value", "64",
+          "set-max-intset-entries", "512",
+          "set-max-listpack-entries", "128",
+          "set-max-listpack-value", "64",
+          "zset-max-listpack-entries", "128",
+          "zset-max-listpack-value", "64");
+
   private final ServerSettings server;
   private final RunningSettings settings;
   private final AccessControl access;
@@ -110,6 +121,7 @@ public final class ConfigCommands {
     for (RedisName name : RedisName.values()) {
       all.put(name.text(), name.value(settings));
     }
+    all.putAll(PACKED_LIMITS);
     all.put("bind", server.host());
     all.put("port", Integer.toString(server.port()));
     all.put("commandlog-request-larger-than", "-1");

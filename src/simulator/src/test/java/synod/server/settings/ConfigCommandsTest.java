@@ -60,6 +60,46 @@ class ConfigCommandsTest extends SimulatedFixture {
     assertEquals(before, say("CONFIG GET *"));
   }
 
+  /** In the request, # stands for the name of an element. */
+  @ParameterizedTest
+  @CsvSource({
+    "hash-max-listpack-entries, HSET k f# v, listpack, hashtable",
+    "set-max-intset-entries, SADD k #, intset, hashtable",
+    "set-max-listpack-entries, SADD k m#, listpack, hashtable",
+    "zset-max-listpack-entries, ZADD k 0 m#, listpack, skiplist"
+  })
+  void aCollectionIsSmallUpToTheSizeThatGetShows(
+      String name, String request, String small, String large) {
+    int limit = limit(name);
+    for (int i = 0; i < limit; i++) {
+      say(request.replace("#", String.valueOf(i)));
+    }
+    assertEquals(small, say("OBJECT ENCODING k"));
+
+    say(request.replace("#", String.valueOf(limit)));
+
+    assertEquals(large, say("OBJECT ENCODING k"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hash-max-listpack-value, HSET k f, hashtable",
+    "set-max-listpack-value, SADD k, hashtable",
+    "zset-max-listpack-value, ZADD k 0, skiplist"
+  })
+  void aCollectionIsSmallUpToTheLengthThatGetShows(String name, String request, String large) {
+    say(request + " " + "x".repeat(limit(name)));
+    assertEquals("listpack", say("OBJECT ENCODING k"));
+
+    say(request + " " + "x".repeat(limit(name) + 1));
+
+    assertEquals(large, say("OBJECT ENCODING k"));
+  }
+
+  private int limit(String name) {
+    return Integer.parseInt(say("CONFIG GET " + name).replaceAll("\\D", ""));
+  }
+
   @Test
   void everyPresentValueIsAccepted() {
     String[] all = say("CONFIG GET *").replaceAll("^\\[|]$", "").split(", ", -1);
