@@ -86,7 +86,7 @@ final class PackedRecord {
 
   /** Returns the position of an element, or {@link #MISSING}. */
   int find(Bytes name) {
-    if (size == 0 || name.size() > MAX_STRING || name.equals(missing)) {
+    if (size == 0 || name.size() > MAX_STRING || (missing != null && missing.equals(name))) {
       return MISSING;
     }
     byte[] item = Pack.write(new ByteWriter(Pack.sizeOf(name)), name).done().array();

@@ -287,7 +287,7 @@ public final class LoggedTable {
           loggedRun = null;
           write(key, last);
         };
-    boolean isAgain = key.equals(loggedRun);
+    boolean isAgain = loggedRun != null && loggedRun.equals(key);
     if (isAgain && undo.isOfPresentEffect(loggedAt)) {
       return;
     }
