@@ -294,7 +294,7 @@ public final class LoggedTable {
     if (isAgain && undo.isOfOuterEffect(loggedAt)) {
       undo.addPassing(undo.prices().heap().oldRecord(), sizeOf(last), putBack);
     } else {
-      loggedRun = key;
+      loggedRun = undo.isActive() ? key : null; // between commands, no action restores it
       loggedAt = undo.nextNumber();
       charges().replaced(key, last, next, putBack);
     }
