@@ -7,6 +7,10 @@ import java.util.Map;
 
 /** Decides whether two replies to a request count as the same. */
 final class Judge {
+  /** The commands whose comparison otherwise ignores the order, though it is not random. */
+  private static final List<String> IN_ORDER =
+      List.of("hgetall", "hkeys", "hvals", "hscan", "smembers", "sinter", "sscan", "zscan");
+
   private final Map<String, ReplyComparison> comparisons = new HashMap<>();
   private final KnownDifferences known;
 
@@ -37,6 +41,11 @@ final class Judge {
     ReplyComparison comparison = comparison(request);
     return comparison.accepts(expected, actual)
         || known.excuses(request, expected, actual, comparison);
+  }
+
+  /** For a request whose keys the real server has packed: the order of their elements counts. */
+  boolean acceptsOrder(Request request, WireReply expected, WireReply actual) {
+    return !IN_ORDER.contains(request.name()) || expected.isError() || expected.equals(actual);
   }
 
   boolean accepts(Notification expected, Notification actual) {

@@ -36,6 +36,8 @@ final class KnownDifferences {
     /** The states would differ afterwards, so the test does not send such a request. */
     EFFECT("the effect"),
     REPLY("the reply"),
+    /** One of the two replies is a word that the column names. */
+    WORDS("the answer"),
     /** The values of the fields that the column names. */
     FIELDS("the field"),
     /** The same, where the real server has nil in them. */
@@ -140,6 +142,10 @@ final class KnownDifferences {
           switch (row.kind()) {
             case EFFECT, EVENT -> false;
             case REPLY -> true;
+            case WORDS ->
+                expected.type() == actual.type()
+                    && (row.names().contains(expected.text())
+                        || row.names().contains(actual.text()));
             case DIGITS -> comparison.accepts(shortened(expected), actual);
             case DECIMALS -> comparison.accepts(asDoubles(expected), asDoubles(actual));
             case FIELDS, NIL ->

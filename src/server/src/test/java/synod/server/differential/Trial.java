@@ -22,11 +22,16 @@ final class Trial implements AutoCloseable {
   /** An argument that stands for the real server's reply to the request before. */
   private static final String LAST_REPLY = "@last";
 
+  private static final List<String> PACKED = List.of("listpack", "intset");
+
   private final Servers servers;
   private final int protocol;
   private final Map<Sender, Pair> connections = new EnumMap<>(Sender.class);
   private final List<Request> transcript = new ArrayList<>();
   private WireReply last = WireReply.of('_', "");
+
+  /** The real server's replies to {@code OBJECT ENCODING} in the present step. */
+  private final List<String> encodings = new ArrayList<>();
 
   /** {@code resets} bring both servers to the same state. */
   record Servers(int real, int synod, List<List<String>> resets, Judge judge) {}
@@ -91,6 +96,7 @@ final class Trial implements AutoCloseable {
       compare(request);
     }
     close(Sender.FRESH);
+    encodings.clear();
   }
 
   // ---------------------------------------------------------------- replies
@@ -133,11 +139,26 @@ final class Trial implements AutoCloseable {
   }
 
   private void check(Request request, WireReply expected, WireReply actual) throws Found {
-    if (expected.type() == '?' || !servers.judge().accepts(request, expected, actual)) {
+    boolean isOrderCertain = !encodings.isEmpty() && PACKED.containsAll(encodings);
+    if (expected.type() == '?'
+        || !(servers.judge().accepts(request, expected, actual)
+            || isUnpackedBySort(request, expected, actual))
+        || (isOrderCertain && !servers.judge().acceptsOrder(request, expected, actual))) {
       WireReply error = expected.isError() ? expected : actual;
       String cause = error.isError() ? error.text().replaceAll("'.*'|\\d", "") : "";
       throw new Found(cause.isEmpty() ? request.name() : cause, expected, actual);
     }
+    if (request.matches("object encoding") && expected.type() == '$') {
+      encodings.add(expected.text());
+    }
+  }
+
+  /** {@code SORT} makes a sorted set large in a real server. In Synod, a read changes nothing. */
+  private boolean isUnpackedBySort(Request request, WireReply expected, WireReply actual) {
+    return request.matches("object encoding")
+        && expected.text().equals("skiplist")
+        && actual.text().equals("listpack")
+        && transcript.stream().anyMatch(sent -> sent.name().startsWith("sort"));
   }
 
   // ---------------------------------------------------------------- notifications and state
@@ -181,6 +202,7 @@ final class Trial implements AutoCloseable {
 
   private void compareKey(String key) throws IOException, Found {
     inspect("pttl", key);
+    inspect("object", "encoding", key);
     switch (inspect("type", key).text()) {
       case "string" -> inspect("get", key);
       case "hash" -> inspect("hgetall", key);
@@ -189,6 +211,7 @@ final class Trial implements AutoCloseable {
       case "list" -> inspect("lrange", key, "0", "-1");
       default -> inspect("xinfo", "stream", key, "full", "count", "0");
     }
+    encodings.clear();
   }
 
   private WireReply inspect(String... command) throws IOException, Found {
