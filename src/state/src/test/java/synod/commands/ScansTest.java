@@ -91,7 +91,19 @@ final class ScansTest {
     added += count;
   }
 
+  /** A long name makes a new collection large, since one call would return a packed one. */
   private void add(List<String> names) {
+    if (type != Type.KEYS && present.isEmpty()) {
+      List<String> longName = List.of("x".repeat(65));
+      add(longName, names);
+      remove(longName);
+    } else {
+      add(List.of(), names);
+    }
+  }
+
+  private void add(List<String> first, List<String> others) {
+    List<String> names = Stream.concat(first.stream(), others.stream()).toList();
     present.addAll(names);
     List<String> items = names.stream().map(name -> type.item.replace("#", name)).toList();
     state.call(type.add + " " + String.join(" ", items));

@@ -18,6 +18,7 @@ import synod.paxos.Batch;
 import synod.store.events.SlotEvents;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.log.Command;
+import synod.store.tables.KeyRecord;
 import synod.store.tables.StateSummary;
 import synod.store.tables.Table;
 import synod.store.tables.Tables;
@@ -116,7 +117,8 @@ class CallsSeedsTest {
             Table.DATA,
             Bytes.EMPTY,
             (key, record) -> {
-              records.put(key, record);
+              KeyRecord whole = KeyRecord.of(record);
+              records.put(key, whole.isPacked() ? whole.withoutElements().head() : record);
               return true;
             });
     return records;

@@ -240,7 +240,8 @@ class StreamPayloadsTest {
       }
       state.call(List.of(bytes("xgroup"), bytes("destroy"), bytes("k"), group.name()));
     }
-    assertEquals(call("memory usage n"), call("memory usage k"));
+    long more = Long.parseLong(call("memory usage k")) - Long.parseLong(call("memory usage n"));
+    assertTrue(more >= 0 && more <= 2, () -> more + " bytes are more than a longer id needs");
     assertEquals("OK", restore(payload));
     assertEquals(payload, dump());
   }

@@ -280,7 +280,7 @@ class EvictionTest {
   @Tag("slow")
   void theElementsThatACachedKeyHasLostRefuseNoWrite(String request) {
     state.addCache(1, "", 0);
-    state.writeAll(1, "rpush large 1", 20_000);
+    state.writeAll(1, "rpush large " + "x".repeat(34), 20_000);
     state.write(1, "set small 1");
 
     state.write(1, request);
@@ -300,7 +300,7 @@ class EvictionTest {
   @Test
   void theElementsOfADeletedQueueCostTheCacheNoKey() {
     state.addCache(1, "", 0);
-    state.writeAll(0, "rpush jobs 1", 20_000);
+    state.writeAll(0, "rpush jobs " + "x".repeat(34), 20_000);
     state.write(0, "del jobs");
 
     state.writeAll(1, "setrange page:# 15000 x", 50);
@@ -313,7 +313,7 @@ class EvictionTest {
   @Tag("slow")
   void theElementsOfAKeyThatHasLeftTheCacheAreNotFree(String request) {
     state.addCache(1, "large", 0);
-    state.writeAll(1, "rpush large 1", 20_000);
+    state.writeAll(1, "rpush large " + "x".repeat(34), 20_000);
 
     List<String> replies =
         state.apply(

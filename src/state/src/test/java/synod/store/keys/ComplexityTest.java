@@ -233,6 +233,9 @@ class ComplexityTest {
         call("xack stream all " + (i + 1) + "-1");
         call("xdel stream " + (i + 1) + "-1");
       }
+      // A fuller run costs more. A large item ends a run, so both sizes get equal ends.
+      call("lpush list " + "x".repeat(300) + " a b c d");
+      call("rpush list " + "x".repeat(300) + " a b c d");
     }
 
     Work alone(Request request) {

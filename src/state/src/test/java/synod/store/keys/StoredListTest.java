@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.store.StateMachineFixture;
 import synod.store.tables.Table;
@@ -21,6 +22,9 @@ class StoredListTest {
   private final StateMachineFixture state = new StateMachineFixture();
   private final List<String> model = new ArrayList<>();
   private int next;
+
+  /** An item of 300 bytes has a run, and so a place, of its own. */
+  private String padding = "";
 
   private String call(String request) {
     return StateMachineFixture.shown(state.call(request));
@@ -32,7 +36,7 @@ class StoredListTest {
   }
 
   private String newItem() {
-    return "i" + next++;
+    return "i" + next++ + padding;
   }
 
   private void change(SplittableRandom random) {
@@ -63,9 +67,10 @@ class StoredListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @CsvSource({"1, 0", "2, 60", "3, 300"})
   @Tag("slow")
-  void isAsAListOfJava(long seed) {
+  void isAsAListOfJava(long seed, int itemBytes) {
+    padding = "x".repeat(itemBytes);
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 1; i <= 3_000; i++) {
       change(random);
@@ -90,20 +95,22 @@ class StoredListTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {0, 300})
   @Tag("slow")
-  void itemsAreInsertedAtOnePlaceAsOftenAsOneLikes() {
+  void itemsAreInsertedAtOnePlaceAsOftenAsOneLikes(int itemBytes) {
+    padding = "x".repeat(itemBytes);
     state.call("rpush list first last");
     for (int i = 0; i < 2_000; i++) {
-      state.call("linsert list after first " + i);
-      state.call("linsert list before last -" + i);
+      state.call("linsert list after first " + i + padding);
+      state.call("linsert list before last -" + i + padding);
     }
 
     List<String> expected =
-        new ArrayList<>(IntStream.range(0, 2_000).mapToObj(String::valueOf).toList());
+        new ArrayList<>(IntStream.range(0, 2_000).mapToObj(i -> i + padding).toList());
     Collections.reverse(expected);
     expected.add(0, "first");
-    IntStream.range(0, 2_000).mapToObj(i -> "-" + i).forEach(expected::add);
+    IntStream.range(0, 2_000).mapToObj(i -> "-" + i + padding).forEach(expected::add);
     expected.add("last");
     model.addAll(expected);
     assertSameAsModel();
