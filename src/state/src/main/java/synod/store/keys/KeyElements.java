@@ -77,10 +77,17 @@ final class KeyElements implements StoredElements.Owner {
     }
     long growth = keys.budget().growth();
     write(now);
-    if (info.form().isPacked() && now.form().isPacked() && now.size() < info.size()) {
+    if (info.form().isPacked() && now.form().isPacked() && mayHaveLostElements(now)) {
       keys.limit().excuse(Math.max(0, keys.budget().growth() - growth));
     }
     info = now;
+  }
+
+  /** The size of a stream does not count its entries. */
+  private boolean mayHaveLostElements(ElementsInfo now) {
+    return now.type() == DataType.STREAM && now.size() == info.size()
+        ? now.packed().size() <= info.packed().size()
+        : now.size() < info.size();
   }
 
   private void write(ElementsInfo now) {
