@@ -8,7 +8,7 @@ import synod.fixtures.RedisServer;
 /** A real server with which Synod is compared. */
 enum Reference {
   VALKEY("Valkey", "valkey-server", 360),
-  REDIS("Redis", RedisServer.REDIS_8, 200);
+  REDIS("Redis", RedisServer.REDIS_8, 290);
 
   /** Its name in the manual and in the templates. */
   final String title;
