@@ -115,6 +115,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param event a message, or the notice of a changed key, until the slot ends
    * @param replyItem an item of a reply
    * @param gatheredItem an item that a command holds while it works
+   * @param scoredItem the same for a member with a score, which it sorts or indexes
+   * @param unpackedItem the same for an element that {@code RESTORE} reads
    * @param element a small element that it copies, or that {@code MEMORY USAGE} counts below level
    *     10
    * @param longName the removal of an element with a longer name pays for copies of it
@@ -139,6 +141,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int event,
       int replyItem,
       int gatheredItem,
+      int scoredItem,
+      int unpackedItem,
       int element,
       int longName,
       int copiesOfName,
@@ -162,6 +166,8 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* event= */ 96,
           /* replyItem= */ since(level, 8, 32, 8),
           /* gatheredItem= */ 64,
+          /* scoredItem= */ since(level, 14, 128, 64),
+          /* unpackedItem= */ since(level, 14, 128, 0),
           /* element= */ 64,
           /* longName= */ 4096,
           /* copiesOfName= */ 5,
@@ -211,8 +217,12 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param packedBytesPerStep bytes of a packed collection that is written
    * @param packedPerStep elements that a search passes in a packed collection
    * @param changedKey each key of the slot, for a scan below level 8
-   * @param copiedElement an element of {@code COPY}
+   * @param newRecord a record of an element that is stored with its whole leaf
+   * @param sortedName its name, if the names come in another order
+   * @param limitsToStore a command that stores a collection gets so many times the limit
+   * @param copiedElement an element of {@code COPY} below level 14
    * @param restoredElement an element that {@code RESTORE} stores
+   * @param restoredAlone the same for an entry of a stream, or in a hash with times
    * @param unpackedElement an element that it reads
    * @param unpackedBytesPerStep bytes that it unpacks
    * @param limitPerUnpacked it reads one element for so many steps of the limit
@@ -223,6 +233,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
    * @param comparedPerStep bytes that are compared with the patterns of subscribers
    * @param matchedPerStep bytes that a pattern may compare for each step of the limit
    * @param addedMember a member that a sorted set gets
+   * @param storedMember the same if the set is the result of a command
    * @param gatheredMember a member in an operation on sorted sets
    * @param randomMember a member that is chosen by chance
    * @param comparison a comparison in sorting
@@ -253,8 +264,12 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int packedBytesPerStep,
       int packedPerStep,
       int changedKey,
+      int newRecord,
+      int sortedName,
+      int limitsToStore,
       int copiedElement,
       int restoredElement,
+      int restoredAlone,
       int unpackedElement,
       int unpackedBytesPerStep,
       int limitPerUnpacked,
@@ -265,6 +280,7 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
       int comparedPerStep,
       int matchedPerStep,
       int addedMember,
+      int storedMember,
       int gatheredMember,
       int randomMember,
       long comparison,
@@ -295,11 +311,15 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* packedBytesPerStep= */ since(level, 14, 256, 0),
           /* packedPerStep= */ since(level, 14, 4, 0),
           /* changedKey= */ 8,
+          /* newRecord= */ since(level, 14, 4, 0),
+          /* sortedName= */ since(level, 14, 8, 0),
+          /* limitsToStore= */ since(level, 14, 5, 1),
           /* copiedElement= */ 50,
-          /* restoredElement= */ 150,
+          /* restoredElement= */ since(level, 14, 4, 150),
+          /* restoredAlone= */ since(level, 14, 30, 150),
           /* unpackedElement= */ 20,
           /* unpackedBytesPerStep= */ 16,
-          /* limitPerUnpacked= */ 50,
+          /* limitPerUnpacked= */ since(level, 14, 10, 50),
           /* limitPerSearched= */ 5,
           /* database= */ 150,
           /* function= */ 20,
@@ -307,11 +327,12 @@ public record Prices(Quotas quotas, Heap heap, Steps steps, Scripts scripts, Cre
           /* comparedPerStep= */ 8,
           /* matchedPerStep= */ 2,
           /* addedMember= */ since(level, 5, 150, 0),
+          /* storedMember= */ since(level, 14, 6, since(level, 5, 150, 0)),
           /* gatheredMember= */ 10,
           /* randomMember= */ 6,
           /* comparison= */ 2,
           /* sortedNumber= */ 30,
-          /* sortedStored= */ 50,
+          /* sortedStored= */ since(level, 14, 2, 50),
           /* sortedKey= */ 40,
           /* sortedKeyBytesPerStep= */ 16,
           /* pairsPerStep= */ 5,

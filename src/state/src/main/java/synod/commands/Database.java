@@ -139,6 +139,11 @@ public interface Database {
 
   Dialect dialect();
 
+  /** The limit of steps for a command that stores a collection. See {@link WorkLimit#ofStoring}. */
+  default long maxStepsToStore() {
+    return maxSteps();
+  }
+
   default Prices prices() {
     return rules().prices();
   }
@@ -459,6 +464,19 @@ public interface Database {
 
     /** See {@link Elements#expect}. */
     default void expect(long members) {}
+
+    /**
+     * Gives an empty set these different members, each with the score at its index.
+     *
+     * @param check may throw to end the work
+     */
+    default void fill(List<Bytes> members, double[] scores, Runnable check) {
+      expect(members.size());
+      for (int i = 0; i < scores.length; i++) {
+        check.run();
+        put(members.get(i), scores[i]);
+      }
+    }
 
     /** Returns whether there was such a member. */
     boolean remove(Bytes member);

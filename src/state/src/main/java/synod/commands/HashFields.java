@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.Map;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.Prices;
@@ -19,6 +20,12 @@ public interface HashFields extends Database.Names {
 
   /** See {@link Database.Elements#expect}. */
   void expect(long fields);
+
+  /** Gives an empty hash these fields. A small one keeps their order. */
+  default void fill(Map<Bytes, Bytes> fields) {
+    expect(fields.size());
+    fields.forEach(this::put);
+  }
 
   /** Sets a field, and keeps its expiry if it has one. */
   void update(Bytes field, Bytes value);

@@ -60,11 +60,17 @@ public final class MemoryLimit {
 
   /** For what a command needs until it ends. */
   public static MemoryLimit ofWork(Database database) {
+    return ofWork(database, database.prices().heap().gatheredItem());
+  }
+
+  /** The same for members with scores, which are sorted or indexed. */
+  public static MemoryLimit ofScored(Database database) {
+    return ofWork(database, database.prices().heap().scoredItem());
+  }
+
+  private static MemoryLimit ofWork(Database database, int overhead) {
     return new MemoryLimit(
-        database.limits().maxMemory(),
-        database.prices().heap().gatheredItem(),
-        RefusalCode.COMMAND_MEMORY,
-        lender(database));
+        database.limits().maxMemory(), overhead, RefusalCode.COMMAND_MEMORY, lender(database));
   }
 
   /** Counts an item, and returns true. */

@@ -32,6 +32,11 @@ public interface StreamRecords extends Database.Elements {
     /** The id must be greater than that of each entry. */
     void add(Bytes id, List<Bytes> fields);
 
+    /** Whether an {@link #add} may wait for a later change of the stream to write its key. */
+    default boolean defersWrites() {
+      return false;
+    }
+
     /** Empty if there is no such entry. */
     Optional<Supplier<List<Bytes>>> get(Bytes id);
 

@@ -24,6 +24,14 @@ public final class WorkLimit {
     this.end = database.work() + most;
   }
 
+  /**
+   * For a command that stores a collection. Its client cannot do that in parts and stay atomic, so
+   * it may take as long as a million members need (rule 36).
+   */
+  public static WorkLimit ofStoring(Database database) {
+    return new WorkLimit(database, database.maxStepsToStore());
+  }
+
   public Prices prices() {
     return database.prices();
   }

@@ -237,7 +237,7 @@ class DatabasesTest {
   void aCopyBeyondTheLimitOfStepsChangesNothing() {
     in(0, "eval for~i=1,2000~do~redis.call('sadd','large',i)~end 0");
     in(0, "set target old");
-    CommandLimits few = new CommandLimits(100_000, 1 << 20, 64 << 20);
+    CommandLimits few = new CommandLimits(3000, 1 << 20, 64 << 20);
     Capacity capacity = new Capacity(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, few);
     state.apply(new Command.Announce(new ReplicaId(1), capacity));
 

@@ -48,11 +48,11 @@ final class Combination {
     }
   }
 
-  Combination(List<Input> inputs, Aggregate aggregate, Database database) {
-    this.memory = MemoryLimit.ofWork(database);
+  Combination(List<Input> inputs, Aggregate aggregate, WorkLimit work, Database database) {
+    this.memory = MemoryLimit.ofScored(database);
     this.inputs = inputs;
     this.aggregate = aggregate;
-    this.work = new WorkLimit(database);
+    this.work = work;
   }
 
   private static double orZero(double score) {

@@ -18,6 +18,7 @@ import synod.commands.Decimal;
 import synod.commands.MemoryLimit;
 import synod.commands.Reals;
 import synod.commands.Reply;
+import synod.commands.WorkLimit;
 import synod.commands.combine.Combination.Aggregate;
 import synod.commands.combine.Combination.Input;
 import synod.commands.types.SortedSetCommands;
@@ -100,7 +101,7 @@ public final class CombineCommands {
       Request request = new Request(operation, arguments, 1, database);
       MemoryLimit limit = MemoryLimit.ofReply(database);
       List<Reply> items = new ArrayList<>();
-      for (Scored each : request.run(database)) {
+      for (Scored each : request.run(new WorkLimit(database), database)) {
         items.add(limit.bulk(each.member()));
         if (request.withScores) {
           items.add(new Reply.Real(each.score()));
@@ -115,7 +116,8 @@ public final class CombineCommands {
     RedisCommand.Function store =
         (arguments, database) -> {
           Request request = new Request(operation, arguments, 2, database);
-          return SortedSetCommands.store(arguments.get(1), request.run(database), database);
+          List<Scored> members = request.run(WorkLimit.ofStoring(database), database);
+          return SortedSetCommands.store(arguments.get(1), members, database);
         };
     return adds(name, -4, Keys.FIRST_AND_COUNTED, complexity, summary, store)
         .in(Category.SORTEDSET)
@@ -155,8 +157,8 @@ public final class CombineCommands {
           .orElseThrow(() -> CommandError.of("weight value is not a float"));
     }
 
-    List<Scored> run(Database database) {
-      Combination combination = new Combination(inputs, aggregate, database);
+    List<Scored> run(WorkLimit work, Database database) {
+      Combination combination = new Combination(inputs, aggregate, work, database);
       return switch (operation) {
         case UNION -> combination.union();
         case INTERSECTION -> combination.intersection();
@@ -204,7 +206,8 @@ public final class CombineCommands {
   }
 
   private static Reply count(List<Input> inputs, long limit, Database database) {
-    return new Reply.Int(new Combination(inputs, Aggregate.SUM, database).countCommon(limit));
+    WorkLimit work = new WorkLimit(database);
+    return new Reply.Int(new Combination(inputs, Aggregate.SUM, work, database).countCommon(limit));
   }
 
   /** Reads the options from this index on. {@code LIMIT 0} is no limit. */

@@ -79,7 +79,6 @@ public final class SortCommands {
   private SortCommands(Arguments arguments, boolean mayStore, Database database) {
     this.database = database;
     this.memory = MemoryLimit.ofWork(database);
-    this.work = new WorkLimit(database);
     Consumer<Bytes> reads = mayStore ? key -> {} : key -> report(key, arguments);
     for (int at = 2; at < arguments.size(); at++) {
       if (arguments.is(at, "ASC") || arguments.is(at, "DESC")) {
@@ -101,6 +100,7 @@ public final class SortCommands {
         throw CommandError.syntax();
       }
     }
+    this.work = target.isPresent() ? WorkLimit.ofStoring(database) : new WorkLimit(database);
   }
 
   /** Client-side caches keep only the replies of commands that cannot write. */
@@ -232,8 +232,9 @@ public final class SortCommands {
   private Reply store(List<Optional<Bytes>> values, Database.Key key) {
     work.spend((long) work.prices().steps().sortedStored() * values.size());
     key.delete();
-    Database.Items list = key.items();
-    values.forEach(value -> list.add(End.LAST, value.orElse(Bytes.EMPTY)));
+    if (!values.isEmpty()) {
+      key.items().addAll(End.LAST, values.stream().map(each -> each.orElse(Bytes.EMPTY)).toList());
+    }
     return new Reply.Int(values.size());
   }
 }

@@ -197,21 +197,25 @@ public final class DumpCommands {
       key.members().fill(set.names());
     } else if (value instanceof Dumped.Scores sorted) {
       pay(sorted.scores().size(), database);
-      SortedSet members = key.sortedSet();
-      members.expect(sorted.scores().size());
-      sorted.scores().forEach(members::put);
+      double[] scores = sorted.scores().values().stream().mapToDouble(score -> score).toArray();
+      key.sortedSet().fill(List.copyOf(sorted.scores().keySet()), scores, () -> {});
     } else if (value instanceof Dumped.Items list) {
       pay(list.items().size(), database);
       key.items().addAll(End.LAST, list.items());
     } else if (value instanceof DumpedStream stream) {
-      pay(stream.entries().size(), database);
+      payForEach(stream.entries().size(), database);
       new StreamDump(database, key.name()).store(stream);
     }
   }
 
   /** A field whose time has passed is left out. */
   private static void store(Dumped.Fields hash, Database.Key key, Database database) {
-    pay(hash.values().size() + hash.expiries().size(), database);
+    if (hash.expiries().isEmpty()) {
+      pay(hash.values().size(), database);
+      key.fields().fill(hash.values());
+      return;
+    }
+    payForEach(hash.values().size() + hash.expiries().size(), database);
     HashFields fields = key.fields();
     fields.expect(hash.values().size());
     for (Map.Entry<Bytes, Bytes> field : hash.values().entrySet()) {
@@ -225,6 +229,11 @@ public final class DumpCommands {
         }
       }
     }
+  }
+
+  /** For elements that are stored one after the other. */
+  private static void payForEach(int elements, Database database) {
+    database.addWork((long) database.prices().steps().restoredAlone() * elements);
   }
 
   private static void pay(int elements, Database database) {

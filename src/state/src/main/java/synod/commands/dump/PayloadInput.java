@@ -95,6 +95,9 @@ final class PayloadInput extends ValueInput {
       if (elements > limits.maxSteps() / prices.steps().limitPerUnpacked()) {
         throw RefusalCode.PAYLOAD_STEPS.error();
       }
+      if ((long) prices.heap().unpackedItem() * elements > limits.maxMemory()) {
+        throw RefusalCode.PAYLOAD_MEMORY.error();
+      }
     }
   }
 

@@ -20,7 +20,7 @@ final class RdbInput extends ValueInput {
   private static final int PACKED_BYTES = 64 << 20;
 
   /** Four million elements in one block. By default a server packs at most some thousands. */
-  private static final CommandLimits OF_PACKED = new CommandLimits(200_000_000, 0, 1 << 30);
+  private static final CommandLimits OF_PACKED = new CommandLimits(40_000_000, 0, 1 << 30);
 
   private final RdbReader.Source source;
   private final int maxElementBytes;

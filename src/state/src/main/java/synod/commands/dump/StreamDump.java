@@ -54,8 +54,7 @@ record StreamDump(Database database, Bytes key) {
   void store(DumpedStream dumped) {
     DumpedStream value = dumped.withTimes(time -> database.now() - Math.max(0, timeOfDay() - time));
     StreamValue stream = new StreamValue(database, key);
-    value.entries().forEach(stream::add);
-    stream.setPast(value.past());
+    stream.fill(value.entries(), value.past());
     for (Group each : value.groups()) {
       ConsumerGroup group = stream.createGroup(each.name(), each.position());
       for (Consumer consumer : each.consumers()) {

@@ -90,7 +90,8 @@ public final class SearchCommands {
     return (arguments, database) -> {
       SortedSet places = database.key(arguments.get(form.source())).sortedSet();
       GeoSearch search = new GeoSearch(arguments, form, places);
-      WorkLimit work = new WorkLimit(database);
+      WorkLimit work =
+          search.target().isPresent() ? WorkLimit.ofStoring(database) : new WorkLimit(database);
       work.spend((long) work.prices().steps().distance() * arguments.size());
       List<Place> found = select(find(search, places, work, database), search, work);
       return search.target().isPresent()
@@ -102,7 +103,7 @@ public final class SearchCommands {
   private static List<Place> find(
       GeoSearch search, SortedSet places, WorkLimit work, Database database) {
     Area area = search.area();
-    MemoryLimit memory = MemoryLimit.ofWork(database);
+    MemoryLimit memory = MemoryLimit.ofScored(database);
     List<Place> found = new ArrayList<>();
     MemberVisitor test =
         (member, score) -> {

@@ -113,6 +113,18 @@ public final class StreamValue {
     setPast(new Past(entry.id(), past.lastDeleted(), added));
   }
 
+  /** Gives a new stream these entries, whose ids must ascend, and its past. */
+  public void fill(List<StreamEntry> all, Past ofAll) {
+    if (entries.defersWrites() && !all.isEmpty()) {
+      all.forEach(entry -> entries.add(entry.id().bytes(), entry.fields()));
+      first = all.get(0).id();
+      length = all.size();
+    } else {
+      all.forEach(this::add);
+    }
+    setPast(ofAll);
+  }
+
   public Optional<StreamEntry> get(EntryId id) {
     return entries.get(id.bytes()).map(fields -> decode(id, fields));
   }

@@ -175,7 +175,7 @@ public final class RangeCommands {
     if (options.withScores()) {
       throw CommandError.syntax();
     }
-    MemoryLimit limit = MemoryLimit.ofWork(database);
+    MemoryLimit limit = MemoryLimit.ofScored(database);
     List<Scored> found = new ArrayList<>();
     scan(
         read,

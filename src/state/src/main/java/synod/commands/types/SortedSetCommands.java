@@ -115,15 +115,12 @@ public final class SortedSetCommands {
 
   /** Replaces whatever a key holds, and answers the number of members. Each must be named once. */
   public static Reply store(Bytes key, List<Scored> members, Database database) {
-    WorkLimit work = new WorkLimit(database);
-    work.spend((long) work.prices().steps().addedMember() * members.size());
+    WorkLimit work = WorkLimit.ofStoring(database);
+    work.spend((long) work.prices().steps().storedMember() * members.size());
     database.key(key).delete();
-    SortedSet set = database.key(key).sortedSet();
-    set.expect(members.size());
-    for (Scored each : members) {
-      work.check();
-      set.put(each.member(), each.score());
-    }
+    List<Bytes> names = members.stream().map(Scored::member).toList();
+    double[] scores = members.stream().mapToDouble(Scored::score).toArray();
+    database.key(key).sortedSet().fill(names, scores, work::check);
     return new Reply.Int(members.size());
   }
 

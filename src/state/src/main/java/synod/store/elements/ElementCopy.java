@@ -9,10 +9,11 @@ import java.util.TreeSet;
 import synod.base.Bytes;
 import synod.commands.WorkLimit;
 import synod.store.tables.LoggedTable;
+import synod.store.tables.NewRecords;
 
 /** Copies the records of a value's elements to another id, whatever its type is. */
 public final class ElementCopy {
-  /** A table must not change during a scan, so the records are read in parts of this many bytes. */
+  /** The limit of steps is checked for each part of this many bytes. */
   private static final int PART_BYTES = 256 << 10;
 
   private final ElementTables tables;
@@ -36,9 +37,13 @@ public final class ElementCopy {
         discarded.add(prefix);
       }
     }
-    copy(tables.elements());
-    copy(tables.order());
-    copy(tables.runs());
+    for (LoggedTable table : List.of(tables.elements(), tables.order(), tables.runs())) {
+      if (tables.packs()) {
+        copyAsLeaves(table);
+      } else {
+        copyEach(table);
+      }
+    }
   }
 
   /** No prefix in the set begins with another one, so only the nearest can match. */
@@ -47,7 +52,30 @@ public final class ElementCopy {
     return prefix != null && key.startsWith(prefix);
   }
 
-  private void copy(LoggedTable table) {
+  private void copyAsLeaves(LoggedTable table) {
+    NewRecords copies = new NewRecords(table, to);
+    int overhead = tables.prices().heap().element();
+    long[] unchecked = {0};
+    table.scanInPlace(
+        ElementTables.key(from, Bytes.EMPTY),
+        false,
+        (name, value) -> {
+          if (discarded.isEmpty() || !isDiscarded(ElementTables.key(from, name.bytes()))) {
+            copies.add(name, value);
+          }
+          unchecked[0] += (long) overhead + name.size() + value.size();
+          if (unchecked[0] >= PART_BYTES) {
+            unchecked[0] = 0;
+            limit.check();
+          }
+          return true;
+        });
+    limit.check();
+    copies.store();
+  }
+
+  /** Below level 14. A table must not change during a scan, so the records are read in parts. */
+  private void copyEach(LoggedTable table) {
     List<Map.Entry<Bytes, Bytes>> part = partFrom(ElementTables.key(from, Bytes.EMPTY), table);
     while (!part.isEmpty()) {
       limit.spend((long) limit.prices().steps().copiedElement() * part.size());

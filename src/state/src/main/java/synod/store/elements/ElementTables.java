@@ -3,6 +3,7 @@ package synod.store.elements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
@@ -10,6 +11,8 @@ import synod.base.Level;
 import synod.base.Prices;
 import synod.base.Rules;
 import synod.commands.Database.DataType;
+import synod.commands.Database.InPlace;
+import synod.commands.Slice;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ElementsInfo;
@@ -203,19 +206,22 @@ public final class ElementTables {
 
   /** Deletes the elements with a prefix while bytes are owed. Returns whether all are gone. */
   private boolean cutOwed(LoggedTable table, Bytes prefix) {
-    Bytes[] last = {Bytes.EMPTY};
-    table.scan(
+    Slice[] last = {Slice.EMPTY};
+    int[] records = {0};
+    scanGarbage(
+        table,
         prefix,
-        (key, value) -> {
-          boolean isDue = key.startsWith(prefix) && owedBytes > 0;
-          if (isDue) {
-            last[0] = key;
-            owedBytes -= key.size() + value.size() + Tables.RECORD_OVERHEAD;
+        (name, value) -> {
+          if (owedBytes <= 0) {
+            return false;
           }
-          return isDue;
+          last[0] = name; // stays valid until the table changes
+          records[0]++;
+          owedBytes -= Long.BYTES + name.size() + value.size() + Tables.RECORD_OVERHEAD;
+          return true;
         });
-    if (last[0].size() > 0) {
-      table.cut(prefix, last[0]);
+    if (records[0] > 0) {
+      table.cut(prefix, key(ByteReader.longAt(prefix, 0), last[0].bytes()));
     }
     return owedBytes > 0;
   }
@@ -225,20 +231,53 @@ public final class ElementTables {
     if (most <= 0) {
       return 0;
     }
-    List<Bytes> keys = new ArrayList<>();
+    boolean isWholeId = prefix.size() == Long.BYTES;
+    OptionalInt cut = packs && isWholeId ? cutUnseen(table, prefix, most) : OptionalInt.empty();
+    return cut.orElseGet(() -> deleteScanned(table, prefix, most));
+  }
+
+  /** Cuts the first records of an id without a scan, unless they are large. Returns how many. */
+  private OptionalInt cutUnseen(LoggedTable table, Bytes id, int most) {
+    long first = table.rank(id);
+    Bytes end = key(ByteReader.longAt(id, 0) + 1, Bytes.EMPTY);
+    int count = (int) Math.min(most, table.rank(end) - first);
+    if (count > 0) {
+      Bytes last = table.keyAt(first + count - 1);
+      long maxBytes = (long) count * prices.quotas().garbageNameBytes();
+      if (table.footprint(id, Tables.after(last)) > maxBytes) {
+        return OptionalInt.empty();
+      }
+      table.cut(id, last);
+    }
+    return OptionalInt.of(count);
+  }
+
+  private int deleteScanned(LoggedTable table, Bytes prefix, int most) {
+    List<Slice> names = new ArrayList<>(); // stay valid until the table changes
+    int nameBytes = prices.quotas().garbageNameBytes();
     int[] count = {0};
-    table.scan(
+    scanGarbage(
+        table,
         prefix,
-        (key, value) -> {
-          if (!key.startsWith(prefix)) {
-            return false;
-          }
-          keys.add(key);
-          count[0] += 1 + (hasRanks ? key.size() / prices.quotas().garbageNameBytes() : 0);
+        (name, value) -> {
+          names.add(name);
+          count[0] += 1 + (hasRanks ? (Long.BYTES + name.size()) / nameBytes : 0);
           return count[0] < most;
         });
-    keys.forEach(table::delete);
+    long id = ByteReader.longAt(prefix, 0);
+    if (packs && !names.isEmpty()) {
+      table.cut(prefix, key(id, names.get(names.size() - 1).bytes()));
+    } else {
+      names.stream().map(name -> key(id, name.bytes())).toList().forEach(table::delete);
+    }
     return count[0];
+  }
+
+  /** Visits the records with a prefix. The visitor gets their names without the id. */
+  private static void scanGarbage(LoggedTable table, Bytes prefix, InPlace visitor) {
+    Bytes start = Slice.of(prefix).skip(Long.BYTES).bytes();
+    table.scanInPlace(
+        prefix, false, (name, value) -> name.startsWith(start) && visitor.visit(name, value));
   }
 
   private static List<Bytes> firstKeys(

@@ -9,6 +9,7 @@ import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
 import synod.commands.Database.InPlace;
 import synod.commands.Decimal;
+import synod.commands.Slice;
 import synod.store.tables.ElementsInfo;
 import synod.store.tables.ElementsInfo.Form;
 
@@ -77,7 +78,19 @@ public final class GrowingElements implements Elements {
         && members.stream().anyMatch(member -> Decimal.parse(member).isEmpty())) {
       moveTo(Form.PACKED);
     }
-    members.forEach(member -> put(member, Bytes.EMPTY));
+    if (outgrowsForm(members)) {
+      List<Bytes> names = List.copyOf(members);
+      large().fill(names, (to, index) -> to.add(Slice.of(names.get(index)), Slice.EMPTY));
+    } else {
+      members.forEach(member -> put(member, Bytes.EMPTY));
+    }
+  }
+
+  /** Whether the elements are packed, and so many names would not fit. */
+  boolean outgrowsForm(Collection<Bytes> names) {
+    return form instanceof SmallElements small
+        && !names.isEmpty()
+        && !small.takes(names.iterator().next(), Bytes.EMPTY, names.size());
   }
 
   // ---------------------------------------------------------------- the same in each form

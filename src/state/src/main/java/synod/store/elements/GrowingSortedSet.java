@@ -1,5 +1,6 @@
 package synod.store.elements;
 
+import java.util.List;
 import java.util.OptionalDouble;
 import synod.base.Bytes;
 import synod.commands.Database.DataType;
@@ -39,6 +40,19 @@ public final class GrowingSortedSet implements SortedSet {
       copy(packed, form);
     }
     form.put(member, score);
+  }
+
+  @Override
+  public void fill(List<Bytes> members, double[] scores, Runnable check) {
+    if (form instanceof PackedSortedSet && members.size() > PackedSortedSet.MAX_MEMBERS) {
+      ElementsInfo empty = ElementsInfo.empty(DataType.SORTED_SET, Form.LARGE);
+      StoredSortedSet large = new StoredSortedSet(new StoredElements(tables, owner, empty), tables);
+      large.fillLeaves(members, scores);
+      form = large;
+      check.run();
+    } else {
+      SortedSet.super.fill(members, scores, check);
+    }
   }
 
   static void copy(SortedSet from, SortedSet to) {

@@ -38,6 +38,25 @@ record ItemRun(Slice bytes) {
     return new ItemRun(Slice.of(to.done()));
   }
 
+  /** Packs as many of the first items as share a run. The first one must not be large. */
+  static ItemRun ofFirst(List<Bytes> items) {
+    byte[] run = new byte[MAX_BYTES];
+    ByteWriter to = new ByteWriter(run, 1);
+    int size = 1;
+    int count = 0;
+    for (Bytes item : items) {
+      int next = size + Pack.sizeOf(item);
+      if (count == MAX_ITEMS || isLarge(item) || next > MAX_BYTES) {
+        break;
+      }
+      Pack.write(to, item);
+      size = next;
+      count++;
+    }
+    run[0] = (byte) count;
+    return new ItemRun(new Slice(run, 0, size));
+  }
+
   /** Packs the items of a changed run. If they no longer fit, it halves them. */
   static List<ItemRun> split(List<Bytes> items) {
     long size = 1 + items.stream().mapToLong(Pack::sizeOf).sum();

@@ -164,6 +164,11 @@ final class PackedEntries implements Entries {
     save();
   }
 
+  @Override
+  public boolean defersWrites() {
+    return true;
+  }
+
   private void storeLast() {
     if (last.count() > 0) {
       stream.ensureId();

@@ -110,8 +110,22 @@ public final class PackedList implements Items, StoredElements.Owner {
 
   @Override
   public void addAll(End end, List<Bytes> items) {
-    items.forEach(item -> append(end, item));
+    for (int next = 0; next < items.size(); next++) {
+      append(end, items.get(next));
+      if (end == End.LAST && last.count() == 1 && next > 0) {
+        next += fillLastRun(items.subList(next, items.size()));
+      }
+    }
     save();
+  }
+
+  /** The last run has only the first of these items. Adds those that fit, and returns how many. */
+  private int fillLastRun(List<Bytes> items) {
+    last = ItemRun.ofFirst(items);
+    int added = last.count() - 1;
+    size += added;
+    tables.countVisited(added);
+    return added;
   }
 
   private void append(End end, Bytes item) {

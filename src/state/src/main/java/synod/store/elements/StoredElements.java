@@ -4,13 +4,17 @@ import static synod.store.tables.ElementsInfo.NO_ID;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import synod.base.Bytes;
+import synod.base.StringSorter;
 import synod.commands.Database.InPlace;
 import synod.commands.Slice;
 import synod.commands.StreamRecords;
 import synod.store.tables.ElementsInfo;
 import synod.store.tables.ElementsInfo.Form;
+import synod.store.tables.NewRecords;
 import synod.store.tables.Tables;
 
 /** The elements of one key, each a record in {@link ElementTables}. */
@@ -60,6 +64,30 @@ public final class StoredElements implements StreamRecords {
     size += before.isPresent() ? 0 : 1;
     save();
     return before;
+  }
+
+  /**
+   * Stores the first elements leaf by leaf, and changes the key once. There must be some, with
+   * different names. {@code adder} adds the record of the name with an index.
+   */
+  void fill(List<Bytes> names, ObjIntConsumer<NewRecords> adder) {
+    ensureId();
+    NewRecords records = new NewRecords(tables.elements(), id);
+    for (int index : orderOf(names)) {
+      adder.accept(records, index);
+    }
+    records.store();
+    size = names.size();
+    save();
+  }
+
+  private int[] orderOf(List<Bytes> names) {
+    int count = names.size();
+    if (IntStream.range(1, count).allMatch(i -> names.get(i - 1).compareTo(names.get(i)) < 0)) {
+      return IntStream.range(0, count).toArray();
+    }
+    tables.elements().countSteps(tables.prices().steps().sortedName() * count);
+    return StringSorter.of(count, names::get);
   }
 
   /** Is {@link ElementsInfo#NO_ID} before {@link #ensureId}, if there are no elements. */

@@ -3,6 +3,7 @@ package synod.store.elements;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -12,6 +13,7 @@ import synod.base.Bytes;
 import synod.commands.Database;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
+import synod.commands.Slice;
 import synod.store.tables.CommandClock;
 import synod.store.tables.ElementsInfo;
 import synod.store.tables.LoggedTable;
@@ -179,6 +181,19 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
   @Override
   public void expect(long fields) {
     elements.expect(fields);
+  }
+
+  @Override
+  public void fill(Map<Bytes, Bytes> fields) {
+    if (elements.outgrowsForm(fields.keySet())) {
+      List<Bytes> names = List.copyOf(fields.keySet());
+      List<Bytes> values = List.copyOf(fields.values());
+      elements
+          .large()
+          .fill(names, (to, i) -> to.add(Slice.of(names.get(i)), Slice.of(values.get(i))));
+    } else {
+      HashFields.super.fill(fields);
+    }
   }
 
   @Override

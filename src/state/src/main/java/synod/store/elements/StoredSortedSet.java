@@ -1,14 +1,17 @@
 package synod.store.elements;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import synod.base.Bytes;
 import synod.commands.Database.Names;
 import synod.commands.Database.SortedSet;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.LoggedTable;
+import synod.store.tables.NewRecords;
 import synod.store.tables.Tables;
 
 /**
@@ -69,8 +72,32 @@ final class StoredSortedSet implements SortedSet {
     scores.ensureId();
     score(member).ifPresent(before -> order.delete(place(before, member)));
     order.put(place(score, member), Bytes.EMPTY);
-    long bits = Double.doubleToLongBits(hasOneZero && score == 0 ? 0 : score);
-    scores.put(member, new ByteWriter(Long.BYTES).putLong(bits).done());
+    scores.put(member, new ByteWriter(Long.BYTES).putLong(bitsOf(score)).done());
+  }
+
+  private long bitsOf(double score) {
+    return Double.doubleToLongBits(hasOneZero && score == 0 ? 0 : score);
+  }
+
+  /** Like {@link #fill}, leaf by leaf. There must be some members. */
+  void fillLeaves(List<Bytes> members, double[] values) {
+    scores.ensureId();
+    NewRecords places = new NewRecords(order, scores.id());
+    for (int index : orderOf(members, values)) {
+      places.addName(sortable(values[index]), members.get(index));
+    }
+    places.store();
+    scores.fill(members, (to, index) -> to.add(members.get(index), bitsOf(values[index])));
+  }
+
+  /** Most members come in ascending or descending order, which the sort only has to verify. */
+  private static int[] orderOf(List<Bytes> members, double[] values) {
+    Comparator<Integer> byPlace =
+        (one, other) -> {
+          int byScore = Long.compareUnsigned(sortable(values[one]), sortable(values[other]));
+          return byScore != 0 ? byScore : members.get(one).compareTo(members.get(other));
+        };
+    return IntStream.range(0, values.length).boxed().sorted(byPlace).mapToInt(i -> i).toArray();
   }
 
   @Override

@@ -368,6 +368,12 @@ public final class Keyspace extends CommandContext {
     return work + workOnElements();
   }
 
+  /** A call gets no more than the script or transaction around it. */
+  @Override
+  public long maxStepsToStore() {
+    return maxSteps() * (undo().isNested() ? 1 : prices().steps().limitsToStore());
+  }
+
   long workOnElements() {
     ElementTables elements = databases.usedElements();
     if (elements == null) {

@@ -489,7 +489,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     Bytes copy;
     if (elements.isPresent()) {
       long id = keys.nextElementId();
-      new ElementCopy(keys.elements(), new WorkLimit(keys), elements.getAsLong(), id).run();
+      new ElementCopy(keys.elements(), WorkLimit.ofStoring(keys), elements.getAsLong(), id).run();
       copy = StoredValue.copied(original.head(), keys.nextVersion(), id);
     } else {
       copy = StoredValue.renamed(original.head(), keys.nextVersion());

@@ -9,6 +9,7 @@ import synod.base.Bytes;
 import synod.base.Prices;
 import synod.commands.Database.InPlace;
 import synod.store.encoding.ByteReader;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.Tables.Found;
 import synod.store.tables.Tables.Visitor;
 
@@ -199,6 +200,40 @@ public final class LoggedTable {
     countSearch(value.size());
     written += key.size() + value.size() + Tables.RECORD_OVERHEAD;
     replace(key, Optional.of(value));
+  }
+
+  /** Charges one of the {@link NewRecords}. Throws {@link LimitExceeded} if it does not fit. */
+  void countNew(int keyBytes, int valueBytes) {
+    worked(prices.newRecord(), keyBytes + valueBytes);
+    written += keyBytes + valueBytes + Tables.RECORD_OVERHEAD;
+    undo.budget().count(1, keyBytes, valueBytes);
+    undo.countNew(valueBytes);
+  }
+
+  /** Adopts the leaves of {@link NewRecords}, and empties their list. One action undoes that. */
+  void putNew(long id, List<Bytes> leaves) {
+    Undo.Charges log = charges();
+    countSearch(0);
+    forgetSearch();
+    for (int i = 0; i < leaves.size(); i++) {
+      Records leaf = new Records(table, leaves.set(i, Bytes.EMPTY));
+      digestChange += leaf.digest();
+      tables.putNew(leaf);
+      undo.budget().wrote();
+    }
+    leaves.clear();
+    log.replaced(firstKeyOf(id), Optional.empty(), Optional.empty(), () -> dropAllOf(id));
+  }
+
+  private static Bytes firstKeyOf(long id) {
+    return new ByteWriter(Long.BYTES).putLong(id).done();
+  }
+
+  private void dropAllOf(long id) {
+    forgetSearch();
+    Bytes first = tables.keyAt(table, tables.rank(table, firstKeyOf(id)));
+    Bytes last = tables.keyAt(table, tables.rank(table, firstKeyOf(id + 1)) - 1);
+    tables.cut(table, first, last, leaf -> digestChange -= leaf.digest());
   }
 
   public void delete(Bytes key) {

@@ -522,6 +522,12 @@ public final class Tables {
     edits += before - tree.size();
   }
 
+  /** Adds records between which no other key lies. The tree may keep their array. */
+  synchronized void putNew(Records records) {
+    edits += records.count();
+    putBack(records);
+  }
+
   /** Undoes a {@link #cut}. Only a large run of records gets its own leaf. */
   synchronized void putBack(Records records) {
     if (records.packed().size() > LeafNode.MAX_BYTES / 2) {

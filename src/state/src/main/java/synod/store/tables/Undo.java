@@ -89,16 +89,9 @@ public final class Undo {
       log(first.size(), removed, 0, putBack);
     }
 
-    /**
-     * An old value only moves from the tree to the log. It costs memory as far as new values take
-     * its place, so a command can remove more than it could hold.
-     */
     private void log(int keyBytes, long removed, long put, Runnable putBack) {
       if (isActive()) {
-        long surplus = Math.max(0, balance);
-        balance += put - removed;
-        long kept = put - (Math.max(0, balance) - surplus);
-        addCharged(prices().heap().oldRecord() + keyBytes, kept, putBack);
+        addCharged(prices().heap().oldRecord() + keyBytes, displaced(removed, put), putBack);
       }
     }
   }
@@ -200,6 +193,28 @@ public final class Undo {
     }
     actions[count++] = action;
     added++;
+    keep(size);
+  }
+
+  /** Charges a new record that needs no action of its own. */
+  void countNew(int valueBytes) {
+    if (isActive()) {
+      keep(displaced(0, valueBytes));
+    }
+  }
+
+  /**
+   * Returns the bytes to charge for a change. An old value only moves from the tree to the log. It
+   * costs memory as far as new values take its place, so a command can remove more than it could
+   * hold.
+   */
+  private long displaced(long removed, long put) {
+    long surplus = Math.max(0, balance);
+    balance += put - removed;
+    return put - (Math.max(0, balance) - surplus);
+  }
+
+  private void keep(long size) {
     bytes += size;
     if (bytes > maxBytes) {
       throw tooLarge();

@@ -174,7 +174,7 @@ class StreamPayloadsTest {
     restore(PAST, entry(1));
     Bytes argument = bytes("x".repeat(100_000));
     Pending[] many =
-        LongStream.range(1, 20_001).mapToObj(StreamPayloadsTest::pending).toArray(Pending[]::new);
+        LongStream.range(1, 100_001).mapToObj(StreamPayloadsTest::pending).toArray(Pending[]::new);
 
     assertTrue(
         restore(PAST, new StreamEntry(id(1), Collections.nCopies(84, argument)))
