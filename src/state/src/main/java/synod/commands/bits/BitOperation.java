@@ -98,8 +98,8 @@ public enum BitOperation {
     int shortest = sources.stream().mapToInt(StringParts::length).min().orElseThrow();
     byte[] result = new byte[longest];
     if (this == AND) {
-      Arrays.fill(result, 0, shortest, (byte) -1);
-      sources.forEach(source -> apply(read(source, shortest, work), result));
+      System.arraycopy(read(sources.get(0), shortest, work), 0, result, 0, shortest);
+      sources.stream().skip(1).forEach(source -> apply(read(source, shortest, work), result));
     } else if (this == ONE) {
       byte[] seen = new byte[longest];
       sources.forEach(source -> keepSingle(read(source, work), seen, result));

@@ -1,6 +1,9 @@
 package synod.commands.bits;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import synod.commands.Arguments;
@@ -13,6 +16,10 @@ import synod.commands.StringParts;
  */
 record BitRange(StringParts string, long first, long last) {
   private static final int BLOCK = 8192;
+
+  /** The order of the bytes does not change a count, so this is the one that costs nothing. */
+  private static final VarHandle WORD =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /** What a range of {@code BITCOUNT} or {@code BITPOS} counts. */
   enum Unit {
@@ -65,10 +72,15 @@ record BitRange(StringParts string, long first, long last) {
   long count() {
     long count = 0;
     for (long at = first - first % Byte.SIZE; !isEmpty() && at <= last; at += BLOCK * Byte.SIZE) {
-      ByteBuffer block = block(at, false);
-      while (block.hasRemaining()) {
-        count += Long.bitCount(block.getLong());
-      }
+      count += count(block(at, false).array());
+    }
+    return count;
+  }
+
+  private static int count(byte[] words) {
+    int count = 0;
+    for (int at = 0; at < words.length; at += Long.BYTES) {
+      count += Long.bitCount((long) WORD.get(words, at));
     }
     return count;
   }
