@@ -11,10 +11,27 @@ import synod.server.call.Guards.Guard;
  * if the client leaves. {@link Guard#OVERLOAD} acts only under lasting overload, and the other
  * guards at once. Without a guard, the request runs.
  *
- * <p>Before it is parsed, a request can wait for the TLS handshake, and for the memory of a large
- * argument. A request that has started waits only for the log or a quorum, for a key to get data,
- * for the check of a password, or because a script has exceeded its budget. {@code
- * server.net.Admission} lists the limits of a write.
+ * <p>These are all other waits, in the order in which a request meets them. Each class says why its
+ * wait exists.
+ *
+ * <pre>
+ * it waits in              while                                    until
+ * -----------------------  ---------------------------------------  -----------------------------
+ * before it is parsed
+ *   net.HandshakeQueue     other TLS handshakes run                 it is its turn, or for 60 s
+ * after it has started
+ *   auth.LoginQueue        other passwords are checked              it is its turn, or for 60 s
+ *   waiting.Waiters        its keys are empty                       one gets data, or it times out
+ *   waiting.AttemptWindow  many blocking pops are in flight         one of them is answered
+ *   scripts.WriteOrder     an earlier script was postponed          that script has its outcome
+ *   scripts.FirstAttempts  it may be endless, as one in flight is   that script has returned
+ *   scripts.Trials         it has exceeded its budget               its trial has ended
+ *   scripts.Retries        a copy with its number has a trial       that copy has its outcome
+ *   gateway.Sender         the leader cannot take it: see there     it can, or the command timeout
+ *   proposer.CommandQueue  a batch gathers, or the window is full   a slot is opened
+ * after its slot
+ *   pubsub.Publishers      its subscribers are behind               they have caught up
+ * </pre>
  */
 public enum WaitReason {
   /** It may start. */
@@ -33,13 +50,16 @@ public enum WaitReason {
   /** The event loop serves others. The connection's next time slice ends the wait. */
   SLICE(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
-  /** The connection has reached {@code clients.max-in-flight}. Its replies end the wait. */
+  /** It would exceed {@code clients.max-in-flight}, or 1,024 arguments. Replies end the wait. */
   IN_FLIGHT(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
   /** The connection's requests in flight are expected to take long. Their replies end the wait. */
   LONG_COMMANDS(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
-  /** The account {@code commands} or {@code requests} is full. Free memory ends the wait. */
+  /**
+   * The account {@code commands} is full, or a large argument does not fit into {@code requests}.
+   * Free memory ends the wait.
+   */
   COMMAND_MEMORY(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
   /** A large answer is expected. Free memory in {@code answers} or a timeout ends the wait. */
@@ -51,8 +71,9 @@ public enum WaitReason {
   // ---------------------------------------------------------------- holds
 
   /**
-   * A step that ends soon comes first: a read that confirms the user's rights, the hand-over of a
-   * subscriber's earlier messages, or the repeat of a failed catch-up once a leader is known.
+   * A step that ends soon comes first: a read that confirms the user's rights ({@code RightsHold}),
+   * the hand-over of a subscriber's earlier messages ({@code FanOut}), or the repeat of a failed
+   * catch-up once a leader is known ({@code StartupHold}).
    */
   SHORT_HOLD(ReadAhead.NOTHING, null),
 

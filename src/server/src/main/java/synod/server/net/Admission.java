@@ -22,27 +22,16 @@ import synod.server.pubsub.PubSubCommands;
  * <p>A write starts only if the reads before it have finished or are piggybacked on it ({@link
  * Pipeline}). So a pipelined GET sees the SET before it, and not the one after it.
  *
- * <p>Once it has started, a write passes the following limits, in order:
+ * <p>{@link WaitReason} lists all waits, also those of a request that has started. Two limits
+ * refuse a write after its start:
  *
- * <ol>
- *   <li>{@code server.scripts.WriteOrder} delays a write behind a script of its connection that the
- *       log has postponed, or that has to run alone. Otherwise it could overtake that script.
- *   <li>{@code server.scripts.FirstAttempts} delays a script that may be endless while another is
- *       in flight. Otherwise many endless scripts could delay all writes.
- *   <li>{@code server.scripts.Trials} delays a script that has exceeded its budget until it has had
- *       its trial. Its numbered copies wait in {@code server.scripts.Retries} meanwhile.
- *   <li>{@code waiting.AttemptWindow} delays a blocking pop while too many are in flight. Otherwise
- *       pops of large elements could time out.
+ * <ul>
  *   <li>{@code replica.resources.LargeWriteQuota} answers {@code OOM} if the store is full and
  *       large writes come too fast. Otherwise the log could fill with writes that will be refused.
  *   <li>{@code gateway.Gateway} answers {@code BUSY} beyond {@code gateway.max-pending}, or if too
  *       many commands above 2 MiB are unanswered. Writes stay pending after their clients
  *       disconnect, and could fill the heap.
- *   <li>{@code gateway.Sender} has the table of the reasons why a write is not sent to the leader.
- *   <li>{@code paxos.proposer.CommandQueue} limits the bytes that wait for a slot ({@code
- *       proposer.max-waiting}), so that retries cannot fill the leader's heap. The gateway retries.
- *   <li>{@code paxos.proposer.Window} limits the open slots ({@code proposer.window}).
- * </ol>
+ * </ul>
  */
 final class Admission {
   /** Limits the arguments in flight, since each may name a key with a value of the maximum size. */

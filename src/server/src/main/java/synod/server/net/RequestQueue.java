@@ -117,6 +117,9 @@ final class RequestQueue {
   /** Why the next request has not started. One that has its reply already is no work. */
   WaitReason reason() {
     if (waiting == null) {
+      if (source.waitsForMemory()) {
+        return WaitReason.COMMAND_MEMORY;
+      }
       return source.hasUnparsed() ? WaitReason.SLICE : WaitReason.NONE;
     }
     WaitReason reason = isInterrupted ? WaitReason.SLICE : admission.reason();
