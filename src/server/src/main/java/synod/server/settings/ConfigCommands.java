@@ -272,14 +272,19 @@ public final class ConfigCommands {
           throw failure(pair.name(), "duplicate parameter");
         }
       } else if (!isSo && !name.equals(POLICY)) {
-        String advice =
-            name.equals("requirepass")
-                ? "use ACL SETUSER default resetpass >PASSWORD"
-                : "see conf/synod.conf";
-        throw failure(call.argument(i), "can't set immutable config: " + advice);
+        throw failure(call.argument(i), "can't set immutable config: " + adviceFor(name));
       }
     }
     return pairs;
+  }
+
+  private static String adviceFor(String immutable) {
+    if (immutable.matches(".*-max-(listpack|ziplist|intset)-.*|stream-node-.*")) {
+      return "the limits of packed collections are fixed";
+    }
+    return immutable.equals("requirepass")
+        ? "use ACL SETUSER default resetpass >PASSWORD"
+        : "see conf/synod.conf";
   }
 
   private static CommandError failure(Bytes name, String why) {

@@ -85,7 +85,7 @@ final class KeyElements implements StoredElements.Owner {
 
   /** The size of a stream does not count its entries. */
   private boolean mayHaveLostElements(ElementsInfo now) {
-    return now.type() == DataType.STREAM && now.size() == info.size()
+    return (now.type() == DataType.STREAM && now.size() == info.size())
         ? now.packed().size() <= info.packed().size()
         : now.size() < info.size();
   }
