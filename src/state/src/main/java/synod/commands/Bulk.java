@@ -2,8 +2,6 @@ package synod.commands;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import synod.base.Bytes;
 import synod.base.StringSorter;
@@ -57,24 +55,26 @@ public final class Bulk {
     return items > database.prices().quotas().itemsAtOnce();
   }
 
-  /** The same for names whose records may be large. Returns for how many the effect was true. */
-  public static long eachByName(Database database, List<Bytes> names, Predicate<Bytes> effect) {
-    int count = names.size();
-    IntUnaryOperator order = IntUnaryOperator.identity();
-    if (areMany(count, database)) {
-      int[] sorted = StringSorter.of(count, names::get);
-      order = index -> sorted[index];
+  /** Deletes keys, whose records may be large. Returns how many have existed. */
+  public static long delete(Database database, List<Bytes> keys) {
+    int count = keys.size();
+    if (!areMany(count, database)) {
+      return database.inParts(count, 1, deleting(database, keys));
     }
-    IntUnaryOperator position = order;
-    return database.inParts(
-        count,
-        1,
-        (from, to) -> {
-          long found = 0;
-          for (int i = from; i < to; i++) {
-            found += effect.test(names.get(position.applyAsInt(i))) ? 1 : 0;
-          }
-          return found;
-        });
+    List<Bytes> sorted = new ArrayList<>(count);
+    for (int index : StringSorter.of(count, keys::get)) {
+      sorted.add(keys.get(index));
+    }
+    return database.deleteInParts(sorted, deleting(database, sorted));
+  }
+
+  private static Database.Part deleting(Database database, List<Bytes> keys) {
+    return (from, to) -> {
+      long found = 0;
+      for (int i = from; i < to; i++) {
+        found += database.key(keys.get(i)).delete() ? 1 : 0;
+      }
+      return found;
+    };
   }
 }

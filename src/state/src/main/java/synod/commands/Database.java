@@ -111,6 +111,9 @@ public interface Database {
    */
   long inParts(int count, int step, Part part);
 
+  /** The same for a command that deletes these keys, one for each item. They must be sorted. */
+  long deleteInParts(List<Bytes> keys, Part part);
+
   /** The work on the items from one index to before another. */
   interface Part {
     long run(int from, int to);

@@ -94,8 +94,7 @@ public final class KeyCommands {
     if (held.mayHaveAny()) { // a list whose last item is held does not exist
       arguments.from(1).forEach(key -> held.dropOf(database.databases().selected(), key));
     }
-    return new Reply.Int(
-        Bulk.eachByName(database, arguments.from(1), key -> database.key(key).delete()));
+    return new Reply.Int(Bulk.delete(database, arguments.from(1)));
   }
 
   private static Reply type(Arguments arguments, Database database) {

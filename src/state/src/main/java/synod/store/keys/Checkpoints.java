@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import java.util.function.LongSupplier;
 import synod.commands.Database;
 import synod.store.scripts.Credit;
 import synod.store.tables.MemoryBudget;
@@ -31,14 +32,23 @@ final class Checkpoints {
     this.undo = slot.undo();
   }
 
-  static long run(Keyspace slot, int count, int step, Database.Part part) {
+  /** {@code deleted} counts the bytes of the records that the command will delete. */
+  static long run(Keyspace slot, int count, int step, LongSupplier deleted, Database.Part part) {
     Credit credit = slot.accounting().usedCredit();
     boolean mayFreeze =
         count > step
             && (credit == null || !credit.isInLongScript())
             && slot.rules().takesLargeCommands()
-            && slot.limit().hasHeapForCopies(count * slot.prices().heap().copiedPerItem());
+            && hasHeap(slot, count, deleted);
     return mayFreeze ? new Checkpoints(slot).run(count, step, part) : part.run(0, count);
+  }
+
+  /** The new leaves hold only what stays, so a large deletion needs little heap. */
+  private static boolean hasHeap(Keyspace slot, int count, LongSupplier deleted) {
+    AgreedLimit limit = slot.limit();
+    return limit.hasHeapForCopies(count * slot.prices().heap().copiedPerItem())
+        || (slot.rules().packsCollections()
+            && limit.hasHeapForCopies(limit.used() - deleted.getAsLong()));
   }
 
   private long run(int count, int step, Database.Part part) {

@@ -239,7 +239,12 @@ public final class Keyspace extends CommandContext {
 
   @Override
   public long inParts(int count, int step, Part part) {
-    return Checkpoints.run(this, count, step, part);
+    return Checkpoints.run(this, count, step, () -> 0, part);
+  }
+
+  @Override
+  public long deleteInParts(List<Bytes> keys, Part part) {
+    return Checkpoints.run(this, keys.size(), 1, () -> databases.current().storedBytes(keys), part);
   }
 
   /** Writes all staged keys to the tables and drops them from the slot. See {@link Checkpoints}. */

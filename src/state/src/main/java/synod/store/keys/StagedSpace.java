@@ -150,6 +150,22 @@ final class StagedSpace {
         (from, to) -> slot.tables().part(space.table(), stored, from, to), this, name);
   }
 
+  /** The bytes of the records of these keys, without those that are staged. It copies none. */
+  long storedBytes(List<Bytes> sortedNames) {
+    long bytes = 0;
+    for (int i = 0; i < sortedNames.size(); i++) {
+      Bytes name = sortedNames.get(i);
+      if (!isStaged(name) && (i == 0 || !name.equals(sortedNames.get(i - 1)))) {
+        bytes +=
+            slot.tables()
+                .part(space.table(), space.stored(name), 0, 0)
+                .map(Tables.Part::wholeLength)
+                .orElse(0);
+      }
+    }
+    return bytes;
+  }
+
   /**
    * Returns the version of a key. Except at old levels it does not stage the record, since a
    * transaction may watch every key of the state.

@@ -163,4 +163,25 @@ final class FormsTest extends FormsFixture {
 
     assertInstanceOf(Answer.Replied.class, state.applyOne(StateMachineFixture.command(request)));
   }
+
+  /** Their records take more than the heap that is left, and so would a copy of the state. */
+  @Test
+  void oneCommandDeletesAllSmallHashesOfAFullStore() {
+    int count = 28_000;
+    List<String> keys = new ArrayList<>();
+    repeat(50, "'hset', 'k', string.format('%030d', i) .. 'f', string.rep('v', 34)");
+    for (int first = 0; first < count; first += 1000) {
+      repeat(1000, "'copy', 'k', 'h' .. (i + " + first + ")");
+    }
+    for (int i = 1; i <= count; i++) {
+      keys.add("h" + i);
+    }
+    Command.Capacity small = new Command.Capacity(100 << 20, 256 << 20, 25 << 20);
+    state.apply(new Command.Announce(new ReplicaId(1), small));
+
+    assertEquals(List.of(Integer.toString(count)), call("del", keys));
+
+    assertEquals(List.of("k"), call("keys", "*"));
+    assertNothingStays();
+  }
 }
