@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -213,11 +214,18 @@ class FirstStepsIT {
     return copy.toRealPath().resolve("state");
   }
 
+  /** The JDK cuts a command line off at 4,096 bytes, so the mark of a replica may be missing. */
   private List<ProcessHandle> replicas() throws IOException {
-    String mark = "-Dsynod.run=" + run();
-    return ProcessHandle.allProcesses()
-        .filter(process -> process.info().commandLine().orElse("").contains(mark))
-        .toList();
+    List<ProcessHandle> running = new ArrayList<>();
+    for (int id = 1; id <= 5; id++) {
+      Path file = run().resolve("pids").resolve(id + ".pid");
+      if (Files.exists(file)) {
+        ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
+            .filter(process -> process.info().commandLine().isPresent())
+            .ifPresent(running::add);
+      }
+    }
+    return running;
   }
 
   /** Replaces the ports 2551 to 2555, 2561 to 2565, and 7001 to 7005. */
