@@ -32,7 +32,7 @@ record SimulatedRequest(
   private static final int FIRST_ENTRIES = 5;
 
   private static final String CHANCE =
-      "redis.call('set', KEYS[1], math.random() * 1e20, 'PX', 900)";
+      "redis.call('set', KEYS[1], math.random() * 1e40, 'PX', 900)";
 
   /** {@code MOVE} in the history. */
   private static final String MOVE =
