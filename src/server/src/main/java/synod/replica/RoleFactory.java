@@ -76,7 +76,7 @@ final class RoleFactory {
             epoch.quorums(),
             ProposerSettings.Group.of(epoch),
             timing(settings),
-            sizes(settings.proposing()),
+            sizes(settings),
             new ProposerSettings.Stamps(parts.platform().hooks().levels(), settings.downtime()));
     Lease.Holder lease =
         epoch.leases() ? new LeaderLease(parts.lease(), epoch.voters()) : Lease.Holder.NONE;
@@ -209,11 +209,13 @@ final class RoleFactory {
         DISTANT_MS);
   }
 
-  private static ProposerSettings.Sizes sizes(Settings.Proposing proposing) {
+  private static ProposerSettings.Sizes sizes(Settings settings) {
+    Settings.Proposing proposing = settings.proposing();
     return new ProposerSettings.Sizes(
         proposing.window(),
         Math.toIntExact(proposing.maxBatch()),
-        Math.toIntExact(proposing.maxWaiting()));
+        Math.toIntExact(proposing.maxWaiting()),
+        Math.toIntExact(settings.links().maxMessage()));
   }
 
   private static ElectorSettings elections(Settings settings) {

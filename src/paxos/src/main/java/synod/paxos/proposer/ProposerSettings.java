@@ -132,8 +132,13 @@ public record ProposerSettings(
    *     a single submit that is larger makes a batch of its own
    * @param waitingBytes commands that may wait for a slot; beyond that, gateways are told {@code
    *     Busy}
+   * @param messageBytes no batch grows beyond the commands that one message may have
    */
-  public record Sizes(int window, int batchBytes, int waitingBytes) {
+  public record Sizes(int window, int batchBytes, int waitingBytes, int messageBytes) {
+    public Sizes(int window, int batchBytes, int waitingBytes) {
+      this(window, batchBytes, waitingBytes, Integer.MAX_VALUE);
+    }
+
     public Sizes {
       Invariant.check(window >= 1 && window <= MAX_OPEN, "a window of %s slots", window);
     }
@@ -142,7 +147,8 @@ public record ProposerSettings(
      * The size to which a batch may grow with a distant quorum: 1 MiB with the default settings.
      */
     int distantBatchBytes() {
-      return Math.max(batchBytes, (int) Math.min(16L * batchBytes, Window.MAX_BYTES / window));
+      int most = Math.min(Window.MAX_BYTES / window, messageBytes);
+      return Math.max(batchBytes, (int) Math.min(16L * batchBytes, most));
     }
   }
 }
