@@ -30,6 +30,12 @@ final class PayloadInput extends ValueInput {
    * stand for an element. A replica does nothing else while it stores them.
    */
   static final class Budget {
+    private static final CommandLimits OF_TOOLS =
+        new CommandLimits(
+            Database.MAX_WORK,
+            CommandLimits.DEFAULTS.maxReply(),
+            CommandLimits.DEFAULTS.maxMemory());
+
     private final int maxValueBytes;
     private final LongConsumer work;
     private final CommandLimits limits;
@@ -50,9 +56,9 @@ final class PayloadInput extends ValueInput {
       this.work = work;
     }
 
-    /** With the default limits of a command. */
+    /** For the tools, whose heap is small. They read half a million elements at most. */
     Budget(int maxValueBytes, LongConsumer work) {
-      this(maxValueBytes, CommandLimits.DEFAULTS, work);
+      this(maxValueBytes, OF_TOOLS, work);
     }
 
     /** With the limits of a command, which pays. */
