@@ -50,7 +50,7 @@ public final class AgreedLimit {
   private boolean hasFlushed;
 
   /** See {@link #excuse}. */
-  private long excused;
+  private int excused;
 
   AgreedLimit(Tables tables, Undo undo, Rules rules) {
     this.tables = tables;
@@ -159,7 +159,7 @@ public final class AgreedLimit {
    * refuse a command that empties the store.
    */
   void excuse(long bytes) {
-    excused += bytes;
+    excused = (int) Math.min(Integer.MAX_VALUE, excused + bytes);
   }
 
   /**

@@ -54,6 +54,7 @@ public final class EventCollector {
   private long recordBytes;
 
   private boolean changeUsers;
+  private boolean hasChangedOldCollection;
   private int expired;
   private int evicted;
 
@@ -83,6 +84,11 @@ public final class EventCollector {
         expired,
         evicted,
         orphaned);
+  }
+
+  /** Whether {@link Repacking} may find work. The change may have been undone. */
+  boolean hasChangedOldCollection() {
+    return hasChangedOldCollection;
   }
 
   boolean hasChanges() {
@@ -158,6 +164,7 @@ public final class EventCollector {
   }
 
   private void addChange(StagedKey key, long version, String event) {
+    hasChangedOldCollection |= Repacking.isOld(key.header());
     String what = key.header().isPresent() || isOfStore(event) ? event : "del";
     KeyChange change =
         new KeyChange(version, what, key.database(), key.name(), key.header().withoutElements());

@@ -35,7 +35,7 @@ final class Repacking {
     }
   }
 
-  private static boolean isOld(KeyRecord record) {
+  static boolean isOld(KeyRecord record) {
     return record.isPresent() && StoredValue.isOldCollection(record.head());
   }
 

@@ -43,7 +43,7 @@ public final class StagedSlot {
   private final Keyspace keys;
   private final SlotVersions versions;
   private final SlotCleanup cleanup;
-  private final Repacking repacking;
+  private @Nullable Repacking repacking;
   private final boolean hasDeferredLocks;
   private @Nullable LockHandOver locks;
   private boolean isDeferred;
@@ -60,7 +60,6 @@ public final class StagedSlot {
     this.keys = new Keyspace(tables, helpers, before, batch);
     this.versions = keys.versions();
     this.cleanup = new SlotCleanup(keys, expiry, this::locks);
-    this.repacking = new Repacking(keys);
     this.hasDeferredLocks = DeferredLocks.existIn(tables);
   }
 
@@ -185,7 +184,12 @@ public final class StagedSlot {
   }
 
   private void endCommand() {
-    repacking.afterCommand();
+    if (repacking == null && keys.events().hasChangedOldCollection()) {
+      repacking = new Repacking(keys);
+    }
+    if (repacking != null) {
+      repacking.afterCommand();
+    }
     countGarbage();
     long used = keys.limit().used();
     keys.databases().deleteGarbageForWrites();
