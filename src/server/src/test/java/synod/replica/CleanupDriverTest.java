@@ -42,7 +42,7 @@ class CleanupDriverTest {
   }
 
   private void deleteALongQueue() {
-    state.call("rpush q" + " job".repeat(5500));
+    state.call("rpush q" + (" " + "j".repeat(300)).repeat(5500));
     state.call("del q");
   }
 

@@ -106,7 +106,7 @@ class FiveReplicasTest {
       assertTrue(slots <= 3, slots + " slots, though one will do unless the leader has changed");
 
       // A full store refuses writes, so only such slots can make room in it.
-      String[] push = ("rpush q" + " item".repeat(5_000)).split(" ", -1);
+      String[] push = ("rpush q" + (" " + "i".repeat(100)).repeat(5_000)).split(" ", -1);
       TestCluster.await(write(cluster, id, Command.Call.of(push)));
       assertTrue(leader.status().resources().memory() > 100_000);
       TestCluster.await(write(cluster, id, Command.Call.of("del", "q")));

@@ -63,7 +63,9 @@ final class HalfClosedReadersTest extends SimulatedFixture {
 
     void readAPart() {
       int length = Math.min(expected.length() / 30 + 1, expected.length() - position);
-      assertTrue(expected.startsWith(client.read(length), position));
+      String part = client.read(length);
+      assertTrue(
+          expected.startsWith(part, position), () -> position + ": " + part.replace("x", ""));
       position += length;
     }
 
@@ -91,6 +93,8 @@ final class HalfClosedReadersTest extends SimulatedFixture {
       write("RPUSH", "list", ELEMENT);
     }
     write("SET", "string", ELEMENT.repeat(300));
+    // The slow disks may cause a change of leader, which gives up the write of a silent client.
+    pass(10_000);
   }
 
   private boolean hasDeclaredAnOverload() {

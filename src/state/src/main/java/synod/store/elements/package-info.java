@@ -1,5 +1,5 @@
 /**
- * The forms in which hashes, sets, sorted sets, lists and streams are stored (rule 54).
+ * The forms in which hashes, sets, sorted sets, lists and streams are stored.
  *
  * <pre>
  *   type         in the record of the key             in records of their own

@@ -113,7 +113,7 @@ final class DataCommandsTest {
     "lcs text text, '', 0",
     "zunionstore d 5000, ' z', 5000",
     "zintercard 5000, ' z', 5000",
-    "zrangestore d large 0 -1, '', 0",
+    "zunionstore d 300, ' large', 300",
     "sort large by w* get a* get b* get c* get d* get e*, '', 0",
     "bitop or d, ' text', 30000",
     "pfmerge p, ' p', 30000"
@@ -124,7 +124,7 @@ final class DataCommandsTest {
     slot.call("pfadd p x");
     slot.call(
         "zadd z" + IntStream.range(0, 1000).mapToObj(i -> " 1 " + i).collect(Collectors.joining()));
-    if (start.contains("large")) {
+    if ((start + repeated).contains("large")) {
       slot.call(
           "zadd large"
               + IntStream.range(0, 25_000).mapToObj(i -> " 1 " + i).collect(Collectors.joining()));
