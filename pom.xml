@@ -40,7 +40,7 @@
   <properties>
     <top>${maven.multiModuleProjectDirectory}</top>
     <launcher.jar>${top}/target/synod.jar</launcher.jar>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- True for modules that "mvn install" and "mvn deploy" leave out. -->
@@ -55,10 +55,8 @@
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <redisson.version>4.8.0</redisson.version>
-    <!-- Error Prone and google-java-format: the last ones that run on a JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <formatter.version>1.28.0</formatter.version>
+    <redisson.version>4.9.0</redisson.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <errorprone.options/>
 
@@ -68,6 +66,8 @@
     <!-- So many test classes run beside each other, each in a process of its own. -->
     <tests.forks>2</tests.forks>
     <forkCount>${tests.forks}</forkCount>
+    <!-- Akka and Netty use Unsafe and native code, of which the JVM would warn. -->
+    <tests.jvm>-XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</tests.jvm>
     <!-- Most tests end before the JVM's optimizing compiler pays for itself. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <!-- How long SoakIT makes trouble, and each how many-th step EveryStepIT spoils. -->
@@ -172,8 +172,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <!-- Later versions do not run on Maven 3.8. -->
-          <version>3.6.4</version>
+          <version>3.8.1</version>
           <executions>
             <execution>
               <!-- For the profiles start, stop and console. The launcher runs in Maven's JVM and
@@ -196,7 +195,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
@@ -204,8 +203,8 @@
         </executions>
         <configuration>
           <rules>
-            <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-            <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+            <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+            <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
             <bannedDependencies>
               <excludes>
                 <exclude>org.lz4:lz4-java</exclude>
@@ -226,7 +225,7 @@
               <include>src/*/java/**/*.java</include>
               <include>rocksdb/*.java</include>
             </includes>
-            <googleJavaFormat><version>${formatter.version}</version></googleJavaFormat>
+            <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
             <removeUnusedImports/>
           </java>
         </configuration>
@@ -245,8 +244,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <!-- Surefire 3.7 needs Maven 3.9. Failsafe has the same version. -->
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <workingDirectory>${top}</workingDirectory>
           <runOrder>alphabetical</runOrder>
@@ -259,13 +257,13 @@
             <tests.seed>${tests.seed}</tests.seed>
             <sim.fresh>${sim.fresh}</sim.fresh>
           </systemPropertyVariables>
-          <argLine>-Xmx1g -Xmn128m -XX:MetaspaceSize=256m -XX:+UseSerialGC ${tests.compilers}</argLine>
+          <argLine>-Xmx1g -Xmn128m ${tests.jvm} ${tests.compilers}</argLine>
         </configuration>
       </plugin>
       <plugin>
         <!-- Tests named *IT start real processes. -->
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
@@ -286,12 +284,12 @@
             <steps.each>${steps.each}</steps.each>
             <habits.scale>${habits.scale}</habits.scale>
           </systemPropertyVariables>
-          <argLine>-XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>${tests.jvm} -XX:TieredStopAtLevel=1</argLine>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <phase>install</phase>
@@ -345,7 +343,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <inherited>false</inherited>
             <executions>
               <execution>
@@ -376,7 +374,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
-            <version>3.1.0</version>
+            <version>3.2.0</version>
             <inherited>false</inherited>
             <executions>
               <execution>
@@ -435,18 +433,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The formatter for JDK 17 does not run on JDK 25; this one formats alike. Newer compilers
-           warn of ExtendedOpenOption, the only way to O_DIRECT, and no flag turns that off. -->
-      <id>newer-jdk</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <formatter.version>1.30.0</formatter.version>
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-      </properties>
     </profile>
     <profile>
       <!-- The formatter, Error Prone and NullAway, which take five times as long as compiling. It

@@ -23,7 +23,7 @@ target_of() (
 
 find_java() {
   java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") ||
-    die "no Java found: install a JDK 17 or newer (Debian: apt install openjdk-17-jdk-headless), or set JAVA_HOME"
+    die "no Java found: install a JDK 25 or newer (Debian: apt install openjdk-25-jdk-headless), or set JAVA_HOME"
   release=$(target_of "$java")
   release=${release%/bin/*}/release
   if [ -r "$release" ]; then
@@ -31,8 +31,8 @@ find_java() {
   else
     version=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p')
   fi
-  [ -n "$version" ] || die "cannot tell the version of $java: install a JDK 17 or newer, or set JAVA_HOME"
-  [ "$version" -ge 17 ] || die "$java is Java $version; Synod needs 17 or newer: set JAVA_HOME"
+  [ -n "$version" ] || die "cannot tell the version of $java: install a JDK 25 or newer, or set JAVA_HOME"
+  [ "$version" -ge 25 ] || die "$java is Java $version; Synod needs 25 or newer: set JAVA_HOME"
 }
 
 is_there() {
@@ -58,7 +58,7 @@ build() {
   exec 8>>"$here/target/build.lock"
   ! command -v flock >/dev/null || flock 8
   if ! is_new; then
-    command -v mvn >/dev/null || die "Maven is needed to build Synod: install it (Debian: apt install maven)"
+    command -v mvn >/dev/null || die "Maven is needed to build Synod: install version 3.10 or newer"
     "$java" --list-modules | grep -q '^jdk.compiler@' || die "$java has no compiler: install a JDK, not a JRE"
     say "building target/synod.jar (a first time takes minutes: Maven fetches what it needs) ..."
     (cd "$here" && mvn -B -Pquick -Dlean -pl src/dist -am package && echo 'exit code 0') |
@@ -101,20 +101,18 @@ is_intact() {
 # backup, an import or an export. Most commands end before early compiling would pay off.
 launch() {
   set -- -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -Xms96m -XX:-UsePerfData -Xlog:disable \
-    "-Dsynod.script=$script" "-Dsynod.called=$called" -cp "$jar:${jar%/*}/lib/*" synod.tools.launcher.Main "$@"
+    --enable-native-access=ALL-UNNAMED "-Dsynod.script=$script" "-Dsynod.called=$called" \
+    -cp "$jar:${jar%/*}/lib/*" synod.tools.launcher.Main "$@"
   # Two collectors would stop the JVM.
   case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in *GC*) ;; *) set -- -XX:+UseSerialGC "$@" ;; esac
-  [ "$version" -lt 22 ] || set -- --enable-native-access=ALL-UNNAMED "$@"
   archive=$here/target
   [ -w "$archive" ] || archive=${SYNOD_RUN:-$here/run}/archives
   [ ! -d "$here/lib/archives" ] || archive=$here/lib/archives
   archive=$archive/console.jsa
   case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
-    *-Xshare* | *SharedArchiveFile*) [ "$version" -lt 25 ] || archive= ;; # it would refuse both
+    *-Xshare* | *SharedArchiveFile*) ;; # it would refuse both
+    *) ! is_intact "$archive" || set -- "-XX:AOTCache=$archive" "$@" ;;
   esac
-  if is_intact "$archive"; then
-    if [ "$version" -lt 25 ]; then set -- "-XX:SharedArchiveFile=$archive" "$@"; else set -- "-XX:AOTCache=$archive" "$@"; fi
-  fi
   [ ! -t 0 ] || set -- -Dsynod.input=terminal "$@"
   if [ -t 1 ]; then
     size=$({ stty size </dev/tty; } 2>/dev/null) || size=

@@ -32,14 +32,14 @@
     <module.name>synod.benchmarks</module.name>
     <unpublished>true</unpublished>
 
-    <!-- The manual's figures are of these versions. Measure again when you raise one. -->
-    <zookeeper.version>3.9.5</zookeeper.version>
-    <jraft.version>1.3.14</jraft.version>
+    <!-- The manual names the versions that its figures are of. -->
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <jraft.version>1.4.1</jraft.version>
     <curator.version>5.9.0</curator.version>
     <!-- The drivers have been run with these. jetcd has to work with Debian's etcd 3.4. -->
-    <ratis.version>3.2.0</ratis.version>
-    <jetcd.version>0.8.5</jetcd.version>
-    <rivals.netty.version>4.1.130.Final</rivals.netty.version>
+    <ratis.version>3.3.0</ratis.version>
+    <jetcd.version>0.8.7</jetcd.version>
+    <rivals.netty.version>4.1.142.Final</rivals.netty.version>
   </properties>
 
   <dependencyManagement>

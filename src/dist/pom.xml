@@ -147,7 +147,7 @@
                   <mainClass>synod.tools.launcher.Main</mainClass>
                   <manifestEntries>
                     <Automatic-Module-Name>synod</Automatic-Module-Name>
-                    <!-- For JLine. Since JDK 22, "java -jar" would warn of its native code. -->
+                    <!-- Otherwise "java -jar" would warn of the native code of JLine. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Class-Path>${libraries}</Class-Path>
                   </manifestEntries>

@@ -25,12 +25,6 @@
       <artifactId>jedis</artifactId>
       <version>${jedis.version}</version>
     </dependency>
-    <!-- Java 17 has no call for network namespaces. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>5.19.1</version>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

@@ -32,11 +32,12 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Inserts the counters into class files. JDK 17 has no API for that. -->
+    <!-- Inserts the counters into class files. Unlike java.lang.classfile, it keeps their stack maps,
+         and is no part of the JDK, whose classes the counters go into. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
-      <version>9.10.1</version>
+      <version>9.11.1</version>
     </dependency>
   </dependencies>
 

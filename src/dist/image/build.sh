@@ -3,9 +3,8 @@
 # and `podman load` take. It needs neither a daemon, nor root, nor an image registry.
 #
 # The image holds a few packages of Debian, a Java runtime of the JDK that runs here, and Synod, each in a layer
-# of its own. The same packages, JDK and archive give the same bytes in these layers. From JDK 25 on, a
-# fourth one has the classes and profiles of a short run. The file is not compressed, since the podman of
-# Debian 12 refuses gzip.
+# of its own. The same packages, JDK and archive give the same bytes in these layers. A fourth one has the
+# classes and profiles of a short run. The file is not compressed, since the podman of Debian 12 refuses gzip.
 #
 # Exit codes: 3 if this machine lacks what makes an image, so that Maven can go on without one.
 set -eu
@@ -15,7 +14,7 @@ export LC_ALL=C
 # What Java needs, and the tools of a shell.
 packages="base-files libc6 libgcc-s1 libstdc++6 zlib1g busybox"
 # What Synod, its console and keytool use of the JDK.
-modules=java.base,java.logging,java.management,java.naming,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
+modules=java.base,java.logging,java.management,java.naming,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 
 # The date of all files.
 : "${SOURCE_DATE_EPOCH:=1767225600}"
@@ -33,9 +32,9 @@ done
 source=$(realpath "$1")
 image=$(realpath "$2")
 jdk=$(dirname "$(dirname "$(realpath "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")")")
-# Since JDK 24, jlink may take the modules from the JDK that it runs in (JEP 493).
+# Without jmods, jlink may take the modules from the JDK that it runs in (JEP 493).
 [ -d "$jdk/jmods" ] || "$jdk/bin/jlink" --help 2>/dev/null | grep -q 'run-time image enabled' ||
-  die "$jdk has no jmods: install a JDK, and not only a JRE (Debian: openjdk-17-jdk-headless)"
+  die "$jdk has no jmods: install a JDK, and not only a JRE (Debian: openjdk-25-jdk-headless)"
 
 work=$(mktemp -d)
 trap 'chmod -R u+w "$work"; rm -rf "$work"' EXIT
@@ -91,17 +90,15 @@ chmod 755 "$synod/usr/bin/synod-ready"
 # ---------------------------------------------------------------- class-data archives
 
 parts='debian java synod'
-if [ "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")" -ge 25 ]; then
-  # The JVM refuses an archive if a jar has another date, or the heap another size of references.
-  find "$java" "$synod" -type f -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
-  if env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
-    "$synod/opt/synod/bin/synod" archives >&2 && ls "$work"/run/archives/*.jsa >/dev/null 2>&1; then
-    install -D -m 644 -t "$work/archives/opt/synod/lib/archives" \
-      "$work"/run/archives/*.jsa "$work/run/archives/fits"
-    parts="$parts archives"
-  else
-    echo "the training run has failed: the image has no class-data archives, and starts more slowly" >&2
-  fi
+# The JVM refuses an archive if a jar has another date, or the heap another size of references.
+find "$java" "$synod" -type f -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
+if env -i PATH="$PATH" JAVA_HOME="$java/usr/lib/jvm/java" JAVA_TOOL_OPTIONS=-Xmx3g SYNOD_RUN="$work/run" \
+  "$synod/opt/synod/bin/synod" archives >&2 && ls "$work"/run/archives/*.jsa >/dev/null 2>&1; then
+  install -D -m 644 -t "$work/archives/opt/synod/lib/archives" \
+    "$work"/run/archives/*.jsa "$work/run/archives/fits"
+  parts="$parts archives"
+else
+  echo "the training run has failed: the image has no class-data archives, and starts more slowly" >&2
 fi
 
 # ---------------------------------------------------------------- the image

@@ -17,7 +17,7 @@
       <!-- The version that wrote the data. -->
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <version>10.10.1</version>
+      <version>11.14.0</version>
     </dependency>
   </dependencies>
 

@@ -21,17 +21,6 @@ enum Caller {
   CALLBACK,
   VIRTUAL_THREAD;
 
-  /** Virtual threads need Java 21. */
-  static Stream<Caller> ofThisJvm() {
-    return Stream.of(values())
-        .filter(one -> one != VIRTUAL_THREAD || Runtime.version().feature() >= 21);
-  }
-
-  static ExecutorService virtualThreads() throws ReflectiveOperationException {
-    return (ExecutorService)
-        Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
-  }
-
   /** Runs the task so many times, as concurrently as this kind allows, and waits for all. */
   void run(int times, Runnable task, SynodClient client) throws Exception {
     switch (this) {
@@ -43,7 +32,7 @@ enum Caller {
           PLAIN_THREAD.run(
               1, () -> IntStream.range(0, times).parallel().forEach(i -> task.run()), client);
       case CALLBACK -> inCallbacks(times, task, client);
-      case VIRTUAL_THREAD -> fanOut(times, task, virtualThreads());
+      case VIRTUAL_THREAD -> fanOut(times, task, Executors.newVirtualThreadPerTaskExecutor());
     }
   }
 

@@ -56,17 +56,15 @@ final class ThreadContractsTest {
   }
 
   Stream<Caller> callers() {
-    return Caller.ofThisJvm();
+    return Stream.of(Caller.values());
   }
 
   Stream<Arguments> locks() {
     return callers()
-        .flatMap(
-            caller ->
-                Stream.of(
-                    Arguments.of(caller, Named.of("ReentrantLock", new ReentrantLock(true))),
-                    Arguments.of(
-                        caller, Named.of("FencedLock", client.fencedLock(newName(), HOUR)))));
+        .flatMap(caller ->
+            Stream.of(
+                Arguments.of(caller, Named.of("ReentrantLock", new ReentrantLock(true))),
+                Arguments.of(caller, Named.of("FencedLock", client.fencedLock(newName(), HOUR)))));
   }
 
   private void run(Caller caller, Executable task) throws Exception {

@@ -20,9 +20,7 @@ import synod.client.core.LockTerms;
  * such a derived future does not end the request. If a lock stays because a combined future has got
  * it, the client logs its name once, unless the application has used it.
  *
- * <p>Polling with {@code isDone}, or with {@code state} of Java 19, does not count as reading the
- * result. In a native image, use {@code isDone}: there, {@code state} reports a granted lock only
- * after the application has asked for the result.
+ * <p>Polling with {@code isDone} or {@code state} does not count as reading the result.
  *
  * <p>If a {@code get} on the future is interrupted or times out, the request stays active. The
  * client then releases the lock unless the application receives it within one time to live.

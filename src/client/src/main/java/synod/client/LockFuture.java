@@ -1,6 +1,5 @@
 package synod.client;
 
-import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +34,7 @@ import synod.client.host.ClientFuture;
  *    ENDED <-----+  PASSED_ON -+
  * </pre>
  */
-class LockFuture<T> extends ClientFuture<T> {
-  private static final Optional<Constructor<?>> SUBCLASS =
-      LockFutureSubclass.define(Context.class, BiFunction.class, Function.class, Optional.class);
-
+final class LockFuture<T> extends ClientFuture<T> {
   private enum Phase {
     /** The claim asks the store. */
     WAITING,
@@ -80,8 +76,7 @@ class LockFuture<T> extends ClientFuture<T> {
 
   private boolean hasWarned;
 
-  /** Only {@link #create} and the {@link LockFutureSubclass} call it. */
-  LockFuture(
+  private LockFuture(
       Context context,
       BiFunction<Locks, Claim.Listener, Claim> newClaim,
       Function<HeldLock, T> withLock,
@@ -94,29 +89,13 @@ class LockFuture<T> extends ClientFuture<T> {
     claim();
   }
 
-  @SuppressWarnings("unchecked") // the subclass adds no type
-  private static <T> LockFuture<T> create(
-      Context context,
-      BiFunction<Locks, Claim.Listener, Claim> newClaim,
-      Function<HeldLock, T> withLock,
-      Optional<T> withoutLock) {
-    if (SUBCLASS.isEmpty()) {
-      return new LockFuture<>(context, newClaim, withLock, withoutLock);
-    }
-    try {
-      return (LockFuture<T>) SUBCLASS.get().newInstance(context, newClaim, withLock, withoutLock);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot create the future of a lock", e);
-    }
-  }
-
   static LockFuture<HeldLock> acquire(Context context, LockTerms lock) {
-    return create(
+    return new LockFuture<>(
         context, (locks, listener) -> locks.acquire(lock, listener), it -> it, Optional.empty());
   }
 
   static LockFuture<HeldLock> acquireAny(Context context, String prefix, List<LockTerms> any) {
-    return create(
+    return new LockFuture<>(
         context,
         (locks, listener) -> locks.acquireAny(prefix, any, listener),
         it -> it,
@@ -124,7 +103,7 @@ class LockFuture<T> extends ClientFuture<T> {
   }
 
   static LockFuture<Optional<HeldLock>> tryAcquire(Context context, List<LockTerms> any) {
-    return create(
+    return new LockFuture<>(
         context,
         (locks, listener) -> locks.tryAcquireAny(any, listener),
         Optional::of,
@@ -135,7 +114,7 @@ class LockFuture<T> extends ClientFuture<T> {
   static LockFuture<Optional<HeldLock>> within(
       Context context, Duration timeout, BiFunction<Locks, Claim.Listener, Claim> newClaim) {
     long nanos = TimeUnit.NANOSECONDS.convert(timeout);
-    return create(
+    return new LockFuture<>(
         context,
         newClaim.andThen(claim -> claim.endingAfter(nanos)),
         Optional::of,
@@ -150,20 +129,18 @@ class LockFuture<T> extends ClientFuture<T> {
 
   /** Starts something in a step. The function returns the task that stops it. */
   private void whileWaiting(Function<ClientCore, Runnable> start) {
-    context.host.post(
-        core -> {
-          if (phase == Phase.WAITING) {
-            stops.add(start.apply(core));
-          }
-        });
+    context.host.post(core -> {
+      if (phase == Phase.WAITING) {
+        stops.add(start.apply(core));
+      }
+    });
   }
 
   private void stopWaiting() {
-    context.host.post(
-        core -> {
-          stops.forEach(Runnable::run);
-          stops.clear();
-        });
+    context.host.post(core -> {
+      stops.forEach(Runnable::run);
+      stops.clear();
+    });
   }
 
   private final class Answers implements Claim.Listener {
@@ -302,9 +279,15 @@ class LockFuture<T> extends ClientFuture<T> {
     }
   }
 
-  /** Overrides the method of Java 19, which would not find a granted lock. */
+  /** The inherited method reads the result directly, so it would never see a granted lock. */
+  @Override
+  public State state() {
+    return isDone() && !isCompletedExceptionally() ? State.SUCCESS : super.state();
+  }
+
+  @Override
   public T resultNow() {
-    if (isDone() && !isCompletedExceptionally()) {
+    if (state() == State.SUCCESS) {
       return join();
     }
     throw new IllegalStateException("the future has no result");

@@ -113,20 +113,20 @@ final class ThisMachine implements Machine {
   public void atExit(Runnable task) {
     Thread hook = daemons("synod-client-exit").newThread(task);
     exitHook = Optional.of(hook);
-    ifPermitted(() -> Runtime.getRuntime().addShutdownHook(hook));
+    unlessExiting(() -> Runtime.getRuntime().addShutdownHook(hook));
   }
 
-  private static void ifPermitted(Runnable changeOfHooks) {
+  private static void unlessExiting(Runnable changeOfHooks) {
     try {
       changeOfHooks.run();
-    } catch (IllegalStateException | SecurityException refused) {
-      // The JVM is exiting already, or a security manager forbids hooks.
+    } catch (IllegalStateException exiting) {
+      // The JVM runs its hooks already.
     }
   }
 
   @Override
   public void close() {
-    exitHook.ifPresent(hook -> ifPermitted(() -> Runtime.getRuntime().removeShutdownHook(hook)));
+    exitHook.ifPresent(hook -> unlessExiting(() -> Runtime.getRuntime().removeShutdownHook(hook)));
     thread.close();
     for (ThreadPoolExecutor pool : List.of(callbacks, sockets)) {
       pool.setKeepAliveTime(IDLE_MS_AFTER_CLOSE, TimeUnit.MILLISECONDS);

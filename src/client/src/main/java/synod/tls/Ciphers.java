@@ -1,13 +1,8 @@
 package synod.tls;
 
-import java.security.AlgorithmConstraints;
-import java.security.AlgorithmParameters;
-import java.security.CryptoPrimitive;
-import java.security.Key;
 import java.util.Arrays;
 import java.util.Set;
 import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 
 /** The ciphers of all connections: keys come from ECDHE, and GCM or ChaCha20 encrypts the data. */
 public final class Ciphers {
@@ -35,30 +30,11 @@ public final class Ciphers {
         Arrays.stream(parameters.getCipherSuites())
             .filter(SUITES::contains)
             .toArray(String[]::new));
-    parameters.setAlgorithmConstraints(new OnlyCurves());
+    // A suite of TLS 1.3 does not name its key exchange.
+    parameters.setNamedGroups(
+        Arrays.stream(parameters.getNamedGroups())
+            .filter(group -> !group.startsWith("ffdhe"))
+            .toArray(String[]::new));
     return parameters;
-  }
-
-  /** A suite of TLS 1.3 does not name its key exchange, and Java 17 has no setter for groups. */
-  private static final class OnlyCurves implements AlgorithmConstraints {
-    @Override
-    public boolean permits(
-        Set<CryptoPrimitive> uses, String algorithm, @Nullable AlgorithmParameters parameters) {
-      return !algorithm.startsWith("ffdhe");
-    }
-
-    @Override
-    public boolean permits(Set<CryptoPrimitive> uses, Key key) {
-      return true;
-    }
-
-    @Override
-    public boolean permits(
-        Set<CryptoPrimitive> uses,
-        String algorithm,
-        Key key,
-        @Nullable AlgorithmParameters parameters) {
-      return true;
-    }
   }
 }

@@ -25,12 +25,6 @@ final class Host implements AutoCloseable {
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   private final Path namespace;
 
-  interface Libc extends Library {
-    int unshare(int flags) throws LastErrorException;
-
-    int kill(int pid, int signal);
-  }
-
   Host(int number) throws Exception {
     try {
       namespace = call(() -> enterNewNamespace(number));
@@ -45,10 +39,8 @@ final class Host implements AutoCloseable {
   }
 
   private static Path enterNewNamespace(int number) throws IOException, InterruptedException {
-    try {
-      Native.load("c", Libc.class).unshare(CLONE_NEWNET);
-    } catch (LastErrorException e) {
-      throw new IOException("cannot create a network namespace: this needs root", e);
+    if (!Libc.unshare(CLONE_NEWNET)) {
+      throw new IOException("cannot create a network namespace: this needs root");
     }
     ip("link set lo up");
     ip("tuntap add wire mode tun");

@@ -140,12 +140,11 @@ public abstract class Store implements AutoCloseable {
     Process server = Objects.requireNonNull(running.get(host));
     List<ProcessHandle> all =
         Stream.concat(Stream.of(server.toHandle()), server.descendants()).toList();
-    Host.Libc libc = Native.load("c", Host.Libc.class);
-    all.forEach(process -> libc.kill((int) process.pid(), SIGSTOP));
+    all.forEach(process -> Libc.kill((int) process.pid(), SIGSTOP));
     try {
       Thread.sleep(time.toMillis());
     } finally {
-      all.forEach(process -> libc.kill((int) process.pid(), SIGCONT));
+      all.forEach(process -> Libc.kill((int) process.pid(), SIGCONT));
     }
   }
 

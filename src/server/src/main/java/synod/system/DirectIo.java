@@ -1,9 +1,9 @@
 package synod.system;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -17,7 +17,22 @@ public final class DirectIo {
   /** A multiple of the block size of any disk. */
   public static final int BLOCK = 64 << 10;
 
+  private static final OpenOption DIRECT = direct();
+
   private DirectIo() {}
+
+  /**
+   * The only way to {@code O_DIRECT}. The module {@code jdk.unsupported} exports it, but the
+   * compiler warns of each use by name, and nothing suppresses that warning.
+   */
+  private static OpenOption direct() {
+    try {
+      return (OpenOption)
+          Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this Java lacks the module jdk.unsupported", e);
+    }
+  }
 
   /** Returns an aligned buffer. {@code bytes} is a multiple of {@link #BLOCK}. */
   public static ByteBuffer allocate(int bytes) {
@@ -48,6 +63,6 @@ public final class DirectIo {
   }
 
   private static FileChannel open(Path file) throws IOException {
-    return FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
+    return FileChannel.open(file, StandardOpenOption.READ, DIRECT);
   }
 }

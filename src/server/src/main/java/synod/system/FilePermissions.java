@@ -38,7 +38,6 @@ public final class FilePermissions {
 
   /** Also creates missing parents. Leaves an existing directory as it is. */
   public static void createDirectories(Path directory, String mode) throws IOException {
-    // Before JDK 20, createDirectories refuses a link to a directory.
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, attributes(directory, mode));
       setAccessList(directory, mode);

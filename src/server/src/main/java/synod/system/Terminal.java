@@ -29,16 +29,7 @@ public final class Terminal {
 
   /** The console, if both the standard input and the standard output are a terminal. */
   public static Optional<Console> console() {
-    return Optional.ofNullable(System.console()).filter(Terminal::isInteractive);
-  }
-
-  /** Since Java 22 there is a console object also without a terminal; a new method tells. */
-  private static boolean isInteractive(Console console) {
-    try {
-      return Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
   }
 
   /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The step of the image's build that trains Java 25, with a script in place of the program. */
+/** The step of the image's build that trains the JVM, with a script in place of the program. */
 @Tag("full")
 class ImageTrainingTest {
   private static final Path BUILD =
@@ -19,8 +19,7 @@ class ImageTrainingTest {
 
   private static final String SET_UP =
       """
-      work=$PWD jdk=$PWD java=$PWD/java synod=$PWD/synod SOURCE_DATE_EPOCH=0
-      echo 'JAVA_VERSION="25.0.1"' >release
+      work=$PWD java=$PWD/java synod=$PWD/synod SOURCE_DATE_EPOCH=0
       mkdir -p java run/archives synod/opt/synod/bin
       printf '#!/bin/sh\\ncd run/archives; %s\\n' "$TRAINING" >synod/opt/synod/bin/synod
       chmod +x synod/opt/synod/bin/synod

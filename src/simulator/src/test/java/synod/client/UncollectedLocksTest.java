@@ -10,13 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.Future.State;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -59,11 +57,10 @@ final class UncollectedLocksTest extends ClientFixture {
   void aThreadThatComesBackAfterItsInterruptCollectsIt() {
     CompletableFuture<HeldLock> result = acquire();
 
-    local.start(
-        () -> {
-          interruptGet(result);
-          result.join();
-        });
+    local.start(() -> {
+      interruptGet(result);
+      result.join();
+    });
 
     assertHeldLater("l");
   }
@@ -222,27 +219,22 @@ final class UncollectedLocksTest extends ClientFixture {
     assertThrows(TimeoutException.class, () -> result.get(1, TimeUnit.MILLISECONDS));
     pass(300);
 
-    assertInstanceOf(HeldLock.class, result.getClass().getMethod("resultNow").invoke(result));
+    assertInstanceOf(HeldLock.class, result.resultNow());
     assertHeldLater("l");
   }
 
-  private static String stateOf(Future<?> future) throws ReflectiveOperationException {
-    return Future.class.getMethod("state").invoke(future).toString();
-  }
-
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_19)
-  void stateReportsAGrantWithoutCollectingIt() throws ReflectiveOperationException {
+  void stateReportsAGrantWithoutCollectingIt() {
     CompletableFuture<HeldLock> granted = acquire();
     CompletableFuture<HeldLock> failing = acquire().orTimeout(1, TimeUnit.SECONDS);
     pass(300);
-    assertEquals(List.of("SUCCESS", "RUNNING"), List.of(stateOf(granted), stateOf(failing)));
+    assertEquals(List.of(State.SUCCESS, State.RUNNING), List.of(granted.state(), failing.state()));
     pass(1_000);
 
     assertTrue(granted.cancel(false));
     pass(300);
 
-    assertEquals(List.of("CANCELLED", "FAILED"), List.of(stateOf(granted), stateOf(failing)));
+    assertEquals(List.of(State.CANCELLED, State.FAILED), List.of(granted.state(), failing.state()));
     assertEquals(List.of(), keys());
   }
 

@@ -25,7 +25,7 @@ class Arm64IT {
                     "qemu-aarch64",
                     "-L",
                     root.toString(),
-                    root + "/usr/lib/jvm/java-17-openjdk-arm64/bin/java",
+                    root + "/usr/lib/jvm/java-25-openjdk-arm64/bin/java",
                     "-XX:+UseSerialGC",
                     "-cp",
                     System.getProperty("java.class.path"),

@@ -6,21 +6,20 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.testing.TestStore;
 import synod.threads.BusyVirtualThreads;
 
-/** The Java client with the threads of other JDKs and of larger machines. */
+/** The Java client with the threads of small and large machines. */
 @Tag("full")
 @Tag("platforms")
 class ClientThreadsIT {
-  private static void run(boolean onJdk25, int processors, Class<?> program, String argument)
+  private static void run(int processors, Class<?> program, String argument)
       throws Exception {
-    Path home = onJdk25 ? Workspace.jvm("25") : Path.of(System.getProperty("java.home"));
     new Workspace(Workspace.HOME, Map.of())
         .succeed(
             List.of(
-                home + "/bin/java",
+                System.getProperty("java.home") + "/bin/java",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ActiveProcessorCount=" + processors,
@@ -31,15 +30,15 @@ class ClientThreadsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 2", "false, 16", "true, 2", "true, 16"})
-  void theContractsHold(boolean onJdk25, int processors) throws Exception {
-    run(onJdk25, processors, QuickTests.class, "synod.threads");
+  @ValueSource(ints = {2, 16})
+  void theContractsHold(int processors) throws Exception {
+    run(processors, QuickTests.class, "synod.threads");
   }
 
   @Test
   void busyVirtualThreadsCostNoLock() throws Exception {
     try (TestStore store = TestStore.start(1)) {
-      run(true, 2, BusyVirtualThreads.class, store.addresses().get(0));
+      run(2, BusyVirtualThreads.class, store.addresses().get(0));
     }
   }
 }

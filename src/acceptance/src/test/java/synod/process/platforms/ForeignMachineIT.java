@@ -28,7 +28,7 @@ class ForeignMachineIT {
   void theQuickTestsPass(@TempDir Path directory) throws Exception {
     Tools.need("busybox", "busybox");
     Tools.need("mvn", "maven");
-    Path jdk = Workspace.jvm("25").resolve("lib/jvm");
+    String jdk = System.getProperty("java.home");
     Path bin = Files.createDirectory(directory.resolve("bin"));
     for (String program : PROGRAMS) {
       Files.createSymbolicLink(bin.resolve(program), Path.of(find("busybox")));
@@ -38,12 +38,12 @@ class ForeignMachineIT {
         new Workspace(
             clone,
             Map.of(
-                "PATH", bin.toString(), "JAVA_HOME", jdk.toString(), "JAVA_TOOL_OPTIONS", OPTIONS));
+                "PATH", bin.toString(), "JAVA_HOME", jdk, "JAVA_TOOL_OPTIONS", OPTIONS));
 
     new Workspace(clone, Map.of()).succeed(List.of("./run-cluster.sh", "help"));
     String output = laptop.succeed(List.of(find("mvn"), "-B", "-V", "verify"));
 
-    assertTrue(output.contains("Java version: 25") && output.contains("locale: tr_TR"));
+    assertTrue(output.contains("locale: tr_TR"));
   }
 
   private static String find(String program) throws Exception {

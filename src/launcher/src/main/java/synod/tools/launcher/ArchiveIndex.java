@@ -19,8 +19,8 @@ import synod.system.PrivateFiles;
  *
  * <p>The JVM maps an archive without checking it, and crashes on one that is cut short or changed.
  * {@code run-cluster.sh} must check the launcher's own archive before any Java runs, so the last
- * line has the output of {@code cksum} for it. {@code -XX:+VerifySharedSpaces} would not do: JDK 17
- * still crashes on a short file, and JDK 25 exits on some changed bytes.
+ * line has the output of {@code cksum} for it. {@code -XX:+VerifySharedSpaces} would not do: the
+ * JVM then exits on some changed bytes.
  */
 record ArchiveIndex(Path directory, List<String> lines) {
   private static final String FILE = "fits";

@@ -19,16 +19,13 @@ import synod.storage.files.DurableFiles;
  * other without a word, and starts at half the speed. A damaged one crashes it. Therefore an {@link
  * ArchiveIndex} says what they were made for, and what they held. {@code run-cluster.sh} starts the
  * launcher itself with the archive {@code console.jsa}.
- *
- * <p>On JDK 17, no training gets Akka's lambdas into an archive. Scala makes each lambda
- * serializable, and {@code java.lang.invoke.LambdaProxyClassArchive} skips those.
  */
 final class ClassArchives {
   static final String REPLICA = "replica.jsa";
   static final String CONSOLE = "console.jsa";
 
   /** The option that names an archive. */
-  static final String USES = Training.HAS_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=";
+  static final String USES = "-XX:AOTCache=";
 
   private static final List<String> NAMES = List.of(REPLICA, CONSOLE);
 

@@ -12,8 +12,9 @@ import synod.system.Signals;
 
 /** The command lines of the JVMs that the launcher starts. */
 final class Jvm {
-  private static final int NATIVE_ACCESS_IS_ASKED = 22;
-  private static final int UNSAFE_IS_REPORTED = 23;
+  /** JLine and Netty have native code. The JVM's warning about it helps no user. */
+  static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
   private Jvm() {}
@@ -40,6 +41,9 @@ final class Jvm {
             "-XX:ErrorFile=" + installation.run().resolve("logs/hs_err_%p.log"),
             "-Xlog:disable",
             "-Xlog:all=error:stderr",
+            NATIVE_ACCESS,
+            // Akka and Netty use Unsafe. The JVM's warning about it helps no user.
+            "--sun-misc-unsafe-memory-access=allow",
             // New objects miss the processor's cache. Fetching their memory earlier, and for
             // writing, saves about a thirtieth of a replica's time.
             "-XX:AllocatePrefetchDistance=512",
@@ -60,17 +64,12 @@ final class Jvm {
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
     options.addAll(compilers.options());
-    options.addAll(nativeAccess());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages");
     }
     // Java on Linux ignores this variable.
     if (!installation.variable("TMPDIR").isEmpty()) {
       options.add("-Djava.io.tmpdir=" + installation.variable("TMPDIR"));
-    }
-    // Akka and Netty use Unsafe. The JVM's warning about it helps no user.
-    if (Runtime.version().feature() >= UNSAFE_IS_REPORTED) {
-      options.add("--sun-misc-unsafe-memory-access=allow");
     }
     return options;
   }
@@ -103,13 +102,6 @@ final class Jvm {
     } catch (IOException otherSystem) {
       return false;
     }
-  }
-
-  /** JLine and Netty have native code. The JVM's warning about it helps no user. */
-  static List<String> nativeAccess() {
-    return Runtime.version().feature() >= NATIVE_ACCESS_IS_ASKED
-        ? List.of("--enable-native-access=ALL-UNNAMED")
-        : List.of();
   }
 
   /** They stand last, so they win. */

@@ -19,10 +19,9 @@ import synod.tools.console.shell.Await;
 
 /** A short life of two replicas and a console, which records the {@link ClassArchives}. */
 final class Training implements AutoCloseable {
-  /** Since JDK 25 an archive also holds what a run has called most (JEP 514, JEP 515). */
-  static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
+  /** An archive also holds what the run has called most (JEP 514, JEP 515). */
+  private static final Duration LOAD_OF_A_ROLE = Duration.ofSeconds(4);
 
-  private static final Duration LOAD_OF_A_ROLE = Duration.ofSeconds(HAS_PROFILES ? 4 : 0);
   private static final long TRAINING_HEAP = 3L << 30;
   private static final int POLL_MS = 100;
 
@@ -121,7 +120,7 @@ final class Training implements AutoCloseable {
     }
     List<String> line = new ArrayList<>(options);
     line.addAll(List.of(ClassArchives.USES + archive, "-XX:+VerifySharedSpaces"));
-    line.add(HAS_PROFILES ? "-XX:AOTMode=on" : "-Xshare:on");
+    line.add("-XX:AOTMode=on");
     // A crash must leave no report in the user's directory.
     line.add("-XX:ErrorFile=" + directory.resolve("hs_err.log"));
     return start("check", line, "-version").onExit().join().exitValue() == 0;
@@ -153,13 +152,10 @@ final class Training implements AutoCloseable {
 
   /** An archive may move to another processor, so it gets no machine code. */
   private List<String> making(String name) {
-    Path archive = directory.resolve(name);
-    return HAS_PROFILES
-        ? List.of(
-            "-XX:AOTCacheOutput=" + archive,
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-AOTAdapterCaching")
-        : List.of("-XX:ArchiveClassesAtExit=" + archive);
+    return List.of(
+        "-XX:AOTCacheOutput=" + directory.resolve(name),
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-AOTAdapterCaching");
   }
 
   private List<String> replicaOptions() {
@@ -182,13 +178,13 @@ final class Training implements AutoCloseable {
 
   /** With the options that {@code run-cluster.sh} gives the launcher. */
   private List<String> consoleOptions() {
-    List<String> options =
-        new ArrayList<>(
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms96m", "-Xlog:disable"));
-
-    options.addAll(Jvm.nativeAccess());
-    options.add("-Dsynod.script=" + installation.script());
-    return options;
+    return List.of(
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        "-Xms96m",
+        "-Xlog:disable",
+        Jvm.NATIVE_ACCESS,
+        "-Dsynod.script=" + installation.script());
   }
 
   private Process console() throws IOException {
