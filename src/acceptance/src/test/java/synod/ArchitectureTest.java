@@ -150,19 +150,18 @@ class ArchitectureTest {
 
   @Test
   void arrowsPointDownOnly() {
-    MAY_USE.forEach(
-        (name, below) -> {
-          List<String> allowed = new ArrayList<>(List.of("synod." + name + "..", "synod.base.."));
-          below.forEach(other -> allowed.add("synod." + other + ".."));
-          classes()
-              .that()
-              .resideInAPackage("synod." + name + "..")
-              .should()
-              .onlyDependOnClassesThat(
-                  resideOutsideOfPackage("synod..")
-                      .or(resideInAnyPackage(allowed.toArray(String[]::new))))
-              .check(CLASSES);
-        });
+    MAY_USE.forEach((name, below) -> {
+      List<String> allowed = new ArrayList<>(List.of("synod." + name + "..", "synod.base.."));
+      below.forEach(other -> allowed.add("synod." + other + ".."));
+      classes()
+          .that()
+          .resideInAPackage("synod." + name + "..")
+          .should()
+          .onlyDependOnClassesThat(
+              resideOutsideOfPackage("synod..")
+                  .or(resideInAnyPackage(allowed.toArray(String[]::new))))
+          .check(CLASSES);
+    });
   }
 
   /** Each package is a slice of its own, also the root and every sub-package. */
@@ -634,11 +633,10 @@ class ArchitectureTest {
     List<String> found =
         CLASSES.stream()
             .filter(type -> type.getName().matches("synod[.](server|replica)[.].*"))
-            .filter(
-                type ->
-                    type.getAccessesFromSelf().stream()
-                        .map(access -> access.getTarget().getFullName())
-                        .anyMatch(CLOCK_TIMER_OR_THREAD.asMatchPredicate()))
+            .filter(type ->
+                type.getAccessesFromSelf().stream()
+                    .map(access -> access.getTarget().getFullName())
+                    .anyMatch(CLOCK_TIMER_OR_THREAD.asMatchPredicate()))
             .map(type -> type.getName().split("[$]", 2)[0])
             .distinct()
             .sorted()
@@ -754,9 +752,8 @@ class ArchitectureTest {
     List<String> found =
         CLASSES.stream()
             .flatMap(one -> one.getCodeUnitAccessesFromSelf().stream())
-            .filter(
-                access ->
-                    FORMATS_FOR_THE_MACHINE.matcher(access.getTarget().getFullName()).matches())
+            .filter(access ->
+                FORMATS_FOR_THE_MACHINE.matcher(access.getTarget().getFullName()).matches())
             .map(JavaAccess::getDescription)
             .toList();
 

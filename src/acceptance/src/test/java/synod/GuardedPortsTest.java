@@ -86,16 +86,15 @@ class GuardedPortsTest {
     Files.writeString(
         file,
         IntStream.range(0, 3)
-                .mapToObj(
-                    i ->
-                        String.format(
-                            Locale.ROOT,
-                            "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d,"
-                                + " client-port = %d }",
-                            i + 1,
-                            port(i, Port.ARTERY),
-                            port(i, Port.LINK),
-                            port(i, Port.CLIENT)))
+                .mapToObj(i ->
+                    String.format(
+                        Locale.ROOT,
+                        "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d,"
+                            + " client-port = %d }",
+                        i + 1,
+                        port(i, Port.ARTERY),
+                        port(i, Port.LINK),
+                        port(i, Port.CLIENT)))
                 .collect(Collectors.joining("\n", "replicas = [\n", "\n]\n"))
             + "tls { certificates = certificates, clients = mutual }\nstore.data = data\n");
     for (int id = 1; id <= 3; id++) {

@@ -63,26 +63,23 @@ final class ServiceReport {
 
   /** Tells why the replica ends. It says nothing more after that. */
   void end(String why) {
-    loop.run(
-        () -> {
-          hasEnded = true;
-          manager.accept(List.of("STOPPING=1", "STATUS=" + why));
-        });
+    loop.run(() -> {
+      hasEnded = true;
+      manager.accept(List.of("STOPPING=1", "STATUS=" + why));
+    });
   }
 
   /** A read is answered once a quorum has confirmed the leader, and this replica has caught up. */
   private void ask() {
-    data.read(
-        outcome ->
-            loop.run(
-                () -> {
-                  isServing = outcome instanceof Outcome.Done;
-                  if (isServing) {
-                    report();
-                  } else {
-                    later(this::ask);
-                  }
-                }));
+    data.read(outcome ->
+        loop.run(() -> {
+          isServing = outcome instanceof Outcome.Done;
+          if (isServing) {
+            report();
+          } else {
+            later(this::ask);
+          }
+        }));
   }
 
   private void tell() {

@@ -55,17 +55,16 @@ class StoreWithPasswordTest {
   private Settings settings(int id, int size, boolean joins) throws BadSettings {
     String replicas =
         List.of(1, 2, 3).subList(0, size).stream()
-            .map(
-                one ->
-                    "{ id = "
-                        + one
-                        + ", host = 127.0.0.1, artery-port = "
-                        + ports.get(one - 1)
-                        + ", link-port = "
-                        + ports.get(one + 2)
-                        + ", client-port = "
-                        + ports.get(one + 5)
-                        + " }")
+            .map(one ->
+                "{ id = "
+                    + one
+                    + ", host = 127.0.0.1, artery-port = "
+                    + ports.get(one - 1)
+                    + ", link-port = "
+                    + ports.get(one + 2)
+                    + ", client-port = "
+                    + ports.get(one + 5)
+                    + " }")
             .collect(Collectors.joining(", ", "replicas = [", "]"));
     return Settings.parse(
         replicas, Map.of(Settings.DATA, data(id).toString(), Settings.JOIN, String.valueOf(joins)));
@@ -125,13 +124,12 @@ class StoreWithPasswordTest {
     try {
       TestProbe<Object> acks = other.createTestProbe();
       other.spawn(
-          Behaviors.receiveMessage(
-              message -> {
-                if (message.toString().contains("TokenAck")) {
-                  acks.ref().tell(message.toString().contains("round=1,") ? "first" : "second");
-                }
-                return Behaviors.same();
-              }),
+          Behaviors.receiveMessage(message -> {
+            if (message.toString().contains("TokenAck")) {
+              acks.ref().tell(message.toString().contains("round=1,") ? "first" : "second");
+            }
+            return Behaviors.same();
+          }),
           "elector");
       RemoteElectors electors = RemoteElectors.resolve(other.system(), settings, two);
       electors.send(token(1, settings));

@@ -56,9 +56,8 @@ final class MavenCall {
     values.addAll(after("-D" + property + "="));
     return Optional.of(values.get(values.size() - 1).replace(',', '|'))
         .filter(text -> !text.isEmpty())
-        .map(
-            text ->
-                TagExpression.parseFrom(text).tagExpressionOrThrow(IllegalArgumentException::new));
+        .map(text ->
+            TagExpression.parseFrom(text).tagExpressionOrThrow(IllegalArgumentException::new));
   }
 
   /** The values of the project, and then those of the named profiles, in the order of the pom. */

@@ -29,14 +29,12 @@ public final class ClusterMember {
   }
 
   private static Behavior<String> job(LongConsumer storage) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerAtFixedRate("work", Duration.ofMillis(50));
-          return Behaviors.receive(
-              (context, work) -> {
-                SynodLease.ofSingleton(context.getSystem(), "job").token().ifPresent(storage);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerAtFixedRate("work", Duration.ofMillis(50));
+      return Behaviors.receive((context, work) -> {
+        SynodLease.ofSingleton(context.getSystem(), "job").token().ifPresent(storage);
+        return Behaviors.same();
+      });
+    });
   }
 }

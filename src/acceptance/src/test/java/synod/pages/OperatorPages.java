@@ -76,12 +76,11 @@ public final class OperatorPages {
   String expand(String script) {
     return REFERENCE
         .matcher(script)
-        .replaceAll(
-            reference ->
-                Matcher.quoteReplacement(
-                    select(reference).stream()
-                        .map(command -> "'" + command.text().replace("'", "'\\''") + "'")
-                        .collect(joining(" "))));
+        .replaceAll(reference ->
+            Matcher.quoteReplacement(
+                select(reference).stream()
+                    .map(command -> "'" + command.text().replace("'", "'\\''") + "'")
+                    .collect(joining(" "))));
   }
 
   private List<Command> select(MatchResult reference) {

@@ -74,12 +74,9 @@ public final class MemoryCurve {
 
   public String csv() {
     StringBuilder csv = new StringBuilder("replica,second,rss_mib,heap_mib\n");
-    samples.forEach(
-        (id, all) ->
-            all.forEach(
-                s ->
-                    csv.append(
-                        String.format(Locale.ROOT, "%d,%d,%d,%d%n", id, s.second, s.rss, s.heap))));
+    samples.forEach((id, all) ->
+        all.forEach(s ->
+            csv.append(String.format(Locale.ROOT, "%d,%d,%d,%d%n", id, s.second, s.rss, s.heap))));
     return csv.toString();
   }
 
@@ -88,11 +85,10 @@ public final class MemoryCurve {
     long most =
         samples.values().stream().flatMap(List::stream).mapToLong(Sample::rss).max().orElse(1);
     StringBuilder plot = new StringBuilder("memory, full height " + most + " MiB\n");
-    samples.forEach(
-        (id, all) -> {
-          line(plot, "replica " + id + " rss ", all.stream().map(Sample::rss).toList(), most);
-          line(plot, "replica " + id + " heap", all.stream().map(Sample::heap).toList(), most);
-        });
+    samples.forEach((id, all) -> {
+      line(plot, "replica " + id + " rss ", all.stream().map(Sample::rss).toList(), most);
+      line(plot, "replica " + id + " heap", all.stream().map(Sample::heap).toList(), most);
+    });
     return plot.toString();
   }
 
@@ -126,18 +122,17 @@ public final class MemoryCurve {
   private List<String> growing(
       Function<Sample, Long> what, ToLongFunction<List<Long>> of, int percent) {
     List<String> growing = new ArrayList<>();
-    samples.forEach(
-        (id, all) -> {
-          List<Long> values = all.stream().map(what).toList();
-          int fifth = values.size() / 5;
-          if (values.size() >= MIN_SAMPLES) {
-            long early = of.applyAsLong(values.subList(fifth, 2 * fifth));
-            long late = of.applyAsLong(values.subList(values.size() - fifth, values.size()));
-            if (late > early + early * percent / 100) {
-              growing.add("replica " + id + ": from " + early + " to " + late + " MiB");
-            }
-          }
-        });
+    samples.forEach((id, all) -> {
+      List<Long> values = all.stream().map(what).toList();
+      int fifth = values.size() / 5;
+      if (values.size() >= MIN_SAMPLES) {
+        long early = of.applyAsLong(values.subList(fifth, 2 * fifth));
+        long late = of.applyAsLong(values.subList(values.size() - fifth, values.size()));
+        if (late > early + early * percent / 100) {
+          growing.add("replica " + id + ": from " + early + " to " + late + " MiB");
+        }
+      }
+    });
     return growing;
   }
 }

@@ -175,16 +175,15 @@ public final class Processes implements ClientPorts, AutoCloseable {
   private String configuration(List<Integer> replicas, String more) {
     String login = password.map(it -> "clients.requirepass = \"" + it + "\"\n").orElse("");
     return replicas.stream()
-        .map(
-            id ->
-                String.format(
-                    Locale.ROOT,
-                    "  { id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port ="
-                        + " %d }",
-                    id,
-                    ports.get(3 * id - 3),
-                    ports.get(3 * id - 2),
-                    clientPort(id)))
+        .map(id ->
+            String.format(
+                Locale.ROOT,
+                "  { id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port ="
+                    + " %d }",
+                id,
+                ports.get(3 * id - 3),
+                ports.get(3 * id - 2),
+                clientPort(id)))
         .collect(Collectors.joining("\n", "replicas = [\n", "\n]\n" + login + more));
   }
 

@@ -129,14 +129,11 @@ final class FollowingTest {
     startSource("redis-server", "--maxmemory 1gb --maxmemory-policy allkeys-random");
     run(redis, "CONFIG SET maxmemory-eviction-tenacity 100; DEBUG POPULATE 600 key 5000");
     AtomicInteger reads = new AtomicInteger();
-    link.beforeEachRequest(
-        bytes -> {
-          if (bytes.contains("DUMP\r\n$")
-              && bytes.contains("key:")
-              && reads.incrementAndGet() == 1) {
-            run(redis, "CONFIG SET maxmemory 3mb; CONFIG SET maxmemory 1gb");
-          }
-        });
+    link.beforeEachRequest(bytes -> {
+      if (bytes.contains("DUMP\r\n$") && bytes.contains("key:") && reads.incrementAndGet() == 1) {
+        run(redis, "CONFIG SET maxmemory 3mb; CONFIG SET maxmemory 1gb");
+      }
+    });
 
     RunningImport finish = follow("--finish").await("evicts keys when it is full");
 
@@ -495,12 +492,11 @@ final class FollowingTest {
     follow("").await("caught up").close();
     AtomicInteger revoked = new AtomicInteger();
     // The import asks the source for its offset five times a second.
-    link.beforeEachRequest(
-        bytes -> {
-          if (bytes.contains("replication") && revoked.get() >= 0) {
-            run(redis, String.format(Locale.ROOT, deletion, revoked.incrementAndGet()));
-          }
-        });
+    link.beforeEachRequest(bytes -> {
+      if (bytes.contains("replication") && revoked.get() >= 0) {
+        run(redis, String.format(Locale.ROOT, deletion, revoked.incrementAndGet()));
+      }
+    });
 
     RunningImport finish =
         follow("--finish").await("writes still arrive, such as " + deletion.substring(0, 4));

@@ -23,12 +23,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class TlsHalfCloseTest extends TlsFixture {
   static Stream<Arguments> clients() {
     return Stream.of(Setup.ECDSA, Setup.MUTUAL)
-        .flatMap(
-            setup ->
-                Stream.of("TLSv1.2", "TLSv1.3")
-                    .flatMap(
-                        protocol ->
-                            Stream.of(false, true).map(fin -> Arguments.of(setup, protocol, fin))));
+        .flatMap(setup ->
+            Stream.of("TLSv1.2", "TLSv1.3")
+                .flatMap(protocol ->
+                    Stream.of(false, true).map(fin -> Arguments.of(setup, protocol, fin))));
   }
 
   @ParameterizedTest

@@ -27,11 +27,10 @@ final class Traces {
     EVENT
         .matcher(report.output())
         .results()
-        .forEach(
-            event -> {
-              int trace = Integer.parseInt(event.group(1)) - 1;
-              accepted[trace] = Math.max(accepted[trace], Long.parseLong(event.group(2)));
-            });
+        .forEach(event -> {
+          int trace = Integer.parseInt(event.group(1)) - 1;
+          accepted[trace] = Math.max(accepted[trace], Long.parseLong(event.group(2)));
+        });
   }
 
   static Traces check(Path directory, List<SpecTrace> traces)

@@ -185,11 +185,10 @@ public final class Candidate implements AutoCloseable {
       if (thread.equals(Thread.currentThread())) {
         result.complete(wasHeld);
       } else {
-        context.host.startWorker(
-            () -> {
-              released.awaitUninterruptibly(Math.min(context.timeout(), terms.timeToLive()));
-              result.complete(wasHeld);
-            });
+        context.host.startWorker(() -> {
+          released.awaitUninterruptibly(Math.min(context.timeout(), terms.timeToLive()));
+          result.complete(wasHeld);
+        });
       }
       return result;
     }

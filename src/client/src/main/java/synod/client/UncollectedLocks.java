@@ -28,11 +28,10 @@ final class UncollectedLocks {
 
   /** No timer runs after the client has closed, so each future gets its lost lock now. */
   void close() {
-    host.post(
-        core -> {
-          isClosed = true;
-          checkAll(core);
-        });
+    host.post(core -> {
+      isClosed = true;
+      checkAll(core);
+    });
   }
 
   private void checkAll(ClientCore core) {

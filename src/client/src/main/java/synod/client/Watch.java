@@ -52,13 +52,12 @@ public final class Watch implements AutoCloseable {
   Watch begin(BiFunction<ClientCore, Consumer<WatchEvent>, Subscription> subscribe) {
     boolean isFromNow = version == 0;
     ClientFuture<Boolean> begun = new ClientFuture<>(context.host);
-    context.host.post(
-        core -> {
-          subscription = Optional.of(subscribe.apply(core, this::enqueue));
-          if (isFromNow) {
-            core.whenBegun(subscription.get(), () -> begun.complete(true));
-          }
-        });
+    context.host.post(core -> {
+      subscription = Optional.of(subscribe.apply(core, this::enqueue));
+      if (isFromNow) {
+        core.whenBegun(subscription.get(), () -> begun.complete(true));
+      }
+    });
     if (isFromNow && !awaitInTime(begun)) {
       context.host.post(core -> subscription.ifPresent(Subscription::stopWaiting));
       begun.join();

@@ -102,20 +102,19 @@ public final class LeaseClients {
         .lock("synod-lease-probe/" + UUID.randomUUID(), PROBE)
         .tryAcquire()
         .thenCompose(lock -> lock.orElseThrow().release())
-        .whenComplete(
-            (isReleased, failure) -> {
-              if (failure == null) {
-                info.accept("Leases are kept by the replicas " + settings.addresses());
-              } else {
-                error.accept(
-                    String.format(
-                        Locale.ROOT,
-                        "No lease can be acquired: check %s.replicas, now %s. %s",
-                        toolkit.path(),
-                        settings.addresses(),
-                        failure.getMessage()));
-              }
-            });
+        .whenComplete((isReleased, failure) -> {
+          if (failure == null) {
+            info.accept("Leases are kept by the replicas " + settings.addresses());
+          } else {
+            error.accept(
+                String.format(
+                    Locale.ROOT,
+                    "No lease can be acquired: check %s.replicas, now %s. %s",
+                    toolkit.path(),
+                    settings.addresses(),
+                    failure.getMessage()));
+          }
+        });
     return client;
   }
 }

@@ -72,15 +72,14 @@ public final class LockLease {
     unanswered.add(answer);
     last =
         inTurn(() -> take(answer))
-            .handle(
-                (lease, failure) -> {
-                  if (lease == null) {
-                    answer.completeExceptionally(leaseException(failure));
-                  } else {
-                    answer(answer, lease, onLost);
-                  }
-                  return true;
-                });
+            .handle((lease, failure) -> {
+              if (lease == null) {
+                answer.completeExceptionally(leaseException(failure));
+              } else {
+                answer(answer, lease, onLost);
+              }
+              return true;
+            });
     return answer;
   }
 

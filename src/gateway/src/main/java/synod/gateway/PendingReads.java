@@ -151,14 +151,13 @@ final class PendingReads {
 
   /** Ends the reads that are past their deadline, and returns whether the list is now empty. */
   private boolean expire(List<Pending> reads, long now, Outcome outcome) {
-    reads.removeIf(
-        read -> {
-          if (read.deadline() > now) {
-            return false;
-          }
-          end(read, outcome);
-          return true;
-        });
+    reads.removeIf(read -> {
+      if (read.deadline() > now) {
+        return false;
+      }
+      end(read, outcome);
+      return true;
+    });
     return reads.isEmpty();
   }
 }

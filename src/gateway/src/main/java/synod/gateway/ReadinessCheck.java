@@ -82,12 +82,11 @@ final class ReadinessCheck {
    */
   void ask(Outbox out) {
     view.askAt(addresses);
-    addresses.forEach(
-        (id, address) -> {
-          if (!disks.containsKey(id) && (isKnownAt(id, address) || hasAnnounced(id, address))) {
-            out.send(id, new Message.AskDisk(question));
-          }
-        });
+    addresses.forEach((id, address) -> {
+      if (!disks.containsKey(id) && (isKnownAt(id, address) || hasAnnounced(id, address))) {
+        out.send(id, new Message.AskDisk(question));
+      }
+    });
   }
 
   void answered(ReplicaId from, DiskIs disk) {
@@ -284,10 +283,8 @@ final class ReadinessCheck {
         .map(Epoch.Member::address)
         .filter(address -> !isKnownAt(self, address))
         .filter(address -> view.announced(self).stream().noneMatch(address::hasSameLink))
-        .flatMap(
-            address ->
-                refusal(
-                    Cause.ELSEWHERE, "replica %s does not move itself: ask another member", self));
+        .flatMap(address ->
+            refusal(Cause.ELSEWHERE, "replica %s does not move itself: ask another member", self));
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the pure packages use no annotations of Error Prone

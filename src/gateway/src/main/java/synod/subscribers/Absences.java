@@ -26,14 +26,13 @@ public final class Absences {
       long now, Map<ReplicaId, Long> registrations, Predicate<ReplicaId> isReached) {
     since.keySet().retainAll(registrations.values());
     List<Command> ends = new ArrayList<>();
-    registrations.forEach(
-        (replica, registration) -> {
-          if (isReached.test(replica)) {
-            since.remove(registration);
-          } else if (now - since.computeIfAbsent(registration, first -> now) >= GRACE_MS) {
-            ends.add(new Command.Subscribers(replica, registration, List.of()));
-          }
-        });
+    registrations.forEach((replica, registration) -> {
+      if (isReached.test(replica)) {
+        since.remove(registration);
+      } else if (now - since.computeIfAbsent(registration, first -> now) >= GRACE_MS) {
+        ends.add(new Command.Subscribers(replica, registration, List.of()));
+      }
+    });
     return ends;
   }
 }

@@ -123,15 +123,14 @@ public final class Waiters {
             ifFailed.accept(host.replyOf(outcome));
           }
         };
-    host.read(
-        outcome -> {
-          long time = Confirmation.timeOf(outcome);
-          if (host.state().hasDueKey(request.database(), request.keys(), time)) {
-            host.readAfterSlot(end);
-          } else {
-            end.accept(outcome);
-          }
-        });
+    host.read(outcome -> {
+      long time = Confirmation.timeOf(outcome);
+      if (host.state().hasDueKey(request.database(), request.keys(), time)) {
+        host.readAfterSlot(end);
+      } else {
+        end.accept(outcome);
+      }
+    });
   }
 
   /** Registers a wait. Returns empty if the client was answered at once instead. */

@@ -50,12 +50,11 @@ final class CiphersTest {
   void onlyEcdheWithGcmOrChaCha20IsServed(int replica, String key) {
     List<String> expected =
         Stream.of("TLS_", "TLS_ECDHE_" + key + "_WITH_")
-            .flatMap(
-                start ->
-                    Stream.of(
-                        start + "AES_128_GCM_SHA256",
-                        start + "AES_256_GCM_SHA384",
-                        start + "CHACHA20_POLY1305_SHA256"))
+            .flatMap(start ->
+                Stream.of(
+                    start + "AES_128_GCM_SHA256",
+                    start + "AES_256_GCM_SHA384",
+                    start + "CHACHA20_POLY1305_SHA256"))
             .toList();
     PemFiles files = PemFiles.ofReplica(made, replica);
 

@@ -71,11 +71,10 @@ final class Walk {
   Object afterOperands(Node node) {
     List<Expression> operands = new ArrayList<>();
     var unused =
-        node.with(
-            operand -> {
-              operands.add(operand);
-              return operand;
-            });
+        node.with(operand -> {
+          operands.add(operand);
+          return operand;
+        });
     return operands(
         operands.toArray(Expression.NO_EXPRESSIONS),
         known -> {

@@ -128,9 +128,8 @@ class FirstReleaseTest {
           assertEquals(texts(content.get(0)), read(store, "xrange", key, "-", "+"), key);
       case "hash" -> {
         assertEquals(List.of("" + content.size()), read(store, "hlen", key), key);
-        content.forEach(
-            pair ->
-                assertEquals(texts(pair.get(1)), read(store, "hget", key, pair.get(0).asText())));
+        content.forEach(pair ->
+            assertEquals(texts(pair.get(1)), read(store, "hget", key, pair.get(0).asText())));
       }
       case "zset" -> {
         List<String> members = new ArrayList<>();

@@ -165,11 +165,10 @@ public final class MemoryJournal implements Journal {
     long slot = acceptance.slot();
     Optional<Acceptance> before = accepted(slot);
     long highestBefore = highest;
-    write(
-        () -> {
-          before.ifPresentOrElse(a -> accepted.put(slot, a), () -> accepted.remove(slot));
-          highest = highestBefore;
-        });
+    write(() -> {
+      before.ifPresentOrElse(a -> accepted.put(slot, a), () -> accepted.remove(slot));
+      highest = highestBefore;
+    });
     accepted.put(slot, acceptance);
     highest = Math.max(highest, slot);
   }
@@ -209,11 +208,10 @@ public final class MemoryJournal implements Journal {
     long before = applied;
     Runnable remember = forget(slot);
     applied = slot;
-    write(
-        () -> {
-          remember.run();
-          applied = before;
-        });
+    write(() -> {
+      remember.run();
+      applied = before;
+    });
   }
 
   @Override
@@ -256,10 +254,9 @@ public final class MemoryJournal implements Journal {
   @Override
   public synchronized void meet(ReplicaId replica, Incarnation met) {
     Optional<Incarnation> before = met(replica);
-    write(
-        () ->
-            before.ifPresentOrElse(
-                earlier -> this.met.put(replica, earlier), () -> this.met.remove(replica)));
+    write(() ->
+        before.ifPresentOrElse(
+            earlier -> this.met.put(replica, earlier), () -> this.met.remove(replica)));
     this.met.put(replica, met);
   }
 
@@ -274,11 +271,10 @@ public final class MemoryJournal implements Journal {
   public synchronized void enter(int next, Map<ReplicaId, Incarnation> listed) {
     forgetMet();
     int before = epoch;
-    write(
-        () -> {
-          epoch = before;
-          met.clear();
-        });
+    write(() -> {
+      epoch = before;
+      met.clear();
+    });
     epoch = next;
     met.putAll(listed);
   }

@@ -196,13 +196,12 @@ public record Epoch(
     return !isUnknown()
         && member(id)
             .filter(Member::votes)
-            .filter(
-                member ->
-                    number == 0
-                        || member
-                            .disk()
-                            .filter(disk -> disk.directory() == incarnation.directory())
-                            .isPresent())
+            .filter(member ->
+                number == 0
+                    || member
+                        .disk()
+                        .filter(disk -> disk.directory() == incarnation.directory())
+                        .isPresent())
             .isPresent();
   }
 

@@ -173,11 +173,10 @@ public final class Outbox {
     }
     readsBegun++;
     long ended = readsBegun;
-    disk.accept(
-        () -> {
-          reading.get().ifPresent(found -> network.accept(new Envelope<>(self, to, found)));
-          readsEnded = ended;
-        });
+    disk.accept(() -> {
+      reading.get().ifPresent(found -> network.accept(new Envelope<>(self, to, found)));
+      readsEnded = ended;
+    });
     return true;
   }
 
@@ -192,11 +191,10 @@ public final class Outbox {
    * vote.
    */
   public void retractAnswers() {
-    messages.removeIf(
-        envelope ->
-            envelope.message() instanceof Message.Promise
-                || envelope.message() instanceof Message.Accepted
-                || envelope.message() instanceof Message.Confirmed);
+    messages.removeIf(envelope ->
+        envelope.message() instanceof Message.Promise
+            || envelope.message() instanceof Message.Accepted
+            || envelope.message() instanceof Message.Confirmed);
   }
 
   public void emit(Event event) {
@@ -222,11 +220,10 @@ public final class Outbox {
    */
   public void syncInBackground(LongConsumer then) {
     long now = written;
-    disk.accept(
-        () -> {
-          journal.sync();
-          then.accept(now);
-        });
+    disk.accept(() -> {
+      journal.sync();
+      then.accept(now);
+    });
   }
 
   /** Records that this many writes are durable. See {@link #syncInBackground}. */

@@ -69,11 +69,10 @@ final class LeaderComparison {
    */
   Optional<Slowness> compare(Map<ReplicaId, Figures> others) {
     return others.entrySet().stream()
-        .flatMap(
-            voter ->
-                timeMs(voter.getKey(), voter.getValue(), others).stream()
-                    .filter(time -> (delayMs() - MARGIN_MS) / FACTOR >= time)
-                    .mapToObj(time -> slowness(voter.getKey(), time)))
+        .flatMap(voter ->
+            timeMs(voter.getKey(), voter.getValue(), others).stream()
+                .filter(time -> (delayMs() - MARGIN_MS) / FACTOR >= time)
+                .mapToObj(time -> slowness(voter.getKey(), time)))
         .max(
             Comparator.comparing((Slowness one) -> ring.priority(one.successor()))
                 .thenComparing(one -> -one.successorMs())
@@ -84,10 +83,9 @@ final class LeaderComparison {
   private OptionalLong timeMs(ReplicaId id, Figures voter, Map<ReplicaId, Figures> others) {
     long[] votes =
         others.entrySet().stream()
-            .flatMapToLong(
-                other ->
-                    voter.peer(other.getKey()).stream()
-                        .mapToLong(link -> voteMs(id, link, other.getValue())))
+            .flatMapToLong(other ->
+                voter.peer(other.getKey()).stream()
+                    .mapToLong(link -> voteMs(id, link, other.getValue())))
             .sorted()
             .limit(followersInQuorum())
             .toArray();

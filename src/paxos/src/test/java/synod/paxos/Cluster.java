@@ -79,11 +79,10 @@ final class Cluster implements ClusterNode.World {
   /** Delivers the first message under way that fits. Returns whether there was one. */
   boolean deliverFirst(Predicate<Envelope<?>> which) {
     Optional<Envelope<?>> first = flying.stream().filter(which).findFirst();
-    first.ifPresent(
-        envelope -> {
-          flying.remove(envelope);
-          deliver(envelope);
-        });
+    first.ifPresent(envelope -> {
+      flying.remove(envelope);
+      deliver(envelope);
+    });
     return first.isPresent();
   }
 

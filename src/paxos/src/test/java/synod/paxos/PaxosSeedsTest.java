@@ -232,10 +232,9 @@ class PaxosSeedsTest {
 
     private boolean allApplied(Bytes last) {
       return cluster.ups().stream()
-          .allMatch(
-              process ->
-                  process.machine().batches().stream()
-                      .anyMatch(batch -> batch.commands().utf8().contains(last.utf8())));
+          .allMatch(process ->
+              process.machine().batches().stream()
+                  .anyMatch(batch -> batch.commands().utf8().contains(last.utf8())));
     }
 
     private String state() {

@@ -117,11 +117,10 @@ class SingletonIT {
       Class<E> type, ActorSystem<?> system) {
     CompletableFuture<E> next = new CompletableFuture<>();
     Behavior<E> listener =
-        Behaviors.receiveMessage(
-            event -> {
-              next.complete(event);
-              return Behaviors.stopped();
-            });
+        Behaviors.receiveMessage(event -> {
+          next.complete(event);
+          return Behaviors.stopped();
+        });
     ActorRef<E> subscriber = system.systemActorOf(listener, type.getSimpleName(), Props.empty());
     Cluster.get(system).subscriptions().tell(Subscribe.create(subscriber, type));
     return next;

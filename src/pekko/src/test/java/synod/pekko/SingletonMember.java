@@ -28,11 +28,10 @@ final class SingletonMember {
         ActorSystem.create(
             Behaviors.empty(), "application", ConfigFactory.parseString(configuration));
     Behavior<String> job =
-        Behaviors.setup(
-            context -> {
-              onStart.accept(SynodLease.ofSingleton(system, "job").token().orElse(NO_LEASE));
-              return Behaviors.empty();
-            });
+        Behaviors.setup(context -> {
+          onStart.accept(SynodLease.ofSingleton(system, "job").token().orElse(NO_LEASE));
+          return Behaviors.empty();
+        });
     ClusterSingleton.get(system).init(SingletonActor.of(job, "job"));
     return system;
   }

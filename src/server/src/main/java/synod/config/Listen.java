@@ -33,17 +33,16 @@ public record Listen(String host, String clientHost, int arteryPort, int linkPor
 
   private static Optional<String> loopbackWarning(ReplicaId self, String name, String key) {
     return loopbackOf(name)
-        .map(
-            address ->
-                String.format(
-                    Locale.ROOT,
-                    "replica %s listens on loopback, where no other machine reaches it: %s is %s"
-                        + " here (see /etc/hosts). Set %s = 0.0.0.0, or to an address of this"
-                        + " machine",
-                    self,
-                    name,
-                    address.getHostAddress(),
-                    key));
+        .map(address ->
+            String.format(
+                Locale.ROOT,
+                "replica %s listens on loopback, where no other machine reaches it: %s is %s"
+                    + " here (see /etc/hosts). Set %s = 0.0.0.0, or to an address of this"
+                    + " machine",
+                self,
+                name,
+                address.getHostAddress(),
+                key));
   }
 
   private static Optional<InetAddress> loopbackOf(String name) {

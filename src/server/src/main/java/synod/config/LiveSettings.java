@@ -126,10 +126,9 @@ public record LiveSettings(
                 .filter(percent -> percent >= 1 && percent <= Memory.MAX.amount)
                 .map(percent -> new Memory(percent, true))
                 .or(() -> Quantities.size(value).filter(n -> n > 0).map(n -> new Memory(n, false)))
-                .or(
-                    () ->
-                        Optional.of(Memory.AUTO)
-                            .filter(auto -> auto.toString().equals(value.unwrapped()))),
+                .or(() ->
+                    Optional.of(Memory.AUTO)
+                        .filter(auto -> auto.toString().equals(value.unwrapped()))),
         "auto, a size, or a whole number from 1 % to " + Memory.MAX + Quantities.UNITS);
   }
 

@@ -449,11 +449,10 @@ public record Settings(
    */
   public Epoch.Announced announced(Epoch.Member one) {
     return one.announced()
-        .or(
-            () ->
-                member(one.id())
-                    .filter(listed -> listed.address().equals(one.address()))
-                    .map(Member::announced))
+        .or(() ->
+            member(one.id())
+                .filter(listed -> listed.address().equals(one.address()))
+                .map(Member::announced))
         .orElseGet(() -> Epoch.Announced.at(one.address()));
   }
 

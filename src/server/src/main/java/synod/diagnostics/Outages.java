@@ -84,12 +84,11 @@ public final class Outages {
 
   /** The silence of a busy peer is no outage: it applies a slot that this replica gets too. */
   public void excuse(BusyReplicas busy) {
-    peers.forEach(
-        (peer, outage) -> {
-          if (busy.isInGracePeriod(peer)) {
-            outage.restart();
-          }
-        });
+    peers.forEach((peer, outage) -> {
+      if (busy.isInGracePeriod(peer)) {
+        outage.restart();
+      }
+    });
   }
 
   /**
@@ -131,14 +130,13 @@ public final class Outages {
   private void checkPeers(long now, Predicate<ReplicaId> reaches) {
     List<ReplicaId> lost = new ArrayList<>();
     Map<ReplicaId, Long> back = new TreeMap<>();
-    peers.forEach(
-        (peer, outage) -> {
-          if (reaches.test(peer)) {
-            outage.end(now).ifPresent(ms -> back.put(peer, ms));
-          } else if (outage.isDue(now, now)) {
-            lost.add(peer);
-          }
-        });
+    peers.forEach((peer, outage) -> {
+      if (reaches.test(peer)) {
+        outage.end(now).ifPresent(ms -> back.put(peer, ms));
+      } else if (outage.isDue(now, now)) {
+        lost.add(peer);
+      }
+    });
     if (!back.isEmpty()) {
       String verb = back.size() == 1 ? " answers" : " answer";
       reportEnd(

@@ -92,11 +92,10 @@ final class IdleTicker {
 
   /** Stops for good: {@link #wake} has no effect afterwards. */
   void stop() {
-    timer.run(
-        () -> {
-          stopped = true;
-          cancel.run();
-        });
+    timer.run(() -> {
+      stopped = true;
+      cancel.run();
+    });
   }
 
   /** Announces work for the roles. Any thread may call it. */

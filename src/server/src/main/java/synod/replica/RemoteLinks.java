@@ -59,10 +59,8 @@ final class RemoteLinks implements Links, AutoCloseable {
         .security()
         .certificates()
         .map(directory -> PemFiles.ofReplica(directory, self.number()))
-        .map(
-            files ->
-                Tls.forReplicas(
-                    files, members.address().host(), () -> !members.others().isEmpty()));
+        .map(files ->
+            Tls.forReplicas(files, members.address().host(), () -> !members.others().isEmpty()));
   }
 
   private static PeerTrust trust(Settings settings, ReplicaStorage storage) {

@@ -155,13 +155,12 @@ public final class ReplicaAssembly {
     onLongSlot(timers::appliesLongSlot);
     parts
         .loop()
-        .await(
-            () -> {
-              router.connect(links, mailboxes, timers.ticker()::wake);
-              parts.gauges().start(links);
-              mailboxes.start();
-              timers.ticker().start();
-            });
+        .await(() -> {
+          router.connect(links, mailboxes, timers.ticker()::wake);
+          parts.gauges().start(links);
+          mailboxes.start();
+          timers.ticker().start();
+        });
     return new StartedReplica(parts, service, timers, health);
   }
 

@@ -472,15 +472,13 @@ final class ReplicaService implements Replica, AutoCloseable {
   public void repair(Runnable then) {
     storage
         .disk()
-        .askForRepair(
-            () -> {
-              then.run();
-              parts
-                  .platform()
-                  .fatal()
-                  .accept(
-                      "exits for its repair: start it again, and it copies the state from a peer");
-            });
+        .askForRepair(() -> {
+          then.run();
+          parts
+              .platform()
+              .fatal()
+              .accept("exits for its repair: start it again, and it copies the state from a peer");
+        });
   }
 
   @Override

@@ -61,11 +61,10 @@ final class StatusReport {
    */
   private List<Status.Role> roles() {
     return board.roles().stream()
-        .map(
-            role ->
-                role.name() == RoleName.ACCEPTOR && parts.checks().isDiverged()
-                    ? new Status.Role(role.name(), "diverged", role.restarts())
-                    : role)
+        .map(role ->
+            role.name() == RoleName.ACCEPTOR && parts.checks().isDiverged()
+                ? new Status.Role(role.name(), "diverged", role.restarts())
+                : role)
         .toList();
   }
 

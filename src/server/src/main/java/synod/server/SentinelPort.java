@@ -100,10 +100,8 @@ final class SentinelPort implements Dispatcher, AutoCloseable {
   public void execute(Call call) {
     call.client().setUser(GUEST);
     call.client().setLastCommand(call.command().name());
-    call.run(
-        () ->
-            refusal(call)
-                .ifPresentOrElse(call::reject, () -> call.command().handler().accept(call)));
+    call.run(() ->
+        refusal(call).ifPresentOrElse(call::reject, () -> call.command().handler().accept(call)));
   }
 
   private static Optional<Reply> refusal(Call call) {

@@ -80,17 +80,16 @@ public final class Backups {
    * @param to the absolute path of a file that does not exist yet
    */
   public void backup(Path to, Consumer<Result> then) {
-    state.runInBackground(
-        () ->
-            refusal(to)
-                .ifPresentOrElse(
-                    why -> then.accept(new Result.Refused(why)),
-                    () ->
-                        state
-                            .snapshots()
-                            .makeNow(
-                                (made, summary) -> then.accept(copy(made, summary, to)),
-                                why -> then.accept(new Result.Refused(why)))));
+    state.runInBackground(() ->
+        refusal(to)
+            .ifPresentOrElse(
+                why -> then.accept(new Result.Refused(why)),
+                () ->
+                    state
+                        .snapshots()
+                        .makeNow(
+                            (made, summary) -> then.accept(copy(made, summary, to)),
+                            why -> then.accept(new Result.Refused(why)))));
   }
 
   /**
@@ -111,14 +110,13 @@ public final class Backups {
 
   /** Reads a piece of an offered snapshot. {@code then} gets nothing if there is no such piece. */
   public void read(long id, long offset, Consumer<Optional<Bytes>> then) {
-    state.runInBackground(
-        () ->
-            then.accept(
-                state
-                    .snapshots()
-                    .withId(id)
-                    .filter(snapshot -> offset >= 0 && offset < snapshot.bytes())
-                    .flatMap(snapshot -> read(snapshot, offset))));
+    state.runInBackground(() ->
+        then.accept(
+            state
+                .snapshots()
+                .withId(id)
+                .filter(snapshot -> offset >= 0 && offset < snapshot.bytes())
+                .flatMap(snapshot -> read(snapshot, offset))));
   }
 
   private Optional<Bytes> read(Snapshot snapshot, long offset) {

@@ -88,10 +88,9 @@ record DirectoryCheck(
 
   /** The log has not changed the members, so those of the configuration must be right. */
   void requireSameMembers(Path data) {
-    otherMembers.ifPresent(
-        why -> {
-          throw new OtherMembersException(data + " " + why, identity.members());
-        });
+    otherMembers.ifPresent(why -> {
+      throw new OtherMembersException(data + " " + why, identity.members());
+    });
   }
 
   /**

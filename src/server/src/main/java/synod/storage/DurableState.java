@@ -311,11 +311,10 @@ final class DurableState implements KvStateMachine.Storage {
       CompletableFuture<Tables> loaded = new CompletableFuture<>();
       loading = Optional.of(loaded);
       tables = tables.withoutKeys();
-      snapshots.hurry(
-          () -> {
-            Heap.awaitRoomFor(received.name().bytes(), background::isClosed);
-            loaded.complete(records(received, "loads a snapshot", background::isClosed).tables());
-          });
+      snapshots.hurry(() -> {
+        Heap.awaitRoomFor(received.name().bytes(), background::isClosed);
+        loaded.complete(records(received, "loads a snapshot", background::isClosed).tables());
+      });
     }
     return loading.orElseThrow().isDone();
   }

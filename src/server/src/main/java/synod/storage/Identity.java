@@ -86,7 +86,8 @@ public record Identity(
           directory=(?<directory>[0-9a-f]{16})
           earlier=(?<earlier>[\\d ]*)
           incarnation=(?<incarnation>\\d{1,18})
-          (?<joined>joined=yes\n)?""");
+          (?<joined>joined=yes\n)?\
+          """);
   private static final Pattern CHECKSUM = Pattern.compile("checksum=([0-9a-f]{8})\n$");
 
   /**

@@ -53,15 +53,14 @@ public final class InitialAddresses {
     try {
       LINE.matcher(new String(Files.readAllBytes(data.resolve(FILE)), StandardCharsets.UTF_8))
           .results()
-          .forEach(
-              line ->
-                  addresses.put(
-                      new ReplicaId(Integer.parseInt(line.group(1))),
-                      new Epoch.Address(
-                          line.group(2),
-                          Integer.parseInt(line.group(3)),
-                          Integer.parseInt(line.group(4)),
-                          Integer.parseInt(line.group(5)))));
+          .forEach(line ->
+              addresses.put(
+                  new ReplicaId(Integer.parseInt(line.group(1))),
+                  new Epoch.Address(
+                      line.group(2),
+                      Integer.parseInt(line.group(3)),
+                      Integer.parseInt(line.group(4)),
+                      Integer.parseInt(line.group(5)))));
       return addresses;
     } catch (IOException missing) {
       return addresses;

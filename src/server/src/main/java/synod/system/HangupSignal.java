@@ -37,11 +37,10 @@ public final class HangupSignal {
       watch.setDaemon(true);
       watch.start();
     }
-    install(
-        () -> {
-          lastSignal.set(System.nanoTime());
-          reload.run();
-        });
+    install(() -> {
+      lastSignal.set(System.nanoTime());
+      reload.run();
+    });
   }
 
   private static void watchTerminal(AtomicLong lastSignal, Runnable end) {

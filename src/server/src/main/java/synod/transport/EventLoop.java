@@ -69,10 +69,9 @@ public interface EventLoop extends Clock {
   /** Like {@link #call}, for a task without a result. */
   default void await(Runnable task) {
     var unused =
-        call(
-            () -> {
-              task.run();
-              return this;
-            });
+        call(() -> {
+          task.run();
+          return this;
+        });
   }
 }

@@ -304,11 +304,10 @@ final class OutgoingConnection {
         .pairWith(challenge.offer().location())
         .thenAcceptAsync(
             pair -> respond(opened, new Transcript(pair, greeting, challenge), mac), loop)
-        .exceptionally(
-            malformed -> {
-              opened.close();
-              return null;
-            });
+        .exceptionally(malformed -> {
+          opened.close();
+          return null;
+        });
   }
 
   private void respond(Channel opened, Transcript transcript, ByteBuf mac) {

@@ -458,15 +458,14 @@ public final class TcpNetwork implements Network, AutoCloseable {
   public void close() {
     checks.cancel(false);
     Promise<Void> closed = loop.newPromise();
-    loop.execute(
-        () -> {
-          serverChannel.close();
-          peers.close();
-          sideLinks.close();
-          List.copyOf(incoming).forEach(IncomingConnection::close);
-          frames.forget();
-          closed.setSuccess(null);
-        });
+    loop.execute(() -> {
+      serverChannel.close();
+      peers.close();
+      sideLinks.close();
+      List.copyOf(incoming).forEach(IncomingConnection::close);
+      frames.forget();
+      closed.setSuccess(null);
+    });
     if (closed.awaitUninterruptibly(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       Sockets.closeListener(serverChannel);
     }

@@ -159,17 +159,15 @@ public final class Tls implements AutoCloseable {
   private static Optional<String> refusalByPeer(SSLContext context, String host) {
     SSLEngine server = fromReplica(context);
     return TrialHandshake.failure(toReplica(context, host, 0), server)
-        .or(
-            () ->
-                Optional.of("it does not name the host")
-                    .filter(why -> !isFrom(server.getSession(), host)))
-        .map(
-            why ->
-                "would be refused by the other replicas ("
-                    + why
-                    + "): it must come from an authority in ca.pem, name "
-                    + host
-                    + ", and allow both serverAuth and clientAuth");
+        .or(() ->
+            Optional.of("it does not name the host")
+                .filter(why -> !isFrom(server.getSession(), host)))
+        .map(why ->
+            "would be refused by the other replicas ("
+                + why
+                + "): it must come from an authority in ca.pem, name "
+                + host
+                + ", and allow both serverAuth and clientAuth");
   }
 
   private static Optional<String> refusalByClient(SSLContext context, String host) {

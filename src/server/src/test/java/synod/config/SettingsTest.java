@@ -48,16 +48,15 @@ final class SettingsTest {
 
     String replicas =
         shipped.replicas().stream()
-            .map(
-                m ->
-                    String.format(
-                        Locale.ROOT,
-                        "{ id = %s, host = %s, artery-port = %d, link-port = %d, client-port = %d }",
-                        m.id(),
-                        m.host(),
-                        m.arteryPort(),
-                        m.linkPort(),
-                        m.clientPort()))
+            .map(m ->
+                String.format(
+                    Locale.ROOT,
+                    "{ id = %s, host = %s, artery-port = %d, link-port = %d, client-port = %d }",
+                    m.id(),
+                    m.host(),
+                    m.arteryPort(),
+                    m.linkPort(),
+                    m.clientPort()))
             .toList()
             .toString();
     assertEquals(text, Settings.parse("replicas = " + replicas, Map.of()).describe());

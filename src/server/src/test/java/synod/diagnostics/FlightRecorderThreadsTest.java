@@ -113,12 +113,11 @@ class FlightRecorderThreadsTest {
     check(timeline.applied(), of, Ballot.NONE);
     timeline
         .counted()
-        .ifPresent(
-            moment -> {
-              assertEquals(at(of), moment.at());
-              assertEquals(ballot(of), moment.ballot());
-              assertEquals(List.of(of % 2 == 0 ? TWO : ONE), timeline.quorum());
-            });
+        .ifPresent(moment -> {
+          assertEquals(at(of), moment.at());
+          assertEquals(ballot(of), moment.ballot());
+          assertEquals(List.of(of % 2 == 0 ? TWO : ONE), timeline.quorum());
+        });
   }
 
   private static void check(

@@ -58,19 +58,18 @@ class MessageTextTest {
   @TestFactory
   Stream<DynamicTest> describesEveryMessageWithItsRoles() {
     return messages().entrySet().stream()
-        .map(
-            each ->
-                DynamicTest.dynamicTest(
-                    each.getKey().getSimpleName(),
-                    () -> {
-                      MessageSummary said = MessageText.of(Samples.of(each.getKey()));
+        .map(each ->
+            DynamicTest.dynamicTest(
+                each.getKey().getSimpleName(),
+                () -> {
+                  MessageSummary said = MessageText.of(Samples.of(each.getKey()));
 
-                      assertEquals(lower(each.getValue()), "to" + said.to());
-                      assertTrue(ROLES.contains(said.from()), said.from());
-                      assertEquals(lower(each.getKey()), said.kind().replace("-", ""));
-                      assertFalse(said.text().isBlank());
-                      assertFalse(said.text().contains("["), "a record's own words: " + said);
-                    }));
+                  assertEquals(lower(each.getValue()), "to" + said.to());
+                  assertTrue(ROLES.contains(said.from()), said.from());
+                  assertEquals(lower(each.getKey()), said.kind().replace("-", ""));
+                  assertFalse(said.text().isBlank());
+                  assertFalse(said.text().contains("["), "a record's own words: " + said);
+                }));
   }
 
   private static String lower(Class<?> type) {

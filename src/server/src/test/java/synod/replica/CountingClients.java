@@ -34,10 +34,9 @@ final class CountingClients {
     this.through = List.copyOf(through);
     this.clients =
         through.stream()
-            .flatMap(
-                id ->
-                    IntStream.range(0, CLIENTS)
-                        .mapToObj(i -> new Client(id, name + " " + id + "." + i)))
+            .flatMap(id ->
+                IntStream.range(0, CLIENTS)
+                    .mapToObj(i -> new Client(id, name + " " + id + "." + i)))
             .toList();
   }
 

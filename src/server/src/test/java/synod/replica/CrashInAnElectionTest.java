@@ -98,13 +98,12 @@ class CrashInAnElectionTest {
     CountingClients clients =
         CountingClients.start(cluster, others, "election " + part + " " + role);
     CompletableFuture<Integer> crashed = new CompletableFuture<>();
-    faults.lose(
-        envelope -> {
-          replica(part, envelope)
-              .filter(crashed::complete)
-              .ifPresent(id -> cluster.replica(id).crash(role));
-          return false;
-        });
+    faults.lose(envelope -> {
+      replica(part, envelope)
+          .filter(crashed::complete)
+          .ifPresent(id -> cluster.replica(id).crash(role));
+      return false;
+    });
 
     cluster.split(List.of(old), others);
 

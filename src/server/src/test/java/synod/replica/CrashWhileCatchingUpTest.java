@@ -42,14 +42,14 @@ class CrashWhileCatchingUpTest {
           String.format(
               Locale.ROOT,
               """
-          # A short tick, since such a short log is truncated quickly.
-          liveness { tick = 25 ms, keep-alive = 100 ms, suspect = 500 ms, leader-timeout = 1000 ms }
-          ring.ping-interval = 200 ms
-          supervision.restarts = 1000
-          gateway { retry = 100 ms, command-timeout = 60 s }
-          proposer.retransmit = 100 ms
-          log.max-slots = %d
-          """,
+              # A short tick, since such a short log is truncated quickly.
+              liveness { tick = 25 ms, keep-alive = 100 ms, suspect = 500 ms, leader-timeout = 1000 ms }
+              ring.ping-interval = 200 ms
+              supervision.restarts = 1000
+              gateway { retry = 100 ms, command-timeout = 60 s }
+              proposer.retransmit = 100 ms
+              log.max-slots = %d
+              """,
               KEPT_SLOTS),
           faults);
   private Subscription following = () -> {};
@@ -142,17 +142,14 @@ class CrashWhileCatchingUpTest {
   /** Crashes the role at both ends of the first such message, and returns the sender. */
   private CompletableFuture<Integer> crashAt(Predicate<Message> moment, RoleName role) {
     CompletableFuture<Integer> sender = new CompletableFuture<>();
-    faults.lose(
-        envelope -> {
-          if (envelope.to().number() == away
-              && !sender.isDone()
-              && moment.test(envelope.message())) {
-            crash(envelope.from().number(), role);
-            crash(away, role);
-            sender.complete(envelope.from().number());
-          }
-          return false;
-        });
+    faults.lose(envelope -> {
+      if (envelope.to().number() == away && !sender.isDone() && moment.test(envelope.message())) {
+        crash(envelope.from().number(), role);
+        crash(away, role);
+        sender.complete(envelope.from().number());
+      }
+      return false;
+    });
     return sender;
   }
 

@@ -64,11 +64,10 @@ class EarlyMessageTest {
 
   private void spawn(String name, TestProbe<Envelope<Message.TokenAck>> probe) {
     there.spawn(
-        Behaviors.<Envelope<Message.TokenAck>>receiveMessage(
-            message -> {
-              probe.ref().tell(message);
-              return Behaviors.same();
-            }),
+        Behaviors.<Envelope<Message.TokenAck>>receiveMessage(message -> {
+          probe.ref().tell(message);
+          return Behaviors.same();
+        }),
         name);
   }
 

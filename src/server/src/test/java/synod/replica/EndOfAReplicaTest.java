@@ -100,15 +100,14 @@ class EndOfAReplicaTest {
   }
 
   private void loseSubmitsOfTheLeader(CompletableFuture<Boolean> sent) {
-    faults.lose(
-        envelope -> {
-          boolean lost =
-              envelope.message() instanceof Message.Submit && envelope.from().number() == leader;
-          if (lost) {
-            sent.complete(true);
-          }
-          return lost;
-        });
+    faults.lose(envelope -> {
+      boolean lost =
+          envelope.message() instanceof Message.Submit && envelope.from().number() == leader;
+      if (lost) {
+        sent.complete(true);
+      }
+      return lost;
+    });
   }
 
   /** Starts clients of the other replicas, and sends puts through the leader. */

@@ -274,11 +274,10 @@ class FiveReplicasTest {
 
   /** As the server does. The follower also runs a tick after the cut has healed. */
   private static void giveUpWhenCutOff(Replica replica) {
-    replica.followCuts(
-        () -> {
-          if (replica.contact() == Contact.CUT_OFF) {
-            replica.giveUpPending();
-          }
-        });
+    replica.followCuts(() -> {
+      if (replica.contact() == Contact.CUT_OFF) {
+        replica.giveUpPending();
+      }
+    });
   }
 }

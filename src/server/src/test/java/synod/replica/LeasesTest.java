@@ -122,10 +122,9 @@ class LeasesTest {
     CompletableFuture<Boolean> atOnce = new CompletableFuture<>();
     cluster
         .replica(id)
-        .read(
-            outcome ->
-                atOnce.complete(
-                    outcome instanceof Outcome.Done && Thread.currentThread().equals(caller)));
+        .read(outcome ->
+            atOnce.complete(
+                outcome instanceof Outcome.Done && Thread.currentThread().equals(caller)));
     return atOnce.getNow(false);
   }
 }

@@ -296,12 +296,11 @@ public final class TestCluster implements RealCluster, AutoCloseable {
 
   /** Reads a key as the server does. */
   static void read(Replica replica, String key, Consumer<Outcome> then) {
-    replica.read(
-        confirmed ->
-            then.accept(
-                confirmed instanceof Outcome.Done
-                    ? new Outcome.Done(new Answer.Replied(stale(replica, key)))
-                    : confirmed));
+    replica.read(confirmed ->
+        then.accept(
+            confirmed instanceof Outcome.Done
+                ? new Outcome.Done(new Answer.Replied(stale(replica, key)))
+                : confirmed));
   }
 
   /** Reads a key from the state of the replica, and asks no other. */

@@ -64,11 +64,10 @@ public final class SoleReplica implements AutoCloseable {
 
   @Override
   public void close() {
-    loop.await(
-        () -> {
-          replica.stopTimers();
-          hosts.stop();
-        });
+    loop.await(() -> {
+      replica.stopTimers();
+      hosts.stop();
+    });
     replica.close();
   }
 }

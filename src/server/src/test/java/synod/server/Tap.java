@@ -69,13 +69,12 @@ public final class Tap {
 
   /** Also stops holding further requests. */
   public void releaseAll() {
-    loop.execute(
-        () -> {
-          holds = false;
-          while (!held.isEmpty()) {
-            held.removeFirst().run();
-          }
-        });
+    loop.execute(() -> {
+      holds = false;
+      while (!held.isEmpty()) {
+        held.removeFirst().run();
+      }
+    });
   }
 
   /** No further write or read reaches the replica, and all get this outcome. */
@@ -91,23 +90,21 @@ public final class Tap {
   /** The outcome of the next write is unknown, whether it reaches the log or not. */
   public void loseNextAnswer(boolean isApplied) {
     Outcome unknown = new Outcome.Unknown(1, 1, "no answer in time");
-    interceptNextWrite(
-        (write, then) ->
-            replica.write(
-                isApplied ? write.command() : Command.Call.of("ping"),
-                write.piggybacked(),
-                lost -> then.accept(unknown)));
+    interceptNextWrite((write, then) ->
+        replica.write(
+            isApplied ? write.command() : Command.Call.of("ping"),
+            write.piggybacked(),
+            lost -> then.accept(unknown)));
   }
 
   /** Puts the next write between two commands of other clients, and holds its answer. */
   public void surroundNextWrite(UnaryOperator<Command> before, Command after) {
-    interceptNextWrite(
-        (write, then) -> {
-          replica.write(before.apply(write.command()), done -> {});
-          replica.write(
-              write.command(), write.piggybacked(), done -> held.add(() -> then.accept(done)));
-          replica.write(after, done -> {});
-        });
+    interceptNextWrite((write, then) -> {
+      replica.write(before.apply(write.command()), done -> {});
+      replica.write(
+          write.command(), write.piggybacked(), done -> held.add(() -> then.accept(done)));
+      replica.write(after, done -> {});
+    });
   }
 
   private void interceptNextWrite(BiConsumer<Write, Consumer<Outcome>> step) {

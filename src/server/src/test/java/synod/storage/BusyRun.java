@@ -76,16 +76,15 @@ final class BusyRun {
   private void loop(Step step) {
     Random random = new Random(seed);
     Thread thread =
-        new Thread(
-            () -> {
-              while (true) {
-                try {
-                  step.run(random);
-                } catch (InterruptedException | RuntimeException e) {
-                  fail(e.toString());
-                }
-              }
-            });
+        new Thread(() -> {
+          while (true) {
+            try {
+              step.run(random);
+            } catch (InterruptedException | RuntimeException e) {
+              fail(e.toString());
+            }
+          }
+        });
     thread.start();
   }
 

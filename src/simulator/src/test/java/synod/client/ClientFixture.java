@@ -74,12 +74,11 @@ abstract class ClientFixture extends SimulatedFixture {
    * The requests of {@link #client} that match get this error. Their words are joined by spaces.
    */
   void refuse(Predicate<String> matches, String error) {
-    local.intercept(
-        words -> {
-          String request = String.join(" ", words);
-          requests.add(request);
-          return matches.test(request) ? Optional.of(error) : Optional.empty();
-        });
+    local.intercept(words -> {
+      String request = String.join(" ", words);
+      requests.add(request);
+      return matches.test(request) ? Optional.of(error) : Optional.empty();
+    });
   }
 
   /** The requests of {@link #client} so far that contain the text. */

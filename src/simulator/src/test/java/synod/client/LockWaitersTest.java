@@ -119,12 +119,11 @@ final class LockWaitersTest extends ClientFixture {
   void aSlowStepOfTheApplicationDoesNotKeepItsWaiterInTheQueue() {
     CompletableFuture<HeldLock> first = waiting();
     CompletableFuture<HeldLock> second = waiting();
-    first.whenComplete(
-        (none, cancelled) -> {
-          write("del", "l");
-          pass(100);
-          events.add("the next one has it: " + second.isDone());
-        });
+    first.whenComplete((none, cancelled) -> {
+      write("del", "l");
+      pass(100);
+      events.add("the next one has it: " + second.isDone());
+    });
 
     first.cancel(false);
 

@@ -233,12 +233,11 @@ final class WatchesTest extends ClientFixture {
   void anInterruptEndsTheWaitAndStaysSet() {
     pass(200);
     local.cutOff(world.replicas());
-    local.start(
-        () -> {
-          Thread.currentThread().interrupt();
-          client.watch("k", listener);
-          events.add("interrupted " + Thread.interrupted());
-        });
+    local.start(() -> {
+      Thread.currentThread().interrupt();
+      client.watch("k", listener);
+      events.add("interrupted " + Thread.interrupted());
+    });
     pass(100);
     assertEquals(List.of("interrupted true"), events);
 

@@ -73,11 +73,10 @@ public final class GatesTest extends SimulatedFixture {
     TestClient scripts = connect();
     TestClient other = connect();
 
-    atOnce(
-        () -> {
-          scripts.send(script.repeat(8));
-          other.call("INCRBY", "a", "0");
-        });
+    atOnce(() -> {
+      scripts.send(script.repeat(8));
+      other.call("INCRBY", "a", "0");
+    });
 
     assertEquals(":1", other.reply(), "the scripts that came first");
   }
@@ -244,12 +243,11 @@ public final class GatesTest extends SimulatedFixture {
     List<TestClient> clients = connect(50);
     clients.forEach(client -> client.ask("LPOP none"));
 
-    atOnce(
-        () -> {
-          for (int i = 0; i < clients.size(); i++) {
-            clients.get(i).call("EVAL", "return redis.call('get', 'k') --" + i, "0");
-          }
-        });
+    atOnce(() -> {
+      for (int i = 0; i < clients.size(); i++) {
+        clients.get(i).call("EVAL", "return redis.call('get', 'k') --" + i, "0");
+      }
+    });
     pass(1_000);
 
     clients.forEach(TestClient::readInBackground);

@@ -42,13 +42,12 @@ final class UsersTest extends SimulatedFixture {
         .shared()
         .commands()
         .withSubcommands()
-        .forEach(
-            (name, spec) -> {
-              boolean isParent = spec.subcommands().isPresent();
-              if (!isParent && spec.usage().rights().categories().isEmpty()) {
-                without.add(name);
-              }
-            });
+        .forEach((name, spec) -> {
+          boolean isParent = spec.subcommands().isPresent();
+          if (!isParent && spec.usage().rights().categories().isEmpty()) {
+            without.add(name);
+          }
+        });
 
     assertEquals(List.of(), without, "add them to one: CommandSpec.in");
   }

@@ -34,9 +34,8 @@ public record Rights(Selector main, List<Selector> others) {
   /** Whether one of these commands may write some key. */
   public boolean allowAWrite(List<Usage> writes) {
     return all()
-        .filter(
-            selector ->
-                selector.keys().stream().anyMatch(keys -> keys.access().contains(KeyAccess.WRITE)))
+        .filter(selector ->
+            selector.keys().stream().anyMatch(keys -> keys.access().contains(KeyAccess.WRITE)))
         .anyMatch(selector -> writes.stream().anyMatch(selector.commands()::allow));
   }
 

@@ -40,11 +40,10 @@ public record RightsChange(Rights before, Rights after) {
   private static boolean covers(List<Selector> now, Selector old, Bytes prefix) {
     return reads(old)
         .filter(pattern -> pattern.mayMatchBelow(prefix))
-        .allMatch(
-            pattern ->
-                now.stream()
-                    .flatMap(RightsChange::reads)
-                    .anyMatch(other -> other.includes(pattern, prefix)));
+        .allMatch(pattern ->
+            now.stream()
+                .flatMap(RightsChange::reads)
+                .anyMatch(other -> other.includes(pattern, prefix)));
   }
 
   private static Stream<KeyPattern> reads(Selector selector) {

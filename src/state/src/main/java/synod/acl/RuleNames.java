@@ -33,7 +33,8 @@ record RuleNames(Set<String> commands) {
           module|unload pfdebug pfselftest psync replconf replicaof restore-asking script|debug
           script|show sflush shutdown slaveof sync trimslots vadd vcard vdim vemb vgetattr vinfo
           vismember vlinks vrandmember vrange vrem vsetattr vsim xackdel xcfgset xdelex
-          xidmprecord xnack"""
+          xidmprecord xnack\
+          """
               .split("\\s", -1));
 
   private static final String UNKNOWN = "Unknown command or category name in ACL";

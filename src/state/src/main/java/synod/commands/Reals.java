@@ -145,10 +145,8 @@ public final class Reals {
    */
   public static BigDecimal finite(Bytes amount, String infinite) {
     return finite(amount)
-        .orElseThrow(
-            () ->
-                CommandError.of(
-                    parse(amount).isPresent() ? infinite : "value is not a valid float"));
+        .orElseThrow(() ->
+            CommandError.of(parse(amount).isPresent() ? infinite : "value is not a valid float"));
   }
 
   /** Writes a sum as Redis does: with at most 17 digits after the point, and no exponent. */

@@ -159,11 +159,10 @@ public sealed interface Reply {
   /** A map from names to the replies for their values. */
   static <T> Reply pairs(Map<String, T> fields, Function<T, Reply> reply) {
     List<Reply> flat = new ArrayList<>(2 * fields.size());
-    fields.forEach(
-        (name, value) -> {
-          flat.add(text(name));
-          flat.add(reply.apply(value));
-        });
+    fields.forEach((name, value) -> {
+      flat.add(text(name));
+      flat.add(reply.apply(value));
+    });
     return new Pairs(flat);
   }
 

@@ -172,9 +172,8 @@ final class ScansTest {
   static Stream<Object[]> allCases() {
     return Stream.of(Change.values())
         .flatMap(change -> Stream.of(Caller.values()).map(caller -> List.of(change, caller)))
-        .flatMap(
-            pair ->
-                Stream.of(Type.values()).map(of -> new Object[] {pair.get(0), pair.get(1), of}));
+        .flatMap(pair ->
+            Stream.of(Type.values()).map(of -> new Object[] {pair.get(0), pair.get(1), of}));
   }
 
   @ParameterizedTest

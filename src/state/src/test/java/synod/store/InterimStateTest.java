@@ -69,15 +69,14 @@ class InterimStateTest {
       int ms = calls.random().nextInt(60);
       List<List<Reply>> seen = new ArrayList<>();
       List<FrozenState> frozen = new ArrayList<>();
-      observe(
-          interim -> {
-            frozen.add(interim.freeze(null).orElseThrow().state());
-            RANDOM_READS.forEach(read -> interim.read(Query.of(request(read, key)), limits));
-            seen.add(
-                READS.stream()
-                    .map(read -> interim.read(Query.of(request(read, key)), limits).orElseThrow())
-                    .toList());
-          });
+      observe(interim -> {
+        frozen.add(interim.freeze(null).orElseThrow().state());
+        RANDOM_READS.forEach(read -> interim.read(Query.of(request(read, key)), limits));
+        seen.add(
+            READS.stream()
+                .map(read -> interim.read(Query.of(request(read, key)), limits).orElseThrow())
+                .toList());
+      });
       StateMachineFixture shorter = new StateMachineFixture();
       shorter.store.become(state.store.tables().copy());
       shorter.reopen();
@@ -110,11 +109,10 @@ class InterimStateTest {
   void theReadsOfASlotEndAfterTheirSteps() {
     List<Optional<Reply>> reads = new ArrayList<>();
     var script = argumentsOf("eval_ro for~i=1,1000000~do~end 0");
-    observe(
-        interim ->
-            Stream.generate(() -> interim.read(Query.of(script), LIMITS))
-                .limit(20)
-                .forEach(reads::add));
+    observe(interim ->
+        Stream.generate(() -> interim.read(Query.of(script), LIMITS))
+            .limit(20)
+            .forEach(reads::add));
 
     state.apply(call("set a 1"));
 

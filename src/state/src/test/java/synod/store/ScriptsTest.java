@@ -103,11 +103,10 @@ class ScriptsTest {
 
     long[] memory =
         IntStream.range(0, 100)
-            .mapToLong(
-                i -> {
-                  state.call("eval_ro " + code + "return~" + i + " 0");
-                  return state.machine().memory() - before;
-                })
+            .mapToLong(i -> {
+              state.call("eval_ro " + code + "return~" + i + " 0");
+              return state.machine().memory() - before;
+            })
             .toArray();
 
     assertTrue(memory[0] > 10L * code.length(), "one: " + memory[0]);

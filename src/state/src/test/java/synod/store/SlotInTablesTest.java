@@ -46,12 +46,11 @@ class SlotInTablesTest {
   /** Runs between the first and the second command of the next slot. */
   private void betweenTwoCommands(Runnable action) {
     int[] commands = {0};
-    observe(
-        interim -> {
-          if (++commands[0] == 2) {
-            action.run();
-          }
-        });
+    observe(interim -> {
+      if (++commands[0] == 2) {
+        action.run();
+      }
+    });
   }
 
   private void observe(Consumer<InterimState> reads) {
@@ -68,10 +67,9 @@ class SlotInTablesTest {
 
   @Test
   void aSlotThatFailsHalfWayLeavesNoStateForSnapshotsAndReads() {
-    betweenTwoCommands(
-        () -> {
-          throw new CancellationException();
-        });
+    betweenTwoCommands(() -> {
+      throw new CancellationException();
+    });
 
     assertThrows(CancellationException.class, () -> state.apply(call("sadd s a"), call("ping")));
 
@@ -83,13 +81,12 @@ class SlotInTablesTest {
   void anotherThreadWaitsForTheEndOfTheSlot() {
     CompletableFuture<Audit> audit = new CompletableFuture<>();
     Thread auditor = new Thread(() -> audit.complete(state.machine().audit()));
-    betweenTwoCommands(
-        () -> {
-          auditor.start();
-          while (auditor.isAlive() && auditor.getState() != Thread.State.BLOCKED) {
-            Thread.yield();
-          }
-        });
+    betweenTwoCommands(() -> {
+      auditor.start();
+      while (auditor.isAlive() && auditor.getState() != Thread.State.BLOCKED) {
+        Thread.yield();
+      }
+    });
 
     state.apply(call("sadd s a"), call("sadd s b"));
 
@@ -104,11 +101,10 @@ class SlotInTablesTest {
     Tables copy = new Tables();
 
     try (FrozenLeaves leaves = state.store.tables().leaves()) {
-      betweenTwoCommands(
-          () ->
-              CompletableFuture.runAsync(() -> leaves.forEach(copy::put))
-                  .orTimeout(1, TimeUnit.MINUTES)
-                  .join());
+      betweenTwoCommands(() ->
+          CompletableFuture.runAsync(() -> leaves.forEach(copy::put))
+              .orTimeout(1, TimeUnit.MINUTES)
+              .join());
       state.apply(call("sadd s b"), call("sadd s c"));
     }
 
@@ -135,9 +131,8 @@ class SlotInTablesTest {
   void readsBetweenTheChangesOfALongStringDoNotCopyIt() {
     state.apply(new Command.Call(argumentsOf("setrange s 4000000 x"), LARGE));
     List<String> ends = new ArrayList<>();
-    observe(
-        interim ->
-            ends.add(shown(interim.read(Query.of(argumentsOf("getrange s -1 -1")), LARGE).get())));
+    observe(interim ->
+        ends.add(shown(interim.read(Query.of(argumentsOf("getrange s -1 -1")), LARGE).get())));
 
     state.apply(
         IntStream.range(0, 1000)

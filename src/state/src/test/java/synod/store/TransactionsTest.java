@@ -204,14 +204,12 @@ class TransactionsTest {
         state.apply(put("new" + i, "y"));
       }
       long[] keys = {0};
-      frozen.forEach(
-          records ->
-              records.forEach(
-                  (key, value) -> {
-                    keys[0] += key.utf8().startsWith("key") ? 1 : 0;
-                    assertTrue(!key.utf8().startsWith("new"), key.toString());
-                    return true;
-                  }));
+      frozen.forEach(records ->
+          records.forEach((key, value) -> {
+            keys[0] += key.utf8().startsWith("key") ? 1 : 0;
+            assertTrue(!key.utf8().startsWith("new"), key.toString());
+            return true;
+          }));
       assertTrue(keys[0] > 900, "found " + keys[0]);
     }
   }

@@ -92,12 +92,11 @@ final class TestMachine {
   }
 
   private void stopRoles(StartedReplica replica, LoopRoles hosts, TestNetwork network) {
-    loop.await(
-        () -> {
-          replica.stopTimers();
-          network.close(self);
-          hosts.stop();
-        });
+    loop.await(() -> {
+      replica.stopTimers();
+      network.close(self);
+      hosts.stop();
+    });
   }
 
   /** The state in memory is the snapshot, and covers all that the log truncates. */
@@ -129,13 +128,12 @@ final class TestMachine {
 
   /** Each pending request gets an outcome. */
   void stop(TestNetwork network) {
-    running.ifPresent(
-        one -> {
-          stopRoles(one.replica(), one.hosts(), network);
-          one.server().close();
-          one.replica().close();
-          port.hold();
-        });
+    running.ifPresent(one -> {
+      stopRoles(one.replica(), one.hosts(), network);
+      one.server().close();
+      one.replica().close();
+      port.hold();
+    });
     running = Optional.empty();
   }
 

@@ -59,13 +59,12 @@ final class TestNetwork implements Links {
   }
 
   private void deliver(Envelope<?> envelope, Consumer<Port> arrival) {
-    loop.post(
-        () -> {
-          Port port = listening.get(envelope.to());
-          if (port != null && listening.containsKey(envelope.from())) {
-            arrival.accept(port);
-          }
-        });
+    loop.post(() -> {
+      Port port = listening.get(envelope.to());
+      if (port != null && listening.containsKey(envelope.from())) {
+        arrival.accept(port);
+      }
+    });
   }
 
   @Override

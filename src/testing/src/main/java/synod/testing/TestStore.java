@@ -174,11 +174,10 @@ public final class TestStore implements AutoCloseable {
       throw new IllegalArgumentException("time does not go back: " + time);
     }
     checkOpen();
-    loop.await(
-        () -> {
-          clock.advance(time);
-          machines.values().forEach(machine -> machine.leap(time.toMillis()));
-        });
+    loop.await(() -> {
+      clock.advance(time);
+      machines.values().forEach(machine -> machine.leap(time.toMillis()));
+    });
     if (2 * running().size() > machines.size()) {
       settle();
     }
@@ -188,12 +187,11 @@ public final class TestStore implements AutoCloseable {
   private void settle() {
     CompletableFuture<?>[] applied =
         running().stream()
-            .map(
-                one -> {
-                  CompletableFuture<Object> outcome = new CompletableFuture<>();
-                  one.write(Command.Call.of("ping"), outcome::complete);
-                  return outcome;
-                })
+            .map(one -> {
+              CompletableFuture<Object> outcome = new CompletableFuture<>();
+              one.write(Command.Call.of("ping"), outcome::complete);
+              return outcome;
+            })
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(applied).join();
   }
@@ -227,10 +225,9 @@ public final class TestStore implements AutoCloseable {
 
   private TestMachine machine(int replica) {
     return Optional.ofNullable(machines.get(replica))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no replica " + replica + ", only 1 to " + machines.size()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no replica " + replica + ", only 1 to " + machines.size()));
   }
 
   private List<Replica> running() {

@@ -55,11 +55,10 @@ final class ClientCallersTest extends ClientFixture {
     awaitBegun(
         client
             .election("observed", LONG_TERM)
-            .observe(
-                leader -> {
-                  blocked.complete(true);
-                  lost.join();
-                }));
+            .observe(leader -> {
+              blocked.complete(true);
+              lost.join();
+            }));
     await(other.election("observed", LONG_TERM).campaign("other"));
     await(blocked);
 

@@ -89,17 +89,16 @@ final class ClientFaultsTest extends ClientFixture {
       jedis.eval("return 0"); // the first script of a JVM is slow
     }
     AtomicInteger later = new AtomicInteger();
-    relay.rewriteRequests(
-        bytes -> {
-          Matcher found = request.matcher(bytes);
-          if (found.find()) {
-            if (repliesWith("-" + error) < times) {
-              return found.replaceFirst(refusal);
-            }
-            later.incrementAndGet();
-          }
-          return bytes;
-        });
+    relay.rewriteRequests(bytes -> {
+      Matcher found = request.matcher(bytes);
+      if (found.find()) {
+        if (repliesWith("-" + error) < times) {
+          return found.replaceFirst(refusal);
+        }
+        later.incrementAndGet();
+      }
+      return bytes;
+    });
     return later;
   }
 

@@ -247,15 +247,14 @@ final class MovingTest extends MovingFixture {
   static void send(byte[] commands, int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       Thread writer =
-          new Thread(
-              () -> {
-                try {
-                  socket.getOutputStream().write(commands);
-                  socket.getOutputStream().write("ECHO the-end\r\n".getBytes(UTF_8));
-                } catch (IOException e) {
-                  throw new java.io.UncheckedIOException(e);
-                }
-              });
+          new Thread(() -> {
+            try {
+              socket.getOutputStream().write(commands);
+              socket.getOutputStream().write("ECHO the-end\r\n".getBytes(UTF_8));
+            } catch (IOException e) {
+              throw new java.io.UncheckedIOException(e);
+            }
+          });
       writer.start();
       StringBuilder replies = new StringBuilder();
       while (replies.indexOf("the-end", replies.length() - 7) < 0) {

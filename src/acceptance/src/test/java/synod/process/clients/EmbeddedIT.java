@@ -42,16 +42,15 @@ final class EmbeddedIT {
     List<Integer> ports = FreePorts.find(3 * replicas);
     String members =
         IntStream.rangeClosed(1, replicas)
-            .mapToObj(
-                id ->
-                    String.format(
-                        Locale.ROOT,
-                        "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port ="
-                            + " %d }",
-                        id,
-                        ports.get(3 * id - 3),
-                        ports.get(3 * id - 2),
-                        ports.get(3 * id - 1)))
+            .mapToObj(id ->
+                String.format(
+                    Locale.ROOT,
+                    "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port ="
+                        + " %d }",
+                    id,
+                    ports.get(3 * id - 3),
+                    ports.get(3 * id - 2),
+                    ports.get(3 * id - 1)))
             .collect(Collectors.joining("\n", "replicas = [\n", "\n]\n"));
     Path file = directory.resolve("synod.conf");
     Processes.write(file, members + more + "store.data = \"" + directory.resolve("data") + "\"\n");

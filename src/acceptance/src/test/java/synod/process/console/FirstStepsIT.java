@@ -233,11 +233,10 @@ class FirstStepsIT {
     List<String> kinds = List.of("255", "256", "700");
     return Pattern.compile("\\b(255|256|700)([1-5])\\b")
         .matcher(text)
-        .replaceAll(
-            port -> {
-              int index = 5 * kinds.indexOf(port.group(1)) + Integer.parseInt(port.group(2)) - 1;
-              return ports.get(index).toString();
-            });
+        .replaceAll(port -> {
+          int index = 5 * kinds.indexOf(port.group(1)) + Integer.parseInt(port.group(2)) - 1;
+          return ports.get(index).toString();
+        });
   }
 
   private void write(String name, String text) throws IOException {

@@ -316,16 +316,15 @@ class LauncherIT {
       launch(0, List.of("start"), environment);
       try (SynodClient client = SynodClient.connect(addresses.toArray(String[]::new))) {
         CompletableFuture<Long> writer =
-            CompletableFuture.supplyAsync(
-                () -> {
-                  long count = 0;
-                  while (!isEnding.get()) {
-                    count++;
-                    assertEquals(count, client.increment("sum", 1).join());
-                    LockSupport.parkNanos(WRITER_PAUSE_NANOS);
-                  }
-                  return count;
-                });
+            CompletableFuture.supplyAsync(() -> {
+              long count = 0;
+              while (!isEnding.get()) {
+                count++;
+                assertEquals(count, client.increment("sum", 1).join());
+                LockSupport.parkNanos(WRITER_PAUSE_NANOS);
+              }
+              return count;
+            });
         String said = launch(0, List.of("restart", "--rolling"), environment);
         isEnding.set(true);
 

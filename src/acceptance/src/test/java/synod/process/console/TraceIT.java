@@ -149,11 +149,10 @@ class TraceIT {
     sent.keySet().forEach(id -> first.merge(way(id), number(id), Math::min));
     return receiving.stream()
         .filter(entry -> entry.fact() instanceof Fact.Received f && !sent.containsKey(f.id()))
-        .filter(
-            entry -> {
-              String id = ((Fact.Received) entry.fact()).id();
-              return number(id) > first.getOrDefault(way(id), Long.MAX_VALUE);
-            })
+        .filter(entry -> {
+          String id = ((Fact.Received) entry.fact()).id();
+          return number(id) > first.getOrDefault(way(id), Long.MAX_VALUE);
+        })
         .toList();
   }
 

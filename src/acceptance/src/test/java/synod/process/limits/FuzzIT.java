@@ -147,16 +147,15 @@ class FuzzIT {
   private static Path configure(Path directory, List<Integer> ports) throws IOException {
     String members =
         IntStream.range(0, REPLICAS)
-            .mapToObj(
-                i ->
-                    String.format(
-                        Locale.ROOT,
-                        "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d,"
-                            + " client-port = %d }",
-                        i + 1,
-                        ports.get(3 * i),
-                        ports.get(3 * i + 1),
-                        ports.get(3 * i + 2)))
+            .mapToObj(i ->
+                String.format(
+                    Locale.ROOT,
+                    "{ id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d,"
+                        + " client-port = %d }",
+                    i + 1,
+                    ports.get(3 * i),
+                    ports.get(3 * i + 1),
+                    ports.get(3 * i + 2)))
             .collect(Collectors.joining("\n", "replicas = [\n", "\n]\nstore.data = data\n"));
     return Files.writeString(directory.resolve("synod.conf"), members);
   }

@@ -74,11 +74,10 @@ class HabitsIT {
   static Stream<Arguments> runs() {
     return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
         .boxed()
-        .flatMap(
-            seed ->
-                Stream.of(Habit.values())
-                    .filter(habit -> habit.name().matches(ONLY))
-                    .map(habit -> arguments(habit, seed)));
+        .flatMap(seed ->
+            Stream.of(Habit.values())
+                .filter(habit -> habit.name().matches(ONLY))
+                .map(habit -> arguments(habit, seed)));
   }
 
   @ParameterizedTest(name = "{0} with the seed {1}")

@@ -15,16 +15,13 @@ enum Shape {
   LARGE_FIELDS((n, round) -> List.of("HSET", "hash", scattered(n), text(4_250_000, round))),
   SMALL_HASHES(
       (n, round) -> many(20, 0, field -> List.of("" + field, "" + round), "HSET", "h" + n)),
-  ONE_SORTED_SET(
-      (n, round) ->
-          many(500, n, member -> List.of("" + (member + round), scattered(member)), "ZADD", "z")),
+  ONE_SORTED_SET((n, round) ->
+      many(500, n, member -> List.of("" + (member + round), scattered(member)), "ZADD", "z")),
   /** Each list begins beside a large item of its neighbour. */
-  QUEUES(
-      (n, round) ->
-          round == 0
-              ? many(
-                  2000, 0, item -> List.of(item == 0 ? text(5000, 0) : "" + item), "LPUSH", "q" + n)
-              : List.of("LMOVE", "q" + n, "q" + n, "RIGHT", "LEFT"));
+  QUEUES((n, round) ->
+      round == 0
+          ? many(2000, 0, item -> List.of(item == 0 ? text(5000, 0) : "" + item), "LPUSH", "q" + n)
+          : List.of("LMOVE", "q" + n, "q" + n, "RIGHT", "LEFT"));
 
   @SuppressWarnings("ImmutableEnumChecker") // a function without a state
   private final Commands commands;

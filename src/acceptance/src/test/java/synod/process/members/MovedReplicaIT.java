@@ -148,16 +148,15 @@ class MovedReplicaIT {
 
   private String configuration() {
     return addresses.keySet().stream()
-        .map(
-            id ->
-                String.format(
-                    Locale.ROOT,
-                    "{ id = %d, host = %s, artery-port = %d, link-port = %d, client-port = %d }",
-                    id,
-                    String.format(Locale.ROOT, NAME, id),
-                    ports.get(0),
-                    ports.get(1),
-                    ports.get(2)))
+        .map(id ->
+            String.format(
+                Locale.ROOT,
+                "{ id = %d, host = %s, artery-port = %d, link-port = %d, client-port = %d }",
+                id,
+                String.format(Locale.ROOT, NAME, id),
+                ports.get(0),
+                ports.get(1),
+                ports.get(2)))
         .collect(Collectors.joining("\n", "insecure = true\nreplicas = [\n", "\n]\n"));
   }
 

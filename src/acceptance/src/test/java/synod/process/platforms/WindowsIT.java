@@ -77,13 +77,14 @@ class WindowsIT {
             .replaceAll(
                 "(?s).*```java\n(?<head>.*?void main.*?\n)(?<rest>.*?)```.*",
                 """
-    ${head}
-        try (var store = synod.testing.TestStore.start()) {
-          store.client().put("a", "1").join();
-          store.stop(1);
-          store.restart(1);
-        }
-    ${rest}""");
+                ${head}
+                    try (var store = synod.testing.TestStore.start()) {
+                      store.client().put("a", "1").join();
+                      store.stop(1);
+                      store.restart(1);
+                    }
+                ${rest}\
+                """);
     Files.writeString(
         wine.file("Example.java"),
         Pattern.compile("700(\\d)")

@@ -34,11 +34,10 @@ final class Competitor implements AutoCloseable {
   Competitor(String name, Processes replicas, URI storage) throws IOException {
     for (int id : replicas.ids()) {
       Relay relay = new Relay(replicas.clientPort(id));
-      relay.beforeEachRequest(
-          request -> {
-            replicaInUse = id;
-            healed.join();
-          });
+      relay.beforeEachRequest(request -> {
+        replicaInUse = id;
+        healed.join();
+      });
       relays.add(relay);
     }
     String addresses =

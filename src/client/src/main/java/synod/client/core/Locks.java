@@ -59,13 +59,12 @@ public final class Locks {
 
   private void undo(Owner owner, long until) {
     core.send(
-        owner.unlock(
-            outcome -> {
-              boolean isOver = outcome instanceof Outcome.Done || outcome.isPermanent();
-              if (!isOver && core.timers.now() < until) {
-                core.timers.after(2 * Requests.RETRY, () -> undo(owner, until));
-              }
-            }));
+        owner.unlock(outcome -> {
+          boolean isOver = outcome instanceof Outcome.Done || outcome.isPermanent();
+          if (!isOver && core.timers.now() < until) {
+            core.timers.after(2 * Requests.RETRY, () -> undo(owner, until));
+          }
+        }));
   }
 
   void timeHasLeapt() {

@@ -39,13 +39,12 @@ record MemberList(long epoch, String self, Map<String, String> addresses, List<S
         address(ADDRESS, own).filter(at::equalsIgnoreCase).isPresent()
             && address(ANNOUNCED, own).isPresent();
     Map<String, String> addresses = new LinkedHashMap<>();
-    fields.forEach(
-        (name, text) ->
-            address(ANNOUNCED, text)
-                .filter(announced -> !isInside)
-                .or(() -> address(ADDRESS, text))
-                .filter(address -> name.startsWith(MEMBER))
-                .ifPresent(address -> addresses.put(name.substring(MEMBER.length()), address)));
+    fields.forEach((name, text) ->
+        address(ANNOUNCED, text)
+            .filter(announced -> !isInside)
+            .or(() -> address(ADDRESS, text))
+            .filter(address -> name.startsWith(MEMBER))
+            .ifPresent(address -> addresses.put(name.substring(MEMBER.length()), address)));
     List<String> hidden =
         addresses.entrySet().stream()
             .filter(one -> fields.getOrDefault(MEMBER + one.getKey(), "").contains(" hidden=yes"))

@@ -114,12 +114,11 @@ final class Watches {
 
   private List<Subscription> covering(String key) {
     List<Subscription> found = new ArrayList<>(byKey.getOrDefault(key, Collections.emptySet()));
-    byPrefix.forEach(
-        (prefix, subscriptions) -> {
-          if (key.startsWith(prefix)) {
-            found.addAll(subscriptions);
-          }
-        });
+    byPrefix.forEach((prefix, subscriptions) -> {
+      if (key.startsWith(prefix)) {
+        found.addAll(subscriptions);
+      }
+    });
     return found;
   }
 }

@@ -33,7 +33,8 @@ final class Help {
         help COMMAND   one command, also of the store, such as: help hset
         help all       all groups
         help quotes    blanks and bytes in an argument: put 'my key' "a\\nb\\xff"
-        --json         at the end of a line, prints one JSON object""";
+        --json         at the end of a line, prints one JSON object\
+      """;
 
   private final Screen screen;
   private final CommandTable table;

@@ -24,7 +24,8 @@ final class HelpNotes {
         "\\0"                0, with a note           a zero byte
 
       (*) In a file name: as typed.
-      Each refusal and note shows how to quote the word. Notes go to standard error.""";
+      Each refusal and note shows how to quote the word. Notes go to standard error.\
+      """;
 
   private static final String REDIS =
       """
@@ -40,7 +41,8 @@ final class HelpNotes {
                   as the replica responds. Ctrl-C ends them.
         flushall  At a terminal it asks first, as flushdb does, unless you add --yes.
         auth      The login applies to the store's commands, not to the console's.
-        reset     Restores the console's original login, and database 0.""";
+        reset     Restores the console's original login, and database 0.\
+      """;
 
   private static final String LOG =
       """
@@ -51,14 +53,16 @@ final class HelpNotes {
                   open the session in which it submits its clients' commands.
         replica 5 holds 1428 MiB
                   The replica announces its memory limit for keys, not its present
-                  use. The smallest limit applies to all members.""";
+                  use. The smallest limit applies to all members.\
+      """;
 
   private static final String LOAD =
       """
       By default, 16 clients run for 10 s, with values of 100 bytes. Each client has
       one request in flight. The command reports throughput and latencies, and counts
       refused requests and unknown outcomes separately. It saves a chart in the run
-      directory (SYNOD_RUN), and removes its keys (synod:load:*).""";
+      directory (SYNOD_RUN), and removes its keys (synod:load:*).\
+      """;
 
   private static final String BENCH =
       """
@@ -66,7 +70,8 @@ final class HelpNotes {
       replica. It warms the store up under load, then runs 'load' with 1 client and
       with 64, and names each run's bottleneck. A replica must run on this machine.
       'stolen %' is a virtual machine's CPU steal time. If it is 5 % or more, the
-      results are unreliable.""";
+      results are unreliable.\
+      """;
 
   private HelpNotes() {}
 

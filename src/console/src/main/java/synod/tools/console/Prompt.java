@@ -151,11 +151,10 @@ final class Prompt {
         .history(new HistoryWithoutPasswords())
         .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
         .option(LineReader.Option.CASE_INSENSITIVE, true)
-        .completer(
-            (reader, line, candidates) ->
-                commands
-                    .completions(line.words().subList(0, line.wordIndex()))
-                    .forEach(argument -> candidates.add(new Candidate(argument))))
+        .completer((reader, line, candidates) ->
+            commands
+                .completions(line.words().subList(0, line.wordIndex()))
+                .forEach(argument -> candidates.add(new Candidate(argument))))
         .build();
   }
 

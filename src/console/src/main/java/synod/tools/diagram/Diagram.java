@@ -72,10 +72,8 @@ public final class Diagram {
     this.leftOut = filter.leftOut();
     this.firstLeaders =
         merged.stream()
-            .filter(
-                entry ->
-                    entry.fact() instanceof Fact.Happened event
-                        && event.kind().equals(ALREADY_LEADS))
+            .filter(entry ->
+                entry.fact() instanceof Fact.Happened event && event.kind().equals(ALREADY_LEADS))
             .map(Entry::replica)
             .toList();
     this.title = options.title();
@@ -160,14 +158,13 @@ public final class Diagram {
   private void drawPauses(Svg svg, VerticalLayout layout) {
     layout
         .pauses()
-        .forEach(
-            (y, micros) -> {
-              svg.line(new Point(Lanes.LEFT, y), new Point(width() - 10, y), "pause");
-              svg.text(
-                  new Point(12, y + 3),
-                  String.format(Locale.ROOT, "%.0f ms later", micros / 1_000.0),
-                  "pause");
-            });
+        .forEach((y, micros) -> {
+          svg.line(new Point(Lanes.LEFT, y), new Point(width() - 10, y), "pause");
+          svg.text(
+              new Point(12, y + 3),
+              String.format(Locale.ROOT, "%.0f ms later", micros / 1_000.0),
+              "pause");
+        });
   }
 
   private void drawArrows(Svg svg, VerticalLayout layout) {

@@ -54,11 +54,10 @@ record Lanes(List<Integer> replicas, List<String> roles) {
       roles.add(synced.role());
     } else {
       fact.message()
-          .ifPresent(
-              said -> {
-                roles.add(said.from());
-                roles.add(said.to());
-              });
+          .ifPresent(said -> {
+            roles.add(said.from());
+            roles.add(said.to());
+          });
     }
   }
 

@@ -159,9 +159,8 @@ public final class Merge {
         directions.add(new Direction(direction.to(), direction.from()));
       }
       return directions.stream()
-          .filter(
-              direction ->
-                  ahead.containsKey(direction.from()) && !ahead.containsKey(direction.to()))
+          .filter(direction ->
+              ahead.containsKey(direction.from()) && !ahead.containsKey(direction.to()))
           .min(Comparator.comparingLong(direction -> uncertainty(fastest, direction)));
     }
 

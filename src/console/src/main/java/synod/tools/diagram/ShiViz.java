@@ -35,21 +35,20 @@ public final class ShiViz {
     Map<Integer, Map<Integer, Long>> clocks = new TreeMap<>();
     Map<String, Map<Integer, Long>> sent = new TreeMap<>();
     return Merge.of(entries).stream()
-        .map(
-            entry -> {
-              Map<Integer, Long> clock =
-                  clocks.computeIfAbsent(entry.replica(), replica -> new TreeMap<>());
-              clock.merge(entry.replica(), 1L, Long::sum);
-              if (entry.fact() instanceof Fact.Arrived arrived) {
-                sent.getOrDefault(arrived.id(), new TreeMap<>())
-                    .forEach((replica, count) -> clock.merge(replica, count, Math::max));
-              }
-              Map<Integer, Long> now = new TreeMap<>(clock);
-              if (entry.fact() instanceof Fact.Sent said) {
-                sent.put(said.id(), now);
-              }
-              return new Stamped(entry, now);
-            })
+        .map(entry -> {
+          Map<Integer, Long> clock =
+              clocks.computeIfAbsent(entry.replica(), replica -> new TreeMap<>());
+          clock.merge(entry.replica(), 1L, Long::sum);
+          if (entry.fact() instanceof Fact.Arrived arrived) {
+            sent.getOrDefault(arrived.id(), new TreeMap<>())
+                .forEach((replica, count) -> clock.merge(replica, count, Math::max));
+          }
+          Map<Integer, Long> now = new TreeMap<>(clock);
+          if (entry.fact() instanceof Fact.Sent said) {
+            sent.put(said.id(), now);
+          }
+          return new Stamped(entry, now);
+        })
         .toList();
   }
 

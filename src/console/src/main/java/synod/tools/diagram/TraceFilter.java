@@ -65,10 +65,9 @@ public final class TraceFilter {
     }
     SlotFilter filter = new SlotFilter(entries, slot.getAsLong());
     return entries.stream()
-        .filter(
-            entry ->
-                filter.matches(entry.fact())
-                    || (entry.fact() instanceof Fact.Happened event && isLifecycle(event)))
+        .filter(entry ->
+            filter.matches(entry.fact())
+                || (entry.fact() instanceof Fact.Happened event && isLifecycle(event)))
         .toList();
   }
 

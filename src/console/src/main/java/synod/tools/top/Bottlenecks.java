@@ -23,12 +23,11 @@ public final class Bottlenecks {
   private final NavigableSet<Integer> limiting = new TreeSet<>();
 
   public Bottlenecks(Map<Integer, ReplicaStatus> statuses, Verdict verdict) {
-    statuses.forEach(
-        (id, status) -> {
-          if (status.presence() == ReplicaStatus.Presence.UP) {
-            up.put(id, status);
-          }
-        });
+    statuses.forEach((id, status) -> {
+      if (status.presence() == ReplicaStatus.Presence.UP) {
+        up.put(id, status);
+      }
+    });
     this.leader = verdict.leading().filter(id -> verdict.serves());
     leader.ifPresent(id -> limiting.addAll(limiting(id, verdict.voters())));
   }
@@ -90,25 +89,23 @@ public final class Bottlenecks {
   public List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
     String effect = leader.isPresent() && limiting.isEmpty() ? "; a quorum does without it" : "";
-    up.forEach(
-        (id, status) -> {
-          if (!status.field("bottleneck").isEmpty() && !limiting.contains(id)) {
-            problems.add(new Problem("slow", id, status.field("bottleneck_text") + effect));
-          }
-        });
+    up.forEach((id, status) -> {
+      if (!status.field("bottleneck").isEmpty() && !limiting.contains(id)) {
+        problems.add(new Problem("slow", id, status.field("bottleneck_text") + effect));
+      }
+    });
     leader.filter(up::containsKey).ifPresent(id -> problems.addAll(lagsBehind(id)));
     return problems;
   }
 
   private List<Problem> lagsBehind(int leader) {
     List<Problem> problems = new ArrayList<>();
-    up.forEach(
-        (id, follower) -> {
-          Lag lag = new Lag(status(leader), follower);
-          if (lag.isLarge() && (lag.isCatchingUp() || causeOfDelay(leader, id).isPresent())) {
-            problems.add(new Problem("behind", id, lag.text()));
-          }
-        });
+    up.forEach((id, follower) -> {
+      Lag lag = new Lag(status(leader), follower);
+      if (lag.isLarge() && (lag.isCatchingUp() || causeOfDelay(leader, id).isPresent())) {
+        problems.add(new Problem("behind", id, lag.text()));
+      }
+    });
     return problems;
   }
 }

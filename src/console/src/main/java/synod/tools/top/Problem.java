@@ -33,15 +33,14 @@ public record Problem(String kind, int replica, String text) {
             "busy")) {
       String kind = field.equals("clock_rate") ? "clock" : field;
       new TreeMap<>(statuses)
-          .forEach(
-              (id, status) -> {
-                String text = kind.equals("state") ? state(status, statuses) : text(field, status);
-                if (field.equals("memory") && !text.isEmpty()) {
-                  problems.addAll(ofMemory(id, status, statuses));
-                } else if (!List.of("", "right").contains(text)) {
-                  problems.add(new Problem(kind, id, text));
-                }
-              });
+          .forEach((id, status) -> {
+            String text = kind.equals("state") ? state(status, statuses) : text(field, status);
+            if (field.equals("memory") && !text.isEmpty()) {
+              problems.addAll(ofMemory(id, status, statuses));
+            } else if (!List.of("", "right").contains(text)) {
+              problems.add(new Problem(kind, id, text));
+            }
+          });
     }
     return problems.stream().distinct().toList();
   }
@@ -80,12 +79,11 @@ public record Problem(String kind, int replica, String text) {
     }
     List<String> others = new ArrayList<>(List.of(status.field("differs_from").split(" ", -1)));
     others.remove("");
-    all.forEach(
-        (id, other) -> {
-          if (!other.field("diverged").isEmpty()) {
-            others.remove(String.valueOf(id));
-          }
-        });
+    all.forEach((id, other) -> {
+      if (!other.field("diverged").isEmpty()) {
+        others.remove(String.valueOf(id));
+      }
+    });
     return others.isEmpty()
         ? ""
         : "its state differs from that of replica " + String.join(" ", others) + ": see 'verify'";

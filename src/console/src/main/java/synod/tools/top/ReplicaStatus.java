@@ -114,14 +114,13 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
             .flatMap(status -> Arrays.stream(status.field("learners").split(" ", -1)))
             .collect(Collectors.toSet());
     Set<Integer> nonVoters = new TreeSet<>();
-    statuses.forEach(
-        (id, status) -> {
-          if (status.presence() == Presence.UP
-              ? status.isNonVoting()
-              : listed.contains(id.toString())) {
-            nonVoters.add(id);
-          }
-        });
+    statuses.forEach((id, status) -> {
+      if (status.presence() == Presence.UP
+          ? status.isNonVoting()
+          : listed.contains(id.toString())) {
+        nonVoters.add(id);
+      }
+    });
     return nonVoters;
   }
 
@@ -212,14 +211,13 @@ public record ReplicaStatus(Presence presence, Map<String, String> fields, long 
   public static String cutLinks(Map<Integer, String> cutFields) {
     List<String> links = new ArrayList<>();
     new TreeMap<>(cutFields)
-        .forEach(
-            (id, peers) -> {
-              for (String peer : peers.split(" ", -1)) {
-                if (!peer.isEmpty()) {
-                  links.add(link(id, Integer.parseInt(peer)));
-                }
-              }
-            });
+        .forEach((id, peers) -> {
+          for (String peer : peers.split(" ", -1)) {
+            if (!peer.isEmpty()) {
+              links.add(link(id, Integer.parseInt(peer)));
+            }
+          }
+        });
     return String.join(" ", links.stream().distinct().sorted().toList());
   }
 

@@ -74,11 +74,10 @@ public final class Verdict {
   public boolean missesOneThatAnswers() {
     return cutLinks().isEmpty()
         && up().stream()
-            .anyMatch(
-                one ->
-                    one.peers().stream()
-                        .filter(peer -> one.field("refused." + peer).isEmpty())
-                        .anyMatch(peer -> voters.isUp(peer) && !one.reaches(peer)));
+            .anyMatch(one ->
+                one.peers().stream()
+                    .filter(peer -> one.field("refused." + peer).isEmpty())
+                    .anyMatch(peer -> voters.isUp(peer) && !one.reaches(peer)));
   }
 
   /** The verdict if the others have had the time to miss the {@link #disputed}, and do not. */

@@ -156,11 +156,10 @@ final class Voters {
 
   private long missingLinks(int id, List<Integer> group) {
     return group.stream()
-        .filter(
-            peer ->
-                !areLinked(id, peer)
-                    || status(id).isTokenBlockedTo(peer)
-                    || status(peer).isTokenBlockedTo(id))
+        .filter(peer ->
+            !areLinked(id, peer)
+                || status(id).isTokenBlockedTo(peer)
+                || status(peer).isTokenBlockedTo(id))
         .count();
   }
 

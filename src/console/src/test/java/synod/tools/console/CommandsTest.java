@@ -61,9 +61,8 @@ final class CommandsTest extends ConsoleFixture {
   @Test
   void configSetNamesEachReplicaThatFailsOnce() throws IOException {
     try (FakeReplica one =
-        new FakeReplica(
-            arguments ->
-                arguments.contains("CONFIGURE") ? "-ERR too large\r\n" : "*2\r\n+id\r\n+1\r\n")) {
+        new FakeReplica(arguments ->
+            arguments.contains("CONFIGURE") ? "-ERR too large\r\n" : "*2\r\n+id\r\n+1\r\n")) {
       Address down = closedPort();
 
       assertFalse(commands(one.address(1), down).run("config set timeout 5"));
@@ -416,13 +415,12 @@ final class CommandsTest extends ConsoleFixture {
         items("leader", "1", "ballot", "7.1", "quorums", "1 1", "role.proposer", "leading");
     String found = "*2\r\n$1\r\n0\r\n*1\r\n$6\r\ndemo:x\r\n";
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments ->
-                switch (arguments.get(0)) {
-                  case "SYNOD" -> status;
-                  case "SCAN" -> found;
-                  default -> "+OK\r\n";
-                })) {
+        new FakeReplica(arguments ->
+            switch (arguments.get(0)) {
+              case "SYNOD" -> status;
+              case "SCAN" -> found;
+              default -> "+OK\r\n";
+            })) {
       Thread.currentThread().interrupt();
       assertFalse(commands(replica.address(1)).run("demo"));
 

@@ -15,12 +15,11 @@ final class DemoWritersTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch answered = new CountDownLatch(1);
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments -> {
-              begun.countDown();
-              await(answered);
-              return "+OK\r\n";
-            })) {
+        new FakeReplica(arguments -> {
+          begun.countDown();
+          await(answered);
+          return "+OK\r\n";
+        })) {
       DemoWriters writers = new DemoWriters(List.of(replica.address(1)), "demo:");
       begun.await();
       Thread closes = new Thread(writers::close);

@@ -24,14 +24,13 @@ public final class FakeReplica implements Closeable {
   /** {@code answers}: returns the reply to a request; an empty one closes the connection. */
   public FakeReplica(Function<List<String>, String> answers) throws IOException {
     server =
-        new RespServer(
-            arguments -> {
-              requests.add(arguments);
-              if (isEnding) {
-                return "";
-              }
-              return arguments.equals(PING) ? "+PONG\r\n" : answers.apply(arguments);
-            });
+        new RespServer(arguments -> {
+          requests.add(arguments);
+          if (isEnding) {
+            return "";
+          }
+          return arguments.equals(PING) ? "+PONG\r\n" : answers.apply(arguments);
+        });
   }
 
   /** A reply that is an array of strings. */

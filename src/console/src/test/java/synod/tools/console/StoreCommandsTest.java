@@ -30,7 +30,8 @@ final class StoreCommandsTest extends StoreFixture {
         2) 1) "f"
            2) "v"
         (nil)
-        (empty array)""",
+        (empty array)\
+        """,
         ok(
             "set a \"a\\n\\x1b\\xff\\\"\"",
             "redis get a",

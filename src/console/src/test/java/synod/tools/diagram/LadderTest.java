@@ -91,7 +91,8 @@ class LadderTest {
         o-------------->|       |       |   accepted 7.3 s12  1 to 3
         |       o------>|       |       |   accepted 7.3 s12  2 to 3
         |       |       |<------o       |   accepted 7.3 s12  4 to 3
-        |       |       *       |       |   learner slot 12 is chosen""",
+        |       |       *       |       |   learner slot 12 is chosen\
+        """,
         rungs());
   }
 
@@ -140,7 +141,8 @@ class LadderTest {
         """
         1       2       3       4       5
         o------]|       |       |       |   accept 7.3 s5  1 to 2: dropped, mailbox full
-        |       |       |       |[------o   accept 7.3 s6  5 to 4: dropped, mailbox full""",
+        |       |       |       |[------o   accept 7.3 s6  5 to 4: dropped, mailbox full\
+        """,
         rungs());
   }
 

@@ -156,7 +156,8 @@ class VerdictTest {
         the store does not serve: the replicas that run vote only when they have heard more of the others
           down: 3
           without a vote: 1 (fresh) 2 (fresh)
-          type in the console: start 3""",
+          type in the console: start 3\
+        """,
         said());
   }
 

@@ -215,12 +215,11 @@ record HeapOptions(String given, LongSupplier machine) {
 
   private Optional<Long> size(Pattern option) {
     return last(option)
-        .map(
-            found -> {
-              String unit = found.group(2).toLowerCase(Locale.ROOT);
-              int powers = unit.isEmpty() ? 0 : 1 + "kmgt".indexOf(unit);
-              return Long.parseLong(found.group(1)) << (10 * powers);
-            });
+        .map(found -> {
+          String unit = found.group(2).toLowerCase(Locale.ROOT);
+          int powers = unit.isEmpty() ? 0 : 1 + "kmgt".indexOf(unit);
+          return Long.parseLong(found.group(1)) << (10 * powers);
+        });
   }
 
   private Optional<MatchResult> last(Pattern option) {

@@ -51,19 +51,18 @@ final class Replicas {
     return settings.replicas().stream()
         .filter(member -> member.id().toString().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Refused(
-                    Refused.WRONG_USE,
-                    (id.isEmpty()
-                            ? "which replica?"
-                            : "no replica '"
-                                + id
-                                + "' is configured in "
-                                + installation.configuration()
-                                + ";")
-                        + " one of: "
-                        + String.join(" ", ids())));
+        .orElseThrow(() ->
+            new Refused(
+                Refused.WRONG_USE,
+                (id.isEmpty()
+                        ? "which replica?"
+                        : "no replica '"
+                            + id
+                            + "' is configured in "
+                            + installation.configuration()
+                            + ";")
+                    + " one of: "
+                    + String.join(" ", ids())));
   }
 
   /** Starts replicas that do not run. Those that are paused go on. */
@@ -402,16 +401,15 @@ final class Replicas {
 
   private ProcessHandle running(String id) throws Refused, IOException {
     return find(id)
-        .orElseThrow(
-            () ->
-                new Refused(
-                    Refused.FAILED,
-                    "replica "
-                        + id
-                        + " does not run: '"
-                        + installation.name()
-                        + " start "
-                        + id
-                        + "' starts it"));
+        .orElseThrow(() ->
+            new Refused(
+                Refused.FAILED,
+                "replica "
+                    + id
+                    + " does not run: '"
+                    + installation.name()
+                    + " start "
+                    + id
+                    + "' starts it"));
   }
 }

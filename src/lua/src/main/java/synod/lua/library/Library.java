@@ -64,19 +64,18 @@ public final class Library {
   /** The usual globals, and places for more. A run must {@linkplain LuaRun#global set} each one. */
   public static LuaRun.Environment with(List<String> more) {
     TableTemplate template =
-        new TableTemplate(
-            (budget, rules) -> {
-              LuaTable globals = new LuaTable(budget, GLOBALS);
-              globals.put("_G", false);
-              if (rules.hasScriptApiOfValkey()) {
-                globals.put("os", OS);
-              }
-              if (rules.hasCoroutines()) {
-                globals.put("coroutine", COROUTINE);
-              }
-              more.forEach(name -> globals.put(name, false));
-              return globals;
-            });
+        new TableTemplate((budget, rules) -> {
+          LuaTable globals = new LuaTable(budget, GLOBALS);
+          globals.put("_G", false);
+          if (rules.hasScriptApiOfValkey()) {
+            globals.put("os", OS);
+          }
+          if (rules.hasCoroutines()) {
+            globals.put("coroutine", COROUTINE);
+          }
+          more.forEach(name -> globals.put(name, false));
+          return globals;
+        });
     return new LuaRun.Environment(template, STRINGS);
   }
 

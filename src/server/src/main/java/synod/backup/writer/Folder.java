@@ -200,11 +200,10 @@ final class Folder {
     return files.snapshots().stream()
         .reduce((earlier, later) -> later)
         .map(checks::get)
-        .flatMap(
-            newest ->
-                newest
-                    .flaw()
-                    .map(flaw -> newest.snapshot().file().getFileName() + " is damaged: " + flaw));
+        .flatMap(newest ->
+            newest
+                .flaw()
+                .map(flaw -> newest.snapshot().file().getFileName() + " is damaged: " + flaw));
   }
 
   boolean has(LogFile log) {

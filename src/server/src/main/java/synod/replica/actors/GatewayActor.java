@@ -16,20 +16,19 @@ final class GatewayActor {
   private GatewayActor() {}
 
   static Behavior<RoleInput<Message.ToGateway>> hosting(HostedGateway gateway) {
-    return Behaviors.setup(
-        context -> {
-          Mailbox<Message.ToGateway> self = context.getSelf()::tell;
-          return Behaviors.receive(
-              (same, input) -> {
-                gateway.handle(input, self);
-                return Behaviors.same();
-              },
-              (same, signal) -> {
-                if (signal instanceof PostStop) {
-                  gateway.stop();
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      Mailbox<Message.ToGateway> self = context.getSelf()::tell;
+      return Behaviors.receive(
+          (same, input) -> {
+            gateway.handle(input, self);
+            return Behaviors.same();
+          },
+          (same, signal) -> {
+            if (signal instanceof PostStop) {
+              gateway.stop();
+            }
+            return Behaviors.same();
+          });
+    });
   }
 }

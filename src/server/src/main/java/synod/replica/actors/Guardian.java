@@ -61,20 +61,19 @@ public final class Guardian {
   }
 
   public Behavior<Void> supervising(HostedRoles roles) {
-    return Behaviors.setup(
-        context -> {
-          spawned.complete(spawn(context, roles));
-          return Behaviors.receive(Void.class)
-              .onSignal(ChildFailed.class, failed -> end(failed, why(failed)))
-              .onSignal(Terminated.class, stopped -> end(stopped, "it stopped"))
-              .onSignal(
-                  PostStop.class,
-                  signal -> {
-                    ended.complete(null);
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      spawned.complete(spawn(context, roles));
+      return Behaviors.receive(Void.class)
+          .onSignal(ChildFailed.class, failed -> end(failed, why(failed)))
+          .onSignal(Terminated.class, stopped -> end(stopped, "it stopped"))
+          .onSignal(
+              PostStop.class,
+              signal -> {
+                ended.complete(null);
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 
   private Roles spawn(ActorContext<Void> context, HostedRoles roles) {

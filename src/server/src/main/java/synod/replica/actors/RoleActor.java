@@ -45,15 +45,13 @@ public final class RoleActor {
    * restart, which rebuilds the role.
    */
   private static <M extends Message> Behavior<RoleInput<M>> hosting(HostedRole<M> role) {
-    return Behaviors.setup(
-        context -> {
-          Mailbox<M> self = context.getSelf()::tell;
-          role.restart(self);
-          return Behaviors.receiveMessage(
-              input -> {
-                role.handle(input, self);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      Mailbox<M> self = context.getSelf()::tell;
+      role.restart(self);
+      return Behaviors.receiveMessage(input -> {
+        role.handle(input, self);
+        return Behaviors.same();
+      });
+    });
   }
 }

@@ -58,14 +58,13 @@ public interface ReplicatedStore {
    * @param needsSlot decides that from the time of the confirmation, and must be fast
    */
   default void read(LongPredicate needsSlot, Consumer<Outcome> then) {
-    read(
-        outcome -> {
-          if (needsSlot.test(Confirmation.timeOf(outcome))) {
-            readAfterSlot(then);
-          } else {
-            then.accept(outcome);
-          }
-        });
+    read(outcome -> {
+      if (needsSlot.test(Confirmation.timeOf(outcome))) {
+        readAfterSlot(then);
+      } else {
+        then.accept(outcome);
+      }
+    });
   }
 
   /**

@@ -138,13 +138,12 @@ public final class Gauges {
     peers.keySet().retainAll(members);
     members.forEach(member -> peers.computeIfAbsent(member, LinkGauge::new));
     List<Figures.Peer> reached = new ArrayList<>();
-    peers.forEach(
-        (peer, link) -> {
-          Figures.Peer measured = link.endSecond(links, NANOSECONDS.toMillis(elapsed));
-          if (view.reaches(peer)) {
-            reached.add(measured);
-          }
-        });
+    peers.forEach((peer, link) -> {
+      Figures.Peer measured = link.endSecond(links, NANOSECONDS.toMillis(elapsed));
+      if (view.reaches(peer)) {
+        reached.add(measured);
+      }
+    });
     return List.copyOf(reached);
   }
 }

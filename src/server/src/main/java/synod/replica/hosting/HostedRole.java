@@ -196,11 +196,10 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
 
     private void syncInBackground() {
       long began = observers.clock().now();
-      outbox.syncInBackground(
-          writes -> {
-            reportSync(began);
-            self.tell(new ControlMessage.Synced<>(outbox, writes));
-          });
+      outbox.syncInBackground(writes -> {
+        reportSync(began);
+        self.tell(new ControlMessage.Synced<>(outbox, writes));
+      });
     }
 
     private void reportSync(long began) {

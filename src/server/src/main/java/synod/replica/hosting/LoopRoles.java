@@ -44,14 +44,13 @@ public final class LoopRoles {
   }
 
   private void tellGateway(RoleInput<Message.ToGateway> input) {
-    loop.post(
-        () -> {
-          if (!hasStopped) {
-            gateway.handle(input, roles.gateway());
-          } else if (input instanceof ControlMessage.Requests requests) {
-            requests.gathered().refuseAll();
-          }
-        });
+    loop.post(() -> {
+      if (!hasStopped) {
+        gateway.handle(input, roles.gateway());
+      } else if (input instanceof ControlMessage.Requests requests) {
+        requests.gathered().refuseAll();
+      }
+    });
   }
 
   private final class Restarting<M extends Message> implements Mailbox<M> {

@@ -301,12 +301,11 @@ public final class PeerChecks implements ClusterId.Host, StateComparison.Host, S
   /** Logs what has changed since the last call. One thread at a time may call it. */
   public void report() {
     Map<ReplicaId, String> refusals = refusals();
-    refusals.forEach(
-        (replica, why) -> {
-          if (!why.equals(toldRefusals.get(replica))) {
-            LOG.error("replica {} is refused: {}", replica, why);
-          }
-        });
+    refusals.forEach((replica, why) -> {
+      if (!why.equals(toldRefusals.get(replica))) {
+        LOG.error("replica {} is refused: {}", replica, why);
+      }
+    });
     toldRefusals = refusals;
     List<ReplicaId> differing = comparison.differing(clock.nowMs());
     if (!toldDiffering.containsAll(differing) && !isDiverged()) {

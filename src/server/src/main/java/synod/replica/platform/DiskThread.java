@@ -75,12 +75,11 @@ public final class DiskThread implements Disk {
     this.neighbours = neighbours;
     this.fatal = fatal;
     this.thread =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, "synod-disk");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadExecutor(task -> {
+          Thread thread = new Thread(task, "synod-disk");
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   /**
@@ -230,21 +229,19 @@ public final class DiskThread implements Disk {
 
   @Override
   public void storeClusterId(long id) {
-    run(
-        () -> {
-          directory.setClusterId(id);
-          remember.run();
-        });
+    run(() -> {
+      directory.setClusterId(id);
+      remember.run();
+    });
   }
 
   @Override
   public void storeJoined(long id, Runnable stored) {
-    run(
-        () -> {
-          directory.join(id);
-          remember.run();
-          stored.run();
-        });
+    run(() -> {
+      directory.join(id);
+      remember.run();
+      stored.run();
+    });
   }
 
   @Override
@@ -259,11 +256,10 @@ public final class DiskThread implements Disk {
 
   @Override
   public void askForRepair(Runnable stored) {
-    run(
-        () -> {
-          directory.askForRepair();
-          stored.run();
-        });
+    run(() -> {
+      directory.askForRepair();
+      stored.run();
+    });
   }
 
   @Override

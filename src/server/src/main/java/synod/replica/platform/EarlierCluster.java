@@ -47,15 +47,14 @@ public record EarlierCluster(Settings settings) {
     }
     return note(replica)
         .or(this::backups)
-        .map(
-            trace ->
-                data
-                    + " has no data, but "
-                    + trace
-                    + " shows an earlier cluster, so no empty one is created in its place. To keep"
-                    + " the data, mount its disks or use 'restore'. To begin with an empty store,"
-                    + " type 'synod bootstrap N' for each stopped replica N"
-                    + " (docs/operate/recovery.md#an-empty-directory)");
+        .map(trace ->
+            data
+                + " has no data, but "
+                + trace
+                + " shows an earlier cluster, so no empty one is created in its place. To keep"
+                + " the data, mount its disks or use 'restore'. To begin with an empty store,"
+                + " type 'synod bootstrap N' for each stopped replica N"
+                + " (docs/operate/recovery.md#an-empty-directory)");
   }
 
   /** Whether all other members had their data on this machine too, and lack it as well. */

@@ -90,37 +90,33 @@ public final class AkkaCluster {
    * mistake for a firewall. The shipped settings hide Artery's own warnings.
    */
   public static Behavior<QuarantinedEvent> quarantineLog() {
-    return Behaviors.setup(
-        context -> {
-          context
-              .getSystem()
-              .eventStream()
-              .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, context.getSelf()));
-          return Behaviors.receiveMessage(
-              event -> {
-                LoggerFactory.getLogger(AkkaCluster.class)
-                    .warn(
-                        "Akka has quarantined {}: the token cannot reach that replica until it restarts",
-                        event.uniqueAddress().address());
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      context
+          .getSystem()
+          .eventStream()
+          .tell(new EventStream.Subscribe<>(QuarantinedEvent.class, context.getSelf()));
+      return Behaviors.receiveMessage(event -> {
+        LoggerFactory.getLogger(AkkaCluster.class)
+            .warn(
+                "Akka has quarantined {}: the token cannot reach that replica until it restarts",
+                event.uniqueAddress().address());
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Copies the state of each member to the status board. */
   public static Behavior<ClusterEvent.ClusterDomainEvent> watcher(
       Supplier<Settings> settings, StatusBoard board) {
-    return Behaviors.setup(
-        context -> {
-          Cluster.get(context.getSystem())
-              .subscriptions()
-              .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
-          return Behaviors.receiveMessage(
-              event -> {
-                update(event, settings.get(), board);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      Cluster.get(context.getSystem())
+          .subscriptions()
+          .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
+      return Behaviors.receiveMessage(event -> {
+        update(event, settings.get(), board);
+        return Behaviors.same();
+      });
+    });
   }
 
   private static void update(

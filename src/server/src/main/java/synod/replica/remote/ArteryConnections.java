@@ -59,13 +59,11 @@ public final class ArteryConnections {
   }
 
   public static Behavior<Object> closingSurplus(IntSupplier peers, Duration interval) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(COUNT, interval);
-                  return Behaviors.receiveMessage(new ArteryConnections(context, peers)::receive);
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          timers.startTimerWithFixedDelay(COUNT, interval);
+          return Behaviors.receiveMessage(new ArteryConnections(context, peers)::receive);
+        }));
   }
 
   private Behavior<Object> receive(Object message) {

@@ -60,20 +60,19 @@ public final class DiskGuard {
   public void check() {
     if (!checking) {
       checking = true;
-      disk.run(
-          () -> {
-            long free = disk.free();
-            long reclaimable = disk.reclaimable();
-            boolean isFull = free < neededSpace(reclaimable);
-            // Do this before publishing the shortage, because its report includes the directory.
-            findPlace(isFull);
-            lastFree = free;
-            lastReclaimable = reclaimable;
-            if (isFull) {
-              disk.makeRoom();
-            }
-            checking = false;
-          });
+      disk.run(() -> {
+        long free = disk.free();
+        long reclaimable = disk.reclaimable();
+        boolean isFull = free < neededSpace(reclaimable);
+        // Do this before publishing the shortage, because its report includes the directory.
+        findPlace(isFull);
+        lastFree = free;
+        lastReclaimable = reclaimable;
+        if (isFull) {
+          disk.makeRoom();
+        }
+        checking = false;
+      });
     }
   }
 

@@ -157,10 +157,9 @@ public final class AdminCommands {
     return peers.stream()
         .filter(id -> id.toString().equals(call.text(2)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CommandError.formatted(
-                    "'%s' is no other replica. Try one of: %s",
-                    call.quoted(2), ReplicaId.join(", ", peers)));
+        .orElseThrow(() ->
+            CommandError.formatted(
+                "'%s' is no other replica. Try one of: %s",
+                call.quoted(2), ReplicaId.join(", ", peers)));
   }
 }

@@ -58,12 +58,11 @@ public final class BackupCommands {
 
   /** Answers when the snapshot is durable. */
   private void snapshot(Call call) {
-    replica.snapshot(
-        result ->
-            call.postAnswer(
-                result instanceof CopyResult.Done done
-                    ? new Reply.Int(done.state().applied())
-                    : Reply.error(((CopyResult.Refused) result).why())));
+    replica.snapshot(result ->
+        call.postAnswer(
+            result instanceof CopyResult.Done done
+                ? new Reply.Int(done.state().applied())
+                : Reply.error(((CopyResult.Refused) result).why())));
   }
 
   private void backup(Call call) {
@@ -78,19 +77,18 @@ public final class BackupCommands {
 
   /** {@code then} gets the field {@code warning}, or no field. */
   private void confirm(Consumer<Map<String, String>> then) {
-    data.read(
-        outcome -> {
-          if (outcome instanceof Outcome.Done) {
-            then.accept(Map.of());
-            return;
-          }
-          String warning =
-              "this backup may lack acknowledged writes: no quorum has confirmed the state of"
-                  + " replica "
-                  + replica.self();
-          LOG.warn("{}", warning);
-          then.accept(Map.of("warning", warning));
-        });
+    data.read(outcome -> {
+      if (outcome instanceof Outcome.Done) {
+        then.accept(Map.of());
+        return;
+      }
+      String warning =
+          "this backup may lack acknowledged writes: no quorum has confirmed the state of"
+              + " replica "
+              + replica.self();
+      LOG.warn("{}", warning);
+      then.accept(Map.of("warning", warning));
+    });
   }
 
   /** The fields have the names and formats of {@code SYNOD STATUS}, for comparison. */
@@ -133,16 +131,15 @@ public final class BackupCommands {
 
   private void offer(Call call) {
     BackupSource backups = readableBackups(call);
-    confirm(
-        warning ->
-            backups.offer(
-                (snapshot, state) -> {
-                  Map<String, String> fields = fields(state, warning);
-                  fields.put("id", HexFormat.of().toHexDigits(snapshot.id()));
-                  fields.put("bytes", String.valueOf(snapshot.bytes()));
-                  call.postAnswer(Reply.fields(fields));
-                },
-                why -> call.postAnswer(Reply.error(why))));
+    confirm(warning ->
+        backups.offer(
+            (snapshot, state) -> {
+              Map<String, String> fields = fields(state, warning);
+              fields.put("id", HexFormat.of().toHexDigits(snapshot.id()));
+              fields.put("bytes", String.valueOf(snapshot.bytes()));
+              call.postAnswer(Reply.fields(fields));
+            },
+            why -> call.postAnswer(Reply.error(why))));
   }
 
   private void read(Call call) {

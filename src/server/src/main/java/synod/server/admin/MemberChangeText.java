@@ -74,10 +74,9 @@ record MemberChangeText(Epoch now, Epoch next, List<ReplicaId> onNewDisks) {
     member
         .announced()
         .filter(at -> !before.flatMap(Member::announced).equals(Optional.of(at)))
-        .ifPresent(
-            at ->
-                lines.add(
-                    "clients find " + replica + " at " + at.host() + ", port " + at.clientPort()));
+        .ifPresent(at ->
+            lines.add(
+                "clients find " + replica + " at " + at.host() + ", port " + at.clientPort()));
     if (onNewDisks.contains(member.id())) {
       lines.add(replica + " goes on with the disk that it has now; an older one never votes again");
     }

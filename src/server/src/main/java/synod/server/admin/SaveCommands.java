@@ -159,12 +159,10 @@ public final class SaveCommands {
     }
     job.isRunning = true;
     long began = clock.now();
-    store.read(
-        outcome -> {
-          long included = changes.getAsLong();
-          replica.snapshot(
-              result -> call.post(() -> then.accept(end(job, began, included, result))));
-        });
+    store.read(outcome -> {
+      long included = changes.getAsLong();
+      replica.snapshot(result -> call.post(() -> then.accept(end(job, began, included, result))));
+    });
   }
 
   private Optional<String> end(Job job, long began, long includedChanges, CopyResult result) {

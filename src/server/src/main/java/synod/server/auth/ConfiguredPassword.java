@@ -68,13 +68,12 @@ public final class ConfiguredPassword implements AutoCloseable {
       Optional<Bytes> before = users.stored(User.DEFAULT);
       List<String> recorded = users.recorded().stream().toList();
       byte[] salt = salt();
-      worker.execute(
-          () -> {
-            String hash =
-                passwords.find(recorded, digest).orElseGet(() -> passwords.record(digest, salt));
-            Bytes after = Bytes.utf8(user.with("#" + hash, Set.of()).stored());
-            events.loop().post(() -> replace(before, after, then));
-          });
+      worker.execute(() -> {
+        String hash =
+            passwords.find(recorded, digest).orElseGet(() -> passwords.record(digest, salt));
+        Bytes after = Bytes.utf8(user.with("#" + hash, Set.of()).stored());
+        events.loop().post(() -> replace(before, after, then));
+      });
     }
   }
 
@@ -96,17 +95,16 @@ public final class ConfiguredPassword implements AutoCloseable {
     }
     replica.write(
         new Command.ChangeUser(Bytes.utf8(User.DEFAULT), before, Optional.of(after)),
-        events.after(
-            outcome -> {
-              // Another replica may have been faster. It has the same password, or a newer one.
-              boolean isSettled =
-                  !users.stored(User.DEFAULT).equals(before) && users.recorded().isPresent();
-              if (isSettled) {
-                then.run();
-              } else {
-                retry(then);
-              }
-            }));
+        events.after(outcome -> {
+          // Another replica may have been faster. It has the same password, or a newer one.
+          boolean isSettled =
+              !users.stored(User.DEFAULT).equals(before) && users.recorded().isPresent();
+          if (isSettled) {
+            then.run();
+          } else {
+            retry(then);
+          }
+        }));
   }
 
   private void retry(Runnable then) {

@@ -233,16 +233,14 @@ public final class Logins implements AutoCloseable {
   private void compare(String digest, List<String> hashes, Consumer<Boolean> then) {
     isHashing = true;
     EventLoop loop = events.loop();
-    worker.execute(
-        () -> {
-          boolean isRight = matches(digest, hashes);
-          loop.post(
-              () -> {
-                isHashing = false;
-                then.accept(isRight);
-                startChecks();
-              });
-        });
+    worker.execute(() -> {
+      boolean isRight = matches(digest, hashes);
+      loop.post(() -> {
+        isHashing = false;
+        then.accept(isRight);
+        startChecks();
+      });
+    });
   }
 
   /** Runs on the worker. An exception there would stop the queue. */

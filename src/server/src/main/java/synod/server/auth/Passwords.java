@@ -132,11 +132,10 @@ public final class Passwords {
       return "#" + known.orElseGet(() -> hash(digest, ITERATIONS));
     }
     return "!"
-        + known.orElseThrow(
-            () ->
-                UserRules.error(
-                    "<(redacted)",
-                    "The password you are trying to remove from the user does not exist"));
+        + known.orElseThrow(() ->
+            UserRules.error(
+                "<(redacted)",
+                "The password you are trying to remove from the user does not exist"));
   }
 
   /** A cheap keyed hash that identifies the check of a password against the hashes of a user. */

@@ -406,18 +406,16 @@ public final class Call {
    * The work must use nothing that the loop owns.
    */
   public <T> void compute(Executor worker, Supplier<T> work, Consumer<T> then) {
-    worker.execute(
-        () -> {
-          try {
-            T result = work.get();
-            post(() -> then.accept(result));
-          } catch (RuntimeException failure) {
-            post(
-                () -> {
-                  throw failure;
-                });
-          }
+    worker.execute(() -> {
+      try {
+        T result = work.get();
+        post(() -> then.accept(result));
+      } catch (RuntimeException failure) {
+        post(() -> {
+          throw failure;
         });
+      }
+    });
   }
 
   /** Computes the reply on another thread, because it may read the log and the disk may hang. */

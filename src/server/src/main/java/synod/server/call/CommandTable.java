@@ -72,11 +72,10 @@ public final class CommandTable {
   /** The statistics of the commands that were used since the last reset, by the same names. */
   public Map<String, CommandStats> stats() {
     Map<String, CommandStats> all = new TreeMap<>();
-    specs.forEach(
-        (name, parent) -> {
-          putIfUsed(all, name, parent.stats());
-          parent.below().forEach(sub -> putIfUsed(all, sub.name(), sub.stats()));
-        });
+    specs.forEach((name, parent) -> {
+      putIfUsed(all, name, parent.stats());
+      parent.below().forEach(sub -> putIfUsed(all, sub.name(), sub.stats()));
+    });
     return all;
   }
 

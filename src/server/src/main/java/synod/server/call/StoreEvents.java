@@ -175,11 +175,10 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
       post(bare.memory(), listener -> listener.appliedWithoutValues(bare));
     } else if (!hasOverflowed) {
       hasOverflowed = true;
-      post(
-          () -> {
-            hasOverflowed = false;
-            tell(Listener::overflowed);
-          });
+      post(() -> {
+        hasOverflowed = false;
+        tell(Listener::overflowed);
+      });
     }
   }
 
@@ -218,12 +217,11 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
   private void post(long bytes, Consumer<Listener> event) {
     queuedBytes += bytes;
     accounts.add(Account.RESULTS, bytes);
-    post(
-        () -> {
-          queuedBytes -= bytes;
-          accounts.add(Account.RESULTS, -bytes);
-          tell(event);
-        });
+    post(() -> {
+      queuedBytes -= bytes;
+      accounts.add(Account.RESULTS, -bytes);
+      tell(event);
+    });
   }
 
   /** Queues the task behind the pending events. It never runs synchronously. */

@@ -236,9 +236,8 @@ public final class Transaction {
 
   public List<Command.Transaction.Watched> watched() {
     List<Command.Transaction.Watched> keys = new ArrayList<>();
-    watched.forEach(
-        (key, version) ->
-            keys.add(new Command.Transaction.Watched(key.database(), key.name(), version)));
+    watched.forEach((key, version) ->
+        keys.add(new Command.Transaction.Watched(key.database(), key.name(), version)));
     return keys;
   }
 

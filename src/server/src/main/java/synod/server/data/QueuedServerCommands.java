@@ -135,12 +135,11 @@ final class QueuedServerCommands {
     Call call =
         exec.part(command.request(), command.spec(), reply -> keep(command.place(), reply, rest));
     call.useDatabase(next.database());
-    call.run(
-        () ->
-            store
-                .access()
-                .refusalOfQueued(call)
-                .ifPresentOrElse(call::answer, () -> call.command().handler().accept(call)));
+    call.run(() ->
+        store
+            .access()
+            .refusalOfQueued(call)
+            .ifPresentOrElse(call::answer, () -> call.command().handler().accept(call)));
   }
 
   private void keep(int place, Reply reply, Runnable then) {

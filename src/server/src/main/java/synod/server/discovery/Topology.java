@@ -75,14 +75,13 @@ record Topology(List<Node> nodes, Node master, boolean hasLeader, long round) {
     List<Node> nodes =
         replica.members().members().stream()
             .filter(member -> !discovery.hides(member))
-            .map(
-                member ->
-                    new Node(
-                        member.id(),
-                        member.address(),
-                        replica.announced(member),
-                        isUp.test(member.id()),
-                        member.votes()))
+            .map(member ->
+                new Node(
+                    member.id(),
+                    member.address(),
+                    replica.announced(member),
+                    isUp.test(member.id()),
+                    member.votes()))
             .toList();
     Optional<Node> known = leader.flatMap(id -> find(id, nodes));
     return new Topology(

@@ -242,9 +242,8 @@ public final class Pause implements Hold, StoreEvents.Listener {
   /** Only a slot advances the time of the log. */
   private void endIfOver() {
     if (msOfCluster() > 0) {
-      store.readAfterSlot(
-          outcome ->
-              loop.after(outcome instanceof Outcome.Done ? Duration.ZERO : NOTICE, this::update));
+      store.readAfterSlot(outcome ->
+          loop.after(outcome instanceof Outcome.Done ? Duration.ZERO : NOTICE, this::update));
     } else {
       update();
     }

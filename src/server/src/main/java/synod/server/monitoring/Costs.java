@@ -272,10 +272,9 @@ public final class Costs implements KvStateMachine.Meter {
     forgetOld(clock.getAsLong());
     Map<Subject, Cost> sums = new HashMap<>();
     for (Period period : periods) {
-      period.costs.forEach(
-          (subject, cost) ->
-              sums.computeIfAbsent(subject, unseen -> new Cost())
-                  .add(cost.nanos, cost.calls, cost.failed));
+      period.costs.forEach((subject, cost) ->
+          sums.computeIfAbsent(subject, unseen -> new Cost())
+              .add(cost.nanos, cost.calls, cost.failed));
     }
     return sums;
   }
@@ -284,11 +283,8 @@ public final class Costs implements KvStateMachine.Meter {
   public List<String> lines(int count) {
     Map<Subject, Cost> sums = sums();
     return KINDS.stream()
-        .flatMap(
-            kind ->
-                byCost(sums, kind)
-                    .limit(count)
-                    .map(entry -> line(entry.getKey(), entry.getValue())))
+        .flatMap(kind ->
+            byCost(sums, kind).limit(count).map(entry -> line(entry.getKey(), entry.getValue())))
         .toList();
   }
 

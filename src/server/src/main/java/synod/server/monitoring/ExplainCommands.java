@@ -138,11 +138,10 @@ public final class ExplainCommands {
     long newest = slot.orElseGet(() -> replica.status().applied());
     Map<String, String> fields = ofKey(key, version, Confirmation.timeOf(read));
     slot.ifPresent(known -> fields.put("slot", Long.toString(known)));
-    call.answerAsync(
-        () -> {
-          addLastCommand(key, newest, fields);
-          return Reply.fields(fields);
-        });
+    call.answerAsync(() -> {
+      addLastCommand(key, newest, fields);
+      return Reply.fields(fields);
+    });
   }
 
   private static long slot(Bytes argument) {

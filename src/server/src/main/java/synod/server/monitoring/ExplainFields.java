@@ -109,14 +109,13 @@ final class ExplainFields {
   }
 
   private void moment(String name, Optional<FlightRecorder.SlotTimeline.Moment> at, String amount) {
-    at.ifPresent(
-        moment -> {
-          put(name + ".at", moment.at());
-          put(name + ".ballot", moment.ballot());
-          if (!amount.isEmpty()) {
-            put(name + "." + amount, moment.amount());
-          }
-        });
+    at.ifPresent(moment -> {
+      put(name + ".at", moment.at());
+      put(name + ".ballot", moment.ballot());
+      if (!amount.isEmpty()) {
+        put(name + "." + amount, moment.amount());
+      }
+    });
   }
 
   private void batch(Batch batch) {

@@ -48,13 +48,12 @@ public final class MemoryCommands {
 
   /** It keeps its place among the replies, so that it follows a delete in the same pipeline. */
   private void purge(Call call) {
-    call.afterAnswer(
-        () -> {
-          if (!isPurging) {
-            isPurging = true;
-            purgeWhenIdle(call.connection().loop());
-          }
-        });
+    call.afterAnswer(() -> {
+      if (!isPurging) {
+        isPurging = true;
+        purgeWhenIdle(call.connection().loop());
+      }
+    });
     call.answer(Reply.OK);
   }
 

@@ -415,27 +415,25 @@ public final class Metrics {
   private void durations(MetricsText to) {
     Map<String, List<CommandStats>> kinds = byKind();
     kinds.remove(LOCAL);
-    kinds.forEach(
-        (kind, all) ->
-            to.histogram(
-                exponent -> sum(all, one -> one.callsBelow(exponent)),
-                COMMANDS,
-                sum(all, CommandStats::calls),
-                sum(all, CommandStats::micros),
-                "kind",
-                kind));
+    kinds.forEach((kind, all) ->
+        to.histogram(
+            exponent -> sum(all, one -> one.callsBelow(exponent)),
+            COMMANDS,
+            sum(all, CommandStats::calls),
+            sum(all, CommandStats::micros),
+            "kind",
+            kind));
   }
 
   private void outcomes(MetricsText to) {
     byKind()
-        .forEach(
-            (kind, all) -> {
-              long failed = sum(all, CommandStats::failed);
-              long done = sum(all, CommandStats::calls) - failed;
-              to.sample(done, "kind", kind, "outcome", "done");
-              to.sample(failed, "kind", kind, "outcome", "failed");
-              to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");
-            });
+        .forEach((kind, all) -> {
+          long failed = sum(all, CommandStats::failed);
+          long done = sum(all, CommandStats::calls) - failed;
+          to.sample(done, "kind", kind, "outcome", "done");
+          to.sample(failed, "kind", kind, "outcome", "failed");
+          to.sample(sum(all, CommandStats::rejected), "kind", kind, "outcome", "refused");
+        });
   }
 
   private void scriptLimits(MetricsText to) {
@@ -472,13 +470,9 @@ public final class Metrics {
     Reading now = new Reading(this, replica.status(), replica.upkeep(), replica.figures());
     MetricsText text =
         new MetricsText(List.of("cluster_name", cluster, "replica_id", replica.self().toString()));
-    ALL.forEach(
-        metric ->
-            text.metric(
-                metric.name(),
-                metric.type(),
-                metric.help(),
-                to -> metric.samples().accept(now, to)));
+    ALL.forEach(metric ->
+        text.metric(
+            metric.name(), metric.type(), metric.help(), to -> metric.samples().accept(now, to)));
     return text.toString();
   }
 }

@@ -135,9 +135,8 @@ public final class MonitoringCommands {
     List<String> names = call.textsFrom(2);
     long reset =
         events.entrySet().stream()
-            .filter(
-                event ->
-                    names.isEmpty() || names.stream().anyMatch(event.getKey()::equalsIgnoreCase))
+            .filter(event ->
+                names.isEmpty() || names.stream().anyMatch(event.getKey()::equalsIgnoreCase))
             .filter(event -> event.getValue().forget())
             .count();
     call.answer(new Reply.Int(reset));

@@ -70,11 +70,10 @@ public final class ReplicaInfo {
     replica
         .upkeep()
         .certificateEnds()
-        .ifPresent(
-            end ->
-                lines.put(
-                    "certificate_expires_in_seconds",
-                    Duration.between(loop.timeOfDay(), end).toSeconds()));
+        .ifPresent(end ->
+            lines.put(
+                "certificate_expires_in_seconds",
+                Duration.between(loop.timeOfDay(), end).toSeconds()));
     lines.put("server_time_usec", ChronoUnit.MICROS.between(Instant.EPOCH, loop.timeOfDay()));
     lines.put("replica_id", status.self());
     lines.put("incarnation", status.incarnation());

@@ -279,15 +279,14 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
   public CompletableFuture<Void> finish() {
     CompletableFuture<Void> finished = new CompletableFuture<>();
     life.whenClosed(() -> finished.complete(null));
-    slices.post(
-        () -> {
-          if (life.takesInput()) {
-            Reply last = new Reply.Deferred(() -> shared.tracking().lastMessages(client));
-            input
-                .endAfter(last)
-                .afterAnswer(() -> writer.receipts().afterAll(() -> finished.complete(null)));
-          }
-        });
+    slices.post(() -> {
+      if (life.takesInput()) {
+        Reply last = new Reply.Deferred(() -> shared.tracking().lastMessages(client));
+        input
+            .endAfter(last)
+            .afterAnswer(() -> writer.receipts().afterAll(() -> finished.complete(null)));
+      }
+    });
     return finished;
   }
 
@@ -296,19 +295,16 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     if (mustClose) {
       pushes.mute();
     }
-    slices.post(
-        () -> {
-          if (client.tracker().isPresent()) {
-            client.tracker().get().distrust();
-            slices.runSlice();
-          }
-          if (mustClose) {
-            guarded(Guard.RIGHTS);
-            requests
-                .lastStarted()
-                .ifPresentOrElse(call -> call.afterAnswer(endInput()), this::close);
-          }
-        });
+    slices.post(() -> {
+      if (client.tracker().isPresent()) {
+        client.tracker().get().distrust();
+        slices.runSlice();
+      }
+      if (mustClose) {
+        guarded(Guard.RIGHTS);
+        requests.lastStarted().ifPresentOrElse(call -> call.afterAnswer(endInput()), this::close);
+      }
+    });
   }
 
   @Override

@@ -118,13 +118,12 @@ public final class Estimates {
 
     /** Records an underestimated answer when it arrives, since the client may be slow to read. */
     void watchAnswer(Call call, int kind, long expectedBytes) {
-      call.continueWith(
-          reply -> {
-            if (call.reservation().answerBytes() > expectedBytes) {
-              remember(kind, call.profile().steps(), call.reservation().answerBytes());
-            }
-            call.answer(reply);
-          });
+      call.continueWith(reply -> {
+        if (call.reservation().answerBytes() > expectedBytes) {
+          remember(kind, call.profile().steps(), call.reservation().answerBytes());
+        }
+        call.answer(reply);
+      });
     }
 
     /** A failure without cost, such as NOSCRIPT, says nothing about its kind. */

@@ -110,19 +110,18 @@ final class Receipts {
     inBuffer = List.of();
     open++;
     boolean hadClosed = mayHaveClosed();
-    written.addListener(
-        done -> {
-          if (!done.isSuccess() || !TcpState.isKnown(channel)) {
-            end(receipts, done.isSuccess());
-          } else if (!(channel instanceof JavaSocket socket)) {
-            unacknowledged.add(new Written(receipts, hadClosed));
-            planCheck();
-          } else if (hadClosed || hasClosedSince()) {
-            awaitReset(socket, receipts, loop.now());
-          } else {
-            end(receipts, true);
-          }
-        });
+    written.addListener(done -> {
+      if (!done.isSuccess() || !TcpState.isKnown(channel)) {
+        end(receipts, done.isSuccess());
+      } else if (!(channel instanceof JavaSocket socket)) {
+        unacknowledged.add(new Written(receipts, hadClosed));
+        planCheck();
+      } else if (hadClosed || hasClosedSince()) {
+        awaitReset(socket, receipts, loop.now());
+      } else {
+        end(receipts, true);
+      }
+    });
   }
 
   private boolean mayHaveClosed() {

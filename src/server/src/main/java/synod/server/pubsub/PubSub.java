@@ -301,9 +301,8 @@ public final class PubSub implements StoreEvents.Listener {
     allWatchers().forEach(watcher -> watcher.fallBehind(passed));
     topics
         .all()
-        .forEach(
-            one ->
-                one.hasMissedMessages(
-                    "the replica has applied more messages at once than its memory holds"));
+        .forEach(one ->
+            one.hasMissedMessages(
+                "the replica has applied more messages at once than its memory holds"));
   }
 }

@@ -226,11 +226,10 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     int taken = replies.size();
     replies.addAll(confirmations);
     unconfirmed++;
-    call.afterAnswer(
-        () -> {
-          unconfirmed--;
-          messages.written(taken);
-        });
+    call.afterAnswer(() -> {
+      unconfirmed--;
+      messages.written(taken);
+    });
     Runnable answer = () -> call.answer(new Reply.Sequence(replies));
     if (awaitsLog) {
       pubSub.counter().whenCounted(answer);

@@ -128,9 +128,8 @@ final class WatchStream {
 
   private void holdUntilAnswered(Call call, long from) {
     unconfirmed.merge(from, 1, Integer::sum);
-    call.afterAnswer(
-        () ->
-            unconfirmed.computeIfPresent(from, (version, count) -> count == 1 ? null : count - 1));
+    call.afterAnswer(() ->
+        unconfirmed.computeIfPresent(from, (version, count) -> count == 1 ? null : count - 1));
   }
 
   /** Takes back the ready messages from a version on. Returns the lowest version among them. */

@@ -105,10 +105,9 @@ public final class RunningSettings {
         .filter(setting -> !setting.getValue().equals(stored.get(setting.getKey())))
         .map(Map.Entry::getKey)
         .filter(key -> !key.equals(LiveSettings.MAX_MEMORY) || hasOtherMemory())
-        .filter(
-            key ->
-                !key.equals(LiveSettings.LATENCY)
-                    || !now.latencyThreshold().equals(ofFile.latencyThreshold()))
+        .filter(key ->
+            !key.equals(LiveSettings.LATENCY)
+                || !now.latencyThreshold().equals(ofFile.latencyThreshold()))
         .toList();
   }
 
@@ -143,18 +142,16 @@ public final class RunningSettings {
    * @param refused runs if the file is invalid; nothing has changed then
    */
   public void reload(EventLoop loop, Consumer<Change> done, Consumer<BadSettings> refused) {
-    reader.execute(
-        () -> {
-          try {
-            SettingsFile.Reading file = readFile();
-            loop.post(
-                () -> {
-                  var unused = take(file).thenAccept(done);
-                });
-          } catch (BadSettings problems) {
-            loop.post(() -> refused.accept(problems));
-          }
+    reader.execute(() -> {
+      try {
+        SettingsFile.Reading file = readFile();
+        loop.post(() -> {
+          var unused = take(file).thenAccept(done);
         });
+      } catch (BadSettings problems) {
+        loop.post(() -> refused.accept(problems));
+      }
+    });
   }
 
   private SettingsFile.Reading readFile() throws BadSettings {

@@ -37,12 +37,11 @@ final class MajorityCheck {
   boolean isOverdue(long now) {
     if (now - askedAt >= INTERVAL_NANOS) {
       askedAt = now;
-      replica.read(
-          outcome -> {
-            if (outcome instanceof Outcome.Done && now - freshAt > 0) {
-              freshAt = now;
-            }
-          });
+      replica.read(outcome -> {
+        if (outcome instanceof Outcome.Done && now - freshAt > 0) {
+          freshAt = now;
+        }
+      });
     }
     boolean isOverdue = now - freshAt > TRUST_NANOS;
     if (isOverdue) {

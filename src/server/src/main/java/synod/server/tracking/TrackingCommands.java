@@ -82,12 +82,11 @@ public final class TrackingCommands {
     return connections
         .otherReplicaOf(id)
         .filter(isMember)
-        .map(
-            other ->
-                CommandError.of(
-                    "The client ID you want redirect to does not exist here: it is one of replica "
-                        + other
-                        + ". Open both connections to one replica, or use RESP3 without REDIRECT"))
+        .map(other ->
+            CommandError.of(
+                "The client ID you want redirect to does not exist here: it is one of replica "
+                    + other
+                    + ". Open both connections to one replica, or use RESP3 without REDIRECT"))
         .orElseGet(TrackingOptions::noSuchClient);
   }
 

@@ -110,10 +110,8 @@ record TrackingOptions(Set<Flag> flags, long redirect, List<Bytes> prefixes) {
   private static Optional<Bytes> overlap(Bytes prefix, NavigableSet<Bytes> others) {
     return Optional.ofNullable(others.floor(prefix))
         .filter(shorter -> prefix.startsWith(shorter))
-        .or(
-            () ->
-                Optional.ofNullable(others.higher(prefix))
-                    .filter(longer -> longer.startsWith(prefix)));
+        .or(() ->
+            Optional.ofNullable(others.higher(prefix)).filter(longer -> longer.startsWith(prefix)));
   }
 
   private static void refuseOverlap(Bytes prefix, String kind, Bytes other) {

@@ -68,20 +68,18 @@ public final class FailureLatch {
 
   /** Like {@link #call}, without a result. */
   public void run(Runnable task) {
-    call(
-        () -> {
-          task.run();
-          return this;
-        });
+    call(() -> {
+      task.run();
+      return this;
+    });
   }
 
   /** Like {@link #run}, for a task that needs the directory at its path. May wait for that. */
   public void write(Runnable task) {
-    run(
-        () -> {
-          awaitInPlace.run();
-          task.run();
-        });
+    run(() -> {
+      awaitInPlace.run();
+      task.run();
+    });
   }
 
   private boolean set(StoreException failure) {
@@ -124,12 +122,11 @@ public final class FailureLatch {
     public BackgroundThread(String name, FailureLatch latch) {
       this.latch = latch;
       this.thread =
-          Executors.newSingleThreadExecutor(
-              task -> {
-                Thread worker = new Thread(task, name);
-                worker.setDaemon(true);
-                return worker;
-              });
+          Executors.newSingleThreadExecutor(task -> {
+            Thread worker = new Thread(task, name);
+            worker.setDaemon(true);
+            return worker;
+          });
     }
 
     /** Runs the task after those that wait. Does nothing if the thread is closed. */

@@ -439,11 +439,10 @@ public final class Log implements Journal, AutoCloseable {
 
   private static List<Acceptance> read(Map<Long, BatchLocation> page) {
     List<Acceptance> found = new ArrayList<>();
-    page.forEach(
-        (slot, location) ->
-            location
-                .read()
-                .ifPresent(batch -> found.add(new Acceptance(slot, location.ballot(), batch))));
+    page.forEach((slot, location) ->
+        location
+            .read()
+            .ifPresent(batch -> found.add(new Acceptance(slot, location.ballot(), batch))));
     return found;
   }
 
@@ -465,13 +464,12 @@ public final class Log implements Journal, AutoCloseable {
     // was truncated meanwhile.
     return context
         .latch()
-        .call(
-            () ->
-                page.stream()
-                    .map(BatchLocation::read)
-                    .takeWhile(Optional::isPresent)
-                    .flatMap(Optional::stream)
-                    .toList());
+        .call(() ->
+            page.stream()
+                .map(BatchLocation::read)
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .toList());
   }
 
   /** Syncs the remaining records, unless something has failed before. */

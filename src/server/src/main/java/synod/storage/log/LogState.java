@@ -162,11 +162,8 @@ public record LogState(
     putBallot(to, own);
     to.putLong(applied).putLong(truncated).putLong(highest).putLong(oldest);
     to.putInt(epoch > 0 ? met.size() | HAS_EPOCH : met.size());
-    met.forEach(
-        (replica, incarnation) ->
-            to.putInt(replica.number())
-                .putLong(incarnation.directory())
-                .putLong(incarnation.number()));
+    met.forEach((replica, incarnation) ->
+        to.putInt(replica.number()).putLong(incarnation.directory()).putLong(incarnation.number()));
     if (epoch > 0) {
       to.putInt(epoch);
     }

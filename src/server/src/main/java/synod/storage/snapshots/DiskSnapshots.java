@@ -227,11 +227,10 @@ public final class DiskSnapshots implements Snapshots {
   /** Runs a task on the background thread. No snapshot rests until it has run. */
   public void hurry(Runnable task) {
     awaited.incrementAndGet();
-    background.run(
-        () -> {
-          task.run();
-          awaited.decrementAndGet();
-        });
+    background.run(() -> {
+      task.run();
+      awaited.decrementAndGet();
+    });
   }
 
   /** Like {@link #make}, for callers on the background thread. */

@@ -153,12 +153,11 @@ public record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   public static Tables versionsOfBackup(Path path) {
     Tables found = new Tables();
     SnapshotReader reader =
-        SnapshotReader.to(
-            records -> {
-              if (records.table() == Table.STATE || records.table() == Table.VERSION_OFFSET) {
-                found.put(records);
-              }
-            });
+        SnapshotReader.to(records -> {
+          if (records.table() == Table.STATE || records.table() == Table.VERSION_OFFSET) {
+            found.put(records);
+          }
+        });
     try (SnapshotInput in = new SnapshotInput(path)) {
       for (Optional<Bytes> piece = in.next(); piece.isPresent(); piece = in.next()) {
         reader.accept(piece.get());

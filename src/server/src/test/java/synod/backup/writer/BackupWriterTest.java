@@ -132,11 +132,10 @@ class BackupWriterTest {
       machine.elapsed = now;
       machine.apply(new Batch(level, now + 77, timeOfDay, commands));
     }
-    running.forEach(
-        (machine, writer) -> {
-          writer.pass();
-          machine.awaitSnapshots();
-        });
+    running.forEach((machine, writer) -> {
+      writer.pass();
+      machine.awaitSnapshots();
+    });
   }
 
   private static BackupHistory history(Path directory) {

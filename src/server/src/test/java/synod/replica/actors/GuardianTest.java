@@ -169,13 +169,12 @@ class GuardianTest {
 
   /** When the gateway sends what a client wrote. */
   private void onSubmit(Runnable then) {
-    faults.lose(
-        envelope -> {
-          if (envelope.message() instanceof Message.Submit) {
-            then.run();
-          }
-          return false;
-        });
+    faults.lose(envelope -> {
+      if (envelope.message() instanceof Message.Submit) {
+        then.run();
+      }
+      return false;
+    });
   }
 
   /** An actor ends after all its children. */

@@ -76,10 +76,9 @@ class RoleActorCrashTest extends RoleActorFixture {
   private static Stream<DynamicTest> forEach(
       Class<?> group, BiConsumer<RoleActorCrashTest, Class<?>> test) {
     return Arrays.stream(group.getPermittedSubclasses())
-        .map(
-            type ->
-                DynamicTest.dynamicTest(
-                    type.getSimpleName(), () -> test.accept(new RoleActorCrashTest(), type)));
+        .map(type ->
+            DynamicTest.dynamicTest(
+                type.getSimpleName(), () -> test.accept(new RoleActorCrashTest(), type)));
   }
 
   /** The role throws at its first message of this type, and handles the second. */
@@ -96,11 +95,10 @@ class RoleActorCrashTest extends RoleActorFixture {
       awaitRestart();
       actor.tell(new Envelope<>(TWO, ONE, message));
 
-      events.awaitAssert(
-          () -> {
-            assertEquals(List.of(message), handled);
-            return null;
-          });
+      events.awaitAssert(() -> {
+        assertEquals(List.of(message), handled);
+        return null;
+      });
     } finally {
       stop();
     }

@@ -26,9 +26,9 @@ class AkkaClusterTest {
             String.format(
                 Locale.ROOT,
                 """
-            insecure = true
-            replicas = [{ id = 1, host = "%s", artery-port = 1, link-port = 3, client-port = 2 }]
-            """,
+                insecure = true
+                replicas = [{ id = 1, host = "%s", artery-port = 1, link-port = 3, client-port = 2 }]
+                """,
                 host),
             Map.of());
 

@@ -39,9 +39,9 @@ class AkkaTroubleTest {
   private ActorTestKit start(String settings) {
     String common =
         """
-    akka.actor.testkit.typed.single-expect-default = 60 s
-    akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
-    """;
+        akka.actor.testkit.typed.single-expect-default = 60 s
+        akka.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
+        """;
     ActorTestKit kit =
         ActorTestKit.create(
             "synod",
@@ -86,11 +86,10 @@ class AkkaTroubleTest {
     ActorTestKit first = start("");
     ActorTestKit other = start("akka.cluster.typed.receptionist.distributed-key-count = 6");
 
-    systems.forEach(
-        each ->
-            Cluster.get(each.system())
-                .manager()
-                .tell(new JoinSeedNodes(List.of(first.system().address()))));
+    systems.forEach(each ->
+        Cluster.get(each.system())
+            .manager()
+            .tell(new JoinSeedNodes(List.of(first.system().address()))));
 
     Waits.awaitUntil(
         "it is a member",

@@ -124,10 +124,9 @@ class FieldNamesTest {
     }
     value
         .fieldNames()
-        .forEachRemaining(
-            name -> {
-              names.add(path + name);
-              collect(path + name + ".", value.get(name), names);
-            });
+        .forEachRemaining(name -> {
+          names.add(path + name);
+          collect(path + name + ".", value.get(name), names);
+        });
   }
 }

@@ -94,23 +94,22 @@ class WireTest {
   @TestFactory
   Stream<DynamicTest> everyMessageSurvivesARoundTrip() {
     return messages()
-        .map(
-            type ->
-                DynamicTest.dynamicTest(
-                    type.getSimpleName(),
-                    () -> {
-                      Envelope<?> sent =
-                          new Envelope<>(new ReplicaId(1), new ReplicaId(5), Samples.of(type));
+        .map(type ->
+            DynamicTest.dynamicTest(
+                type.getSimpleName(),
+                () -> {
+                  Envelope<?> sent =
+                      new Envelope<>(new ReplicaId(1), new ReplicaId(5), Samples.of(type));
 
-                      assertEquals(sent.message(), asCbor(sent.message()));
-                      if (Message.isOfRing(sent.message())) {
-                        assertEquals(sent, throughTheWire(sent));
-                        assertEquals(sealed(sent), throughTheWire(sealed(sent)));
-                      } else {
-                        assertThrows(IOException.class, () -> throughTheWire(sent));
-                        assertThrows(IOException.class, () -> throughTheWire(sealed(sent)));
-                      }
-                    }));
+                  assertEquals(sent.message(), asCbor(sent.message()));
+                  if (Message.isOfRing(sent.message())) {
+                    assertEquals(sent, throughTheWire(sent));
+                    assertEquals(sealed(sent), throughTheWire(sealed(sent)));
+                  } else {
+                    assertThrows(IOException.class, () -> throughTheWire(sent));
+                    assertThrows(IOException.class, () -> throughTheWire(sealed(sent)));
+                  }
+                }));
   }
 
   /** A role trusts the messages of its own replica. */

@@ -94,17 +94,15 @@ final class CallTest {
   @Test
   void theReplyOfAPartPassesAllContinuationsWithTheNewestFirst() {
     List<String> steps = new ArrayList<>();
-    call.continueWith(
-        reply -> {
-          steps.add("whole");
-          call.answer(reply);
-        });
+    call.continueWith(reply -> {
+      steps.add("whole");
+      call.answer(reply);
+    });
     Call part = call.part(PING, Optional.empty(), reply -> call.answer(Reply.array(reply)));
-    part.continueWith(
-        reply -> {
-          steps.add("part");
-          part.answer(reply);
-        });
+    part.continueWith(reply -> {
+      steps.add("part");
+      part.answer(reply);
+    });
     part.afterAnswer(() -> steps.add("written"));
 
     loop.await(() -> part.answer(Reply.OK));

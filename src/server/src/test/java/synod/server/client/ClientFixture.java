@@ -73,14 +73,13 @@ abstract class ClientFixture extends ServerFixture {
   /** The result or the class of the exception becomes an event. */
   Thread inThread(Callable<Object> task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                events.add(task.call());
-              } catch (Exception e) {
-                events.add(e.getClass());
-              }
-            });
+        new Thread(() -> {
+          try {
+            events.add(task.call());
+          } catch (Exception e) {
+            events.add(e.getClass());
+          }
+        });
     thread.start();
     return thread;
   }

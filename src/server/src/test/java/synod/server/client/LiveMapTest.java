@@ -52,11 +52,10 @@ final class LiveMapTest extends ClientFixture {
   @Test
   void aSlowListenerGetsTheLastStateAndDoesNotHoldUpTheMap() throws InterruptedException {
     LiveMap map = client.liveMap("c/").join();
-    map.onChange(
-        state -> {
-          events.add(texts(state));
-          gate.join();
-        });
+    map.onChange(state -> {
+      events.add(texts(state));
+      gate.join();
+    });
     expect("{}");
     for (int i = 0; i < 5; i++) {
       other.increment("c/n", 1).join();

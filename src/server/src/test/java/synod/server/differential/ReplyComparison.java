@@ -60,10 +60,9 @@ enum ReplyComparison {
     }
     if (one.isAggregate()) {
       return IntStream.range(0, one.items().size())
-          .allMatch(
-              i ->
-                  areAlike(
-                      one.items().get(i), other.items().get(i), isTime(one, i) ? SLACK_MS : slack));
+          .allMatch(i ->
+              areAlike(
+                  one.items().get(i), other.items().get(i), isTime(one, i) ? SLACK_MS : slack));
     }
     return this == SHAPE || one.equals(other) || (one.type() == ':' && areNear(one, other, slack));
   }

@@ -78,11 +78,10 @@ record Request(Sender sender, List<String> command, String script) {
     }
     return argument
         .chars()
-        .mapToObj(
-            each ->
-                each < ' ' || each > '~' || each == '"' || each == '\\'
-                    ? String.format(Locale.ROOT, "\\x%02x", each)
-                    : Character.toString(each))
+        .mapToObj(each ->
+            each < ' ' || each > '~' || each == '"' || each == '\\'
+                ? String.format(Locale.ROOT, "\\x%02x", each)
+                : Character.toString(each))
         .collect(Collectors.joining("", "\"", "\""));
   }
 

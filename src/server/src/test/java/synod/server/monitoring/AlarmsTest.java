@@ -81,9 +81,8 @@ class AlarmsTest {
     series.putAll(change);
     StringBuilder test = new StringBuilder("- interval: 15s\n  name: " + when + "\n");
     test.append("  input_series:\n");
-    series.forEach(
-        (name, values) ->
-            test.append("  - series: '" + name + "'\n    values: '" + values + "'\n"));
+    series.forEach((name, values) ->
+        test.append("  - series: '" + name + "'\n    values: '" + values + "'\n"));
     test.append("  promql_expr_test:\n  - eval_time: 25m\n");
     test.append("    expr: count by (alertname) (ALERTS{alertstate=\"firing\"})\n");
     test.append("    exp_samples:" + (alarms.length == 0 ? " []" : "") + "\n");

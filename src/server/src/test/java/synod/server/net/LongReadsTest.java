@@ -29,13 +29,12 @@ final class LongReadsTest extends ServerFixture {
       client.send(RawClient.frame("EVAL_RO", script, "0").repeat(reads));
       Set<String> seen = new TreeSet<>();
       var replies =
-          new FutureTask<>(
-              () -> {
-                for (int i = 0; i < reads; i++) {
-                  seen.add(client.reply());
-                }
-                return seen.size();
-              });
+          new FutureTask<>(() -> {
+            for (int i = 0; i < reads; i++) {
+              seen.add(client.reply());
+            }
+            return seen.size();
+          });
       new Thread(replies).start();
       while (!replies.isDone()) {
         other.call("INCR", "a").reply();

@@ -18,11 +18,10 @@ final class ManyNewClientsTest extends ServerFixture {
     CompletableFuture<Void> busy = new CompletableFuture<>();
     CompletableFuture<Void> done = new CompletableFuture<>();
     List<RawClient> clients = new ArrayList<>();
-    loop.run(
-        () -> {
-          busy.complete(null);
-          done.join();
-        });
+    loop.run(() -> {
+      busy.complete(null);
+      done.join();
+    });
     try {
       busy.join();
       for (int i = 0; i < CLIENTS; i++) {

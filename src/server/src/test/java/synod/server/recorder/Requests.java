@@ -59,10 +59,8 @@ final class Requests {
     String text =
         REPEATED_TEXT
             .matcher(word)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        found.group(1).repeat(Integer.parseInt(found.group(2)))));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(found.group(1).repeat(Integer.parseInt(found.group(2)))));
     return Bytes.of(text.getBytes(ISO_8859_1));
   }
 

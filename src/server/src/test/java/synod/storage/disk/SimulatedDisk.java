@@ -157,12 +157,11 @@ public final class SimulatedDisk extends FileSystemProvider {
   synchronized void syncNames(Path directory) {
     Path key = key(directory);
     namesOnDisk.keySet().removeIf(name -> isIn(key, name));
-    names.forEach(
-        (name, file) -> {
-          if (isIn(key, name)) {
-            namesOnDisk.put(name, file);
-          }
-        });
+    names.forEach((name, file) -> {
+      if (isIn(key, name)) {
+        namesOnDisk.put(name, file);
+      }
+    });
   }
 
   @Override

@@ -67,11 +67,10 @@ public final class Checker<S> {
       Map<String, List<Operation>> operations = new TreeMap<>();
       history.stream()
           .sorted()
-          .forEach(
-              operation -> {
-                String root = sets.root(model.keys(operation).get(0));
-                operations.computeIfAbsent(root, r -> new ArrayList<>()).add(operation);
-              });
+          .forEach(operation -> {
+            String root = sets.root(model.keys(operation).get(0));
+            operations.computeIfAbsent(root, r -> new ArrayList<>()).add(operation);
+          });
       Map<String, List<String>> keys =
           sets.parents.keySet().stream().sorted().collect(Collectors.groupingBy(sets::root));
       return operations.entrySet().stream()

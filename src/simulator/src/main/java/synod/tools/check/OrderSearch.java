@@ -61,11 +61,10 @@ final class OrderSearch<S> {
 
   /** Adds the last state of every order. All outcomes must be known. */
   Result findFinalStates(Set<S> states) {
-    return search(
-        after -> {
-          states.add(after);
-          return false;
-        });
+    return search(after -> {
+      states.add(after);
+      return false;
+    });
   }
 
   private Result search(Predicate<S> isEnough) {

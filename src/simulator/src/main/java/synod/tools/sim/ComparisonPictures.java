@@ -117,11 +117,10 @@ final class ComparisonPictures {
     List<Entry> shown =
         runs.twoPhase().stream()
             .filter(entry -> entry.replica() != TraceLog.CLIENTS)
-            .filter(
-                entry ->
-                    (entry.micros() > runs.crash() - BEFORE_CRASH
-                            && entry.micros() < runs.crash() + AFTER_CRASH)
-                        || (entry.micros() >= back && entry.micros() < back + AFTER_RETURN))
+            .filter(entry ->
+                (entry.micros() > runs.crash() - BEFORE_CRASH
+                        && entry.micros() < runs.crash() + AFTER_CRASH)
+                    || (entry.micros() >= back && entry.micros() < back + AFTER_RETURN))
             .toList();
     return diagram(
         "Two-phase commit: transaction " + transaction + " is in doubt", shown, transaction);

@@ -91,15 +91,14 @@ public final class Simulation {
       String verdict = excused ? "excused" : "sound";
       return failure
           .map(Failure::toString)
-          .orElseGet(
-              () ->
-                  String.format(
-                      Locale.ROOT,
-                      "%s: %d slots chosen at %d ballots, %d requests done",
-                      verdict,
-                      chosen,
-                      ballots,
-                      answered));
+          .orElseGet(() ->
+              String.format(
+                  Locale.ROOT,
+                  "%s: %d slots chosen at %d ballots, %d requests done",
+                  verdict,
+                  chosen,
+                  ballots,
+                  answered));
     }
   }
 

@@ -54,14 +54,9 @@ final class OldLevelTest extends SimulatedFixture {
     Epoch now = machine.epoch();
     List<Epoch.Member> members =
         now.members().stream()
-            .map(
-                one ->
-                    new Epoch.Member(
-                        one.id(),
-                        one.address(),
-                        0,
-                        !one.id().equals(machine(id).self()),
-                        one.disk()))
+            .map(one ->
+                new Epoch.Member(
+                    one.id(), one.address(), 0, !one.id().equals(machine(id).self()), one.disk()))
             .toList();
     pass(10_000);
     machine.process().orElseThrow().change(now.next(OLD, members, Quorums.majority(2)));

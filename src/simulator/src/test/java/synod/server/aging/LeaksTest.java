@@ -156,13 +156,12 @@ final class LeaksTest extends SimulatedFixture {
 
     List<String> grown = new ArrayList<>();
     census(skipped)
-        .forEach(
-            (field, count) -> {
-              long earlier = before.getOrDefault(field, 0L);
-              if (count > earlier + earlier / 20 + TOLERANCE) {
-                grown.add(field + ": " + earlier + " -> " + count);
-              }
-            });
+        .forEach((field, count) -> {
+          long earlier = before.getOrDefault(field, 0L);
+          if (count > earlier + earlier / 20 + TOLERANCE) {
+            grown.add(field + ": " + earlier + " -> " + count);
+          }
+        });
     assertEquals(List.of(), grown);
   }
 

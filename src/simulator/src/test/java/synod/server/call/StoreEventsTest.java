@@ -66,13 +66,12 @@ final class StoreEventsTest extends SimulatedFixture {
     StateMachineFixture state = new StateMachineFixture();
     state.machine().follow(events);
 
-    loop.await(
-        () -> {
-          state.call("set a 1");
-          state.call("set b 1");
-          seen.add("applied");
-          events.after(outcome -> seen.add("read")).accept(Confirmation.BY_SLOT);
-        });
+    loop.await(() -> {
+      state.call("set a 1");
+      state.call("set b 1");
+      seen.add("applied");
+      events.after(outcome -> seen.add("read")).accept(Confirmation.BY_SLOT);
+    });
 
     assertEquals(List.of("applied", "a", "b", "read"), seen);
   }
@@ -85,13 +84,12 @@ final class StoreEventsTest extends SimulatedFixture {
     watcher.call("SYNOD", "WATCH", "small").reply();
     subscriber.call("SUBSCRIBE", "__keyspace@0__:small").reply();
 
-    inOneStep(
-        atLeader -> {
-          for (int i = 0; i < 8; i++) {
-            atLeader.call("set", "large", LARGE).reply();
-            atLeader.call("set", "small", "v" + i).reply();
-          }
-        });
+    inOneStep(atLeader -> {
+      for (int i = 0; i < 8; i++) {
+        atLeader.call("set", "large", LARGE).reply();
+        atLeader.call("set", "small", "v" + i).reply();
+      }
+    });
     ask("SET", "small", "v8");
 
     for (int i = 0; i <= 8; i++) {
@@ -112,12 +110,11 @@ final class StoreEventsTest extends SimulatedFixture {
     state.apply(Command.Call.of("setrange", "bits", "5000000", "x"));
     state.machine().follow(events);
 
-    loop.await(
-        () -> {
-          state.apply(Command.Call.of("setbit", "bits", "0", "1"));
-          seen.add(accounts.used() / 1024 + " KiB");
-          events.deliver();
-        });
+    loop.await(() -> {
+      state.apply(Command.Call.of("setbit", "bits", "0", "1"));
+      seen.add(accounts.used() / 1024 + " KiB");
+      events.deliver();
+    });
 
     assertEquals(List.of("0 KiB", "bits"), seen);
   }
@@ -132,13 +129,12 @@ final class StoreEventsTest extends SimulatedFixture {
     watcher.call("SYNOD", "WATCH", "small").reply();
     subscriber.call("SUBSCRIBE", "__keyspace@0__:small").reply();
 
-    inOneStep(
-        atLeader -> {
-          for (int i = 0; i < 3; i++) {
-            atLeader.call("EVAL", bits, "0", "" + i).reply();
-            atLeader.call("set", "small", "v" + i).reply();
-          }
-        });
+    inOneStep(atLeader -> {
+      for (int i = 0; i < 3; i++) {
+        atLeader.call("EVAL", bits, "0", "" + i).reply();
+        atLeader.call("set", "small", "v" + i).reply();
+      }
+    });
 
     for (int i = 0; i < 3; i++) {
       String change = watcher.reply();
@@ -154,13 +150,12 @@ final class StoreEventsTest extends SimulatedFixture {
     TestClient subscriber = connect();
     subscriber.call("SUBSCRIBE", "news").reply();
 
-    inOneStep(
-        atLeader -> {
-          String burst = "for i = 1, 9 do redis.call('publish', 'other', ('x'):rep(1e6)) end";
-          atLeader.call("EVAL", burst, "0").reply();
-          atLeader.call("publish", "news", "dropped").reply();
-          atLeader.call("rpush", "jobs", "a").reply();
-        });
+    inOneStep(atLeader -> {
+      String burst = "for i = 1, 9 do redis.call('publish', 'other', ('x'):rep(1e6)) end";
+      atLeader.call("EVAL", burst, "0").reply();
+      atLeader.call("publish", "news", "dropped").reply();
+      atLeader.call("rpush", "jobs", "a").reply();
+    });
 
     assertEquals("[jobs, a]", worker.reply());
     assertTrue(subscriber.isClosedByServer());

@@ -225,11 +225,10 @@ final class WaitingTest extends SimulatedFixture {
   @Test
   void nothingIsRemovedAfterTheTimeoutOfAClientThatHasWaited() {
     TestClient client = waiting("BLPOP", "jobs", "60");
-    onLoop(
-        () -> {
-          leap(60_001);
-          replica.write(Command.Call.of("rpush", "jobs", "a"), outcome -> {});
-        });
+    onLoop(() -> {
+      leap(60_001);
+      replica.write(Command.Call.of("rpush", "jobs", "a"), outcome -> {});
+    });
 
     assertEquals("nil array", client.reply());
     assertEquals(":1", ask("LLEN", "jobs"));
@@ -357,11 +356,10 @@ final class WaitingTest extends SimulatedFixture {
     TestClient old = waitingAs("old", "BLPOP", "jobs", "0");
     Bytes name = Bytes.utf8("old");
     Optional<Bytes> rules = Optional.ofNullable(replica.state().users().get("old"));
-    onLoop(
-        () -> {
-          replica.write(new Command.ChangeUser(name, rules, Optional.empty()), outcome -> {});
-          replica.write(Command.Call.of("lpush", "jobs", "job"), outcome -> {});
-        });
+    onLoop(() -> {
+      replica.write(new Command.ChangeUser(name, rules, Optional.empty()), outcome -> {});
+      replica.write(Command.Call.of("lpush", "jobs", "job"), outcome -> {});
+    });
 
     assertTrue(old.reply().startsWith("-NOPERM"));
     assertEquals("[jobs, job]", ask("BLPOP", "jobs", "3"));

@@ -98,16 +98,15 @@ final class RandomRightsTest extends GeneratorFixture {
     SECRETS.forEach(operator::send);
     SECRETS.forEach(secret -> operator.readSuccess());
 
-    old.forEach(
-        (listener, client) -> {
-          List<String> heard = heardBy(client);
-          (heard.isEmpty() ? alwaysHeard : neverHeard).remove(listener);
-          FrameClient other = fresh.get(listener);
-          assertTrue(
-              heard.isEmpty() || (other != null && !heardBy(other).isEmpty()),
-              "after [%s] and then [%s], [%s] hears %s, and a new listener does not"
-                  .formatted(first, second, listener, heard));
-        });
+    old.forEach((listener, client) -> {
+      List<String> heard = heardBy(client);
+      (heard.isEmpty() ? alwaysHeard : neverHeard).remove(listener);
+      FrameClient other = fresh.get(listener);
+      assertTrue(
+          heard.isEmpty() || (other != null && !heardBy(other).isEmpty()),
+          "after [%s] and then [%s], [%s] hears %s, and a new listener does not"
+              .formatted(first, second, listener, heard));
+    });
     old.values().forEach(FrameClient::reset);
     fresh.values().forEach(FrameClient::reset);
   }

@@ -130,14 +130,13 @@ final class MetricsTest extends SimulatedFixture {
   void thePageListsAllMetrics() throws IOException {
     String table =
         Metrics.ALL.stream()
-            .map(
-                metric ->
-                    String.format(
-                        Locale.ROOT,
-                        "| `%s` | %s | %s |\n",
-                        metric.name(),
-                        metric.type().name().toLowerCase(Locale.ROOT),
-                        metric.help()))
+            .map(metric ->
+                String.format(
+                    Locale.ROOT,
+                    "| `%s` | %s | %s |\n",
+                    metric.name(),
+                    metric.type().name().toLowerCase(Locale.ROOT),
+                    metric.help()))
             .collect(Collectors.joining());
 
     assertTrue(

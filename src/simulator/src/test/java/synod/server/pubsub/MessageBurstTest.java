@@ -90,12 +90,11 @@ final class MessageBurstTest extends SimulatedFixture {
     RedisConnection admin = listener(new ArrayList<>());
     app.send("AUTH", "app", "any");
 
-    duringABurst(
-        () -> {
-          allowed.send("SUBSCRIBE", "a");
-          app.send("SUBSCRIBE", "b");
-          admin.send("ACL", "SETUSER", "app", "resetchannels");
-        });
+    duringABurst(() -> {
+      allowed.send("SUBSCRIBE", "a");
+      app.send("SUBSCRIBE", "b");
+      admin.send("ACL", "SETUSER", "app", "resetchannels");
+    });
 
     assertEquals(1, late.size());
     assertEquals(":0", ask("PUBLISH", "b", "secret"));

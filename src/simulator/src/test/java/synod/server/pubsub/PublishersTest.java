@@ -79,9 +79,8 @@ final class PublishersTest extends SimulatedFixture {
   private List<String> send(RedisConnection client, String... requests) {
     List<String> replies = new ArrayList<>();
     Stream.of(requests)
-        .forEach(
-            each ->
-                client.send(List.of(each.split(" ")), reply -> replies.add(Replies.show(reply))));
+        .forEach(each ->
+            client.send(List.of(each.split(" ")), reply -> replies.add(Replies.show(reply))));
     return replies;
   }
 

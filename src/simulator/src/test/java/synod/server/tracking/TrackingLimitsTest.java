@@ -97,10 +97,9 @@ final class TrackingLimitsTest extends TrackingFixture {
   private List<Integer> overdueSeconds(MajorityCheck check, int first, int last) {
     List<Integer> overdue = new ArrayList<>();
     for (int second : IntStream.rangeClosed(first, last).toArray()) {
-      onLoop(
-          () ->
-              overdue.addAll(
-                  check.isOverdue(TimeUnit.SECONDS.toNanos(second)) ? List.of(second) : List.of()));
+      onLoop(() ->
+          overdue.addAll(
+              check.isOverdue(TimeUnit.SECONDS.toNanos(second)) ? List.of(second) : List.of()));
     }
     return overdue;
   }

@@ -64,11 +64,8 @@ class LearnPagesTest {
     String pages = pages();
     String printed =
         all(COMMAND, pages).stream()
-            .map(
-                command ->
-                    run(
-                        command.group(1),
-                        command.group(2).replace("docs/pictures", drawn.toString())))
+            .map(command ->
+                run(command.group(1), command.group(2).replace("docs/pictures", drawn.toString())))
             .collect(Collectors.joining());
 
     for (Path picture : files(drawn)) {

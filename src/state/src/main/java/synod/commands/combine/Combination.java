@@ -112,11 +112,10 @@ final class Combination {
     for (Input input : inputs.subList(1, inputs.size())) {
       Operand other = input.operand();
       if (other.size() < scores.size()) {
-        other.scan(
-            (member, score) -> {
-              scores.remove(member);
-              return work.spend(work.prices().steps().gatheredMember());
-            });
+        other.scan((member, score) -> {
+          scores.remove(member);
+          return work.spend(work.prices().steps().gatheredMember());
+        });
       } else {
         scores.keySet().removeIf(member -> work.check() && other.score(member).isPresent());
       }

@@ -50,9 +50,8 @@ public final class SortCommands {
                   .mayTakeLong()
                   .notifies("sortstore"),
               reads("sort_ro", -2, Keys.FIRST, O_N, OPTIONS + ": sorts elements", sort(false)))
-          .map(
-              command ->
-                  command.in(Category.LIST, Category.SET, Category.SORTEDSET, Category.DANGEROUS))
+          .map(command ->
+              command.in(Category.LIST, Category.SET, Category.SORTEDSET, Category.DANGEROUS))
           .map(command -> command.since(Level.DATA_COMMANDS))
           .toList();
 

@@ -25,9 +25,8 @@ public record DumpedStream(List<StreamEntry> entries, Past past, List<Group> gro
           position,
           consumers.stream().map(each -> each.withTimes(change)).toList(),
           pending.stream()
-              .map(
-                  each ->
-                      each.isReleased() ? each : each.at(change.applyAsLong(each.deliveredAt())))
+              .map(each ->
+                  each.isReleased() ? each : each.at(change.applyAsLong(each.deliveredAt())))
               .toList());
     }
   }

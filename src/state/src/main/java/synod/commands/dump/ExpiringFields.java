@@ -77,12 +77,11 @@ record ExpiringFields<E extends Exception>(ValueInput in, Pieces<E> to) {
     out.putNumber(earliest, Long.BYTES);
     out.putLength(hash.values().size());
     hash.values()
-        .forEach(
-            (field, value) -> {
-              Long time = hash.expiries().get(field);
-              out.putLength(time == null ? 0 : time - earliest + 1);
-              out.putString(field);
-              out.putString(value);
-            });
+        .forEach((field, value) -> {
+          Long time = hash.expiries().get(field);
+          out.putLength(time == null ? 0 : time - earliest + 1);
+          out.putString(field);
+          out.putString(value);
+        });
   }
 }

@@ -138,21 +138,19 @@ public final class Payload {
       out.putByte(4);
       out.putLength(hash.values().size());
       hash.values()
-          .forEach(
-              (name, field) -> {
-                out.putString(name);
-                out.putString(field);
-              });
+          .forEach((name, field) -> {
+            out.putString(name);
+            out.putString(field);
+          });
     } else if (value instanceof Dumped.Scores sorted) {
       out.putByte(5);
       out.putLength(sorted.scores().size());
       sorted
           .scores()
-          .forEach(
-              (member, score) -> {
-                out.putString(member);
-                out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
-              });
+          .forEach((member, score) -> {
+            out.putString(member);
+            out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
+          });
     } else if (value instanceof DumpedStream stream) {
       new StreamWriter(out, stream.hasReleased()).write(stream);
       return close(out, stream.hasReleased() ? NEWEST_OF_REDIS : WRITTEN_FOR_STREAMS);

@@ -220,26 +220,24 @@ public final class RdbReader {
     in.beginCopy();
     read(parts);
     return in.endCopy()
-        .map(
-            value -> {
-              Output out = new Output();
-              out.putByte(type);
-              out.putBytes(value);
-              return Payload.close(
-                  out, isOfValkey ? Payload.OF_VALKEY : Math.min(version, Payload.NEWEST_OF_REDIS));
-            });
+        .map(value -> {
+          Output out = new Output();
+          out.putByte(type);
+          out.putBytes(value);
+          return Payload.close(
+              out, isOfValkey ? Payload.OF_VALKEY : Math.min(version, Payload.NEWEST_OF_REDIS));
+        });
   }
 
   /** The bytes of such a value mean nothing outside their file. Only one piece makes a payload. */
   private <E extends Exception> Optional<Bytes> readAndRewrite(RdbItem.Parts<E> parts) throws E {
     List<RdbItem.Part> firstTwo = new ArrayList<>();
-    this.<E>read(
-        part -> {
-          if (firstTwo.size() < 2) {
-            firstTwo.add(part);
-          }
-          parts.accept(part);
-        });
+    this.<E>read(part -> {
+      if (firstTwo.size() < 2) {
+        firstTwo.add(part);
+      }
+      parts.accept(part);
+    });
     return firstTwo.size() == 1 && firstTwo.get(0) instanceof RdbItem.Elements all
         ? Optional.of(Payload.write(all.piece()))
         : Optional.empty();

@@ -39,10 +39,9 @@ record StreamDump(Database database, Bytes key) {
   private static Group read(ConsumerGroup group, MemoryLimit limit) {
     limit.add(MEMBER_BYTES + group.name().size());
     List<Consumer> consumers = new ArrayList<>();
-    group.scanConsumers(
-        each ->
-            limit.add(MEMBER_BYTES + each.name().size())
-                && consumers.add(new Consumer(each.name(), each.seenAt(), each.activeAt())));
+    group.scanConsumers(each ->
+        limit.add(MEMBER_BYTES + each.name().size())
+            && consumers.add(new Consumer(each.name(), each.seenAt(), each.activeAt())));
     List<Pending> pending = new ArrayList<>();
     group.scanPending(
         EntryId.ZERO,

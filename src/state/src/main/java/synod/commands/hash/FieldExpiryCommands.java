@@ -92,11 +92,10 @@ public final class FieldExpiryCommands {
     ExpiryChange change =
         new ExpiryChange(database.key(arguments.get(1)), new Lifetime.Unlimited(), database);
     Reply reply =
-        fields.answer(
-            field ->
-                change.hash().get(field).isEmpty()
-                    ? NO_FIELD
-                    : change.apply(field) ? CHANGED : NO_EXPIRY);
+        fields.answer(field ->
+            change.hash().get(field).isEmpty()
+                ? NO_FIELD
+                : change.apply(field) ? CHANGED : NO_EXPIRY);
     change.end();
     return reply;
   }
@@ -118,17 +117,16 @@ public final class FieldExpiryCommands {
       Arguments arguments, int unitMs, boolean isTimeOfDay, Database database) {
     FieldList fields = FieldList.afterKey(arguments, "syntax error");
     HashFields hash = database.key(arguments.get(1)).fields();
-    return fields.answer(
-        field -> {
-          if (hash.get(field).isEmpty()) {
-            return NO_FIELD;
-          }
-          Expiry expiry = hash.expiry(field);
-          if (expiry.isNever()) {
-            return NO_EXPIRY;
-          }
-          long ms = isTimeOfDay ? expiry.timeOfDay(database) : expiry.left(database.now());
-          return new Reply.Int(Expiry.rounded(ms, unitMs));
-        });
+    return fields.answer(field -> {
+      if (hash.get(field).isEmpty()) {
+        return NO_FIELD;
+      }
+      Expiry expiry = hash.expiry(field);
+      if (expiry.isNever()) {
+        return NO_EXPIRY;
+      }
+      long ms = isTimeOfDay ? expiry.timeOfDay(database) : expiry.left(database.now());
+      return new Reply.Int(Expiry.rounded(ms, unitMs));
+    });
   }
 }

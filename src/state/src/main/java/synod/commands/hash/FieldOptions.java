@@ -61,9 +61,8 @@ final class FieldOptions {
     given.add(option);
     boolean isValid =
         groups.stream()
-            .anyMatch(
-                group ->
-                    group.contains(option) && group.stream().filter(given::contains).count() == 1);
+            .anyMatch(group ->
+                group.contains(option) && group.stream().filter(given::contains).count() == 1);
     if (!isValid) {
       throw CommandError.syntax();
     }

@@ -119,12 +119,11 @@ public final class FieldValueCommands {
     ExpiryChange change = new ExpiryChange(key, lifetime.get(), database);
     change.makeRoomFor(fields.items());
     Reply reply =
-        fields.answer(
-            field -> {
-              Optional<Bytes> value = change.hash().get(field);
-              value.ifPresent(found -> change.apply(field));
-              return value.map(limit::bulk).orElse(Reply.NIL);
-            });
+        fields.answer(field -> {
+          Optional<Bytes> value = change.hash().get(field);
+          value.ifPresent(found -> change.apply(field));
+          return value.map(limit::bulk).orElse(Reply.NIL);
+        });
     change.end();
     return reply;
   }

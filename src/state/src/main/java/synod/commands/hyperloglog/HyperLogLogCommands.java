@@ -52,9 +52,8 @@ public final class HyperLogLogCommands {
                   O_M,
                   "Adds the elements of the other keys to the first",
                   HyperLogLogCommands::merge)
-              .accesses(
-                  (place, arguments) ->
-                      place == 0 ? EnumSet.allOf(KeyAccess.class) : EnumSet.of(KeyAccess.READ))
+              .accesses((place, arguments) ->
+                  place == 0 ? EnumSet.allOf(KeyAccess.class) : EnumSet.of(KeyAccess.READ))
               .mayTakeLong()
               .notifies("pfadd"),
           adds(

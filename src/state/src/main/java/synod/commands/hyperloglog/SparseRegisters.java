@@ -148,12 +148,11 @@ final class SparseRegisters {
   /** One byte for each register. Throws if the runs have another number of them. */
   byte[] values() {
     byte[] values = new byte[Observation.REGISTERS];
-    forEachRun(
-        (first, end, value) -> {
-          if (value > 0) {
-            Arrays.fill(values, first, end, (byte) value);
-          }
-        });
+    forEachRun((first, end, value) -> {
+      if (value > 0) {
+        Arrays.fill(values, first, end, (byte) value);
+      }
+    });
     return values;
   }
 

@@ -32,12 +32,11 @@ record Difference(int level, List<String> names, UnaryOperator<RedisCommand> toO
 
   /** They throw errors that the later function finds after others, or not at all. */
   Difference checks(BiConsumer<Arguments, Database> check) {
-    return wraps(
-        later ->
-            (arguments, database) -> {
-              check.accept(arguments, database);
-              return later.run(arguments, database);
-            });
+    return wraps(later ->
+        (arguments, database) -> {
+          check.accept(arguments, database);
+          return later.run(arguments, database);
+        });
   }
 
   /** Their function is made from the later one. */

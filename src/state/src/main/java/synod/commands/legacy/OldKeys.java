@@ -20,9 +20,8 @@ final class OldKeys {
   static final List<Difference> ALL =
       List.of(
           below(Level.COUNTED_VERSIONS, "synod cas")
-              .runs(
-                  (arguments, database) ->
-                      PutCommands.setIfVersion(arguments.integer(3), arguments, database)),
+              .runs((arguments, database) ->
+                  PutCommands.setIfVersion(arguments.integer(3), arguments, database)),
           below(Level.COUNTED_VERSIONS, "synod fence")
               .checks((arguments, database) -> arguments.integer(2)),
           below(Level.DRAFTS, "object encoding").wraps(OldKeys::encodingOfCopy),

@@ -16,13 +16,12 @@ class OldRedisTable extends RedisTable {
   private static final String VERSION = "7.2.0";
 
   private static final TableTemplate OF_LEVEL_7 =
-      new TableTemplate(
-          (budget, rules) -> {
-            LuaTable redis = basics(budget);
-            addCheckOfRights(redis);
-            addRedisVersion(redis, VERSION);
-            return redis;
-          });
+      new TableTemplate((budget, rules) -> {
+        LuaTable redis = basics(budget);
+        addCheckOfRights(redis);
+        addRedisVersion(redis, VERSION);
+        return redis;
+      });
 
   private static final TableTemplate OF_LEVEL_1 =
       new TableTemplate((budget, rules) -> basics(budget));

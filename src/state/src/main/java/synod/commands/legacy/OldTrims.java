@@ -65,17 +65,16 @@ final class OldTrims {
       long most = wanted == 0 ? MAX_REMOVED : Math.min(wanted, MAX_REMOVED);
       long maxWork = database.work() + MAX_WORK;
       List<EntryId> oldest = new ArrayList<>();
-      stream.scanIds(
-          id -> {
-            boolean isDue = isDue(id, stream.length() - oldest.size());
-            boolean hasRoom = oldest.size() < most && database.work() < maxWork;
-            if (isDue && !hasRoom && !isApproximate) {
-              throw CommandError.of(
-                  "at most 50,000 entries or 64 MiB are trimmed at once: repeat XTRIM with ~ until it"
-                      + " answers 0");
-            }
-            return isDue && hasRoom && oldest.add(id);
-          });
+      stream.scanIds(id -> {
+        boolean isDue = isDue(id, stream.length() - oldest.size());
+        boolean hasRoom = oldest.size() < most && database.work() < maxWork;
+        if (isDue && !hasRoom && !isApproximate) {
+          throw CommandError.of(
+              "at most 50,000 entries or 64 MiB are trimmed at once: repeat XTRIM with ~ until it"
+                  + " answers 0");
+        }
+        return isDue && hasRoom && oldest.add(id);
+      });
       stream.trim(oldest);
       return oldest.size();
     }

@@ -140,10 +140,9 @@ public final class FunctionCommands {
     if (!isReadOnly && !flags.contains(ScriptFlag.ALLOW_OOM) && !database.scripts().mayGrow()) {
       throw RefusalCode.NO_ROOM.error();
     }
-    return database.atomically(
-        () ->
-            ScriptRun.ofLibrary(database, isReadOnly, database.limits().maxSteps())
-                .run(callable, input));
+    return database.atomically(() ->
+        ScriptRun.ofLibrary(database, isReadOnly, database.limits().maxSteps())
+            .run(callable, input));
   }
 
   // ---------------------------------------------------------------- changes

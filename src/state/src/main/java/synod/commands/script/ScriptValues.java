@@ -306,13 +306,12 @@ public class ScriptValues {
 
   private List<Reply> entries(LuaTable table, boolean withValues, int depth) {
     List<Reply> flat = new ArrayList<>();
-    table.forEach(
-        (key, value) -> {
-          flat.add(toReply(key, depth));
-          if (withValues) {
-            flat.add(toReply(value, depth));
-          }
-        });
+    table.forEach((key, value) -> {
+      flat.add(toReply(key, depth));
+      if (withValues) {
+        flat.add(toReply(value, depth));
+      }
+    });
     return flat;
   }
 

@@ -47,7 +47,8 @@ public final class ServerInScripts {
                   eval eval_ro evalsha evalsha_ro exec failover fcall fcall_ro function hello \
                   latency module monitor multi psubscribe psync punsubscribe quit readonly \
                   readwrite replconf replicaof reset role save script sentinel shutdown slaveof \
-                  slowlog ssubscribe subscribe sunsubscribe sync unsubscribe watch"""
+                  slowlog ssubscribe subscribe sunsubscribe sync unsubscribe watch\
+                  """
                       .split(" ", -1))));
 
   private ServerInScripts() {}
@@ -98,12 +99,11 @@ public final class ServerInScripts {
     boolean isAll = asked.isEmpty() || !Collections.disjoint(asked, ALL_SECTIONS);
     List<String> texts = new ArrayList<>();
     sections(database)
-        .forEach(
-            (title, lines) -> {
-              if (isAll || asked.contains(title.toLowerCase(Locale.ROOT))) {
-                texts.add(("# " + title + "\n" + lines).replace("\n", "\r\n"));
-              }
-            });
+        .forEach((title, lines) -> {
+          if (isAll || asked.contains(title.toLowerCase(Locale.ROOT))) {
+            texts.add(("# " + title + "\n" + lines).replace("\n", "\r\n"));
+          }
+        });
     return new Reply.Verbatim(String.join("\r\n", texts));
   }
 

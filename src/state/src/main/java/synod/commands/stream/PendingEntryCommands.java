@@ -160,12 +160,10 @@ public final class PendingEntryCommands {
     }
     MemoryLimit limit = MemoryLimit.ofConsumers(database);
     List<Reply> owners = new ArrayList<>();
-    group.scanConsumers(
-        each ->
-            each.pending() == 0
-                || owners.add(
-                    Reply.array(
-                        limit.bulk(each.name()), limit.bulk(Decimal.write(each.pending())))));
+    group.scanConsumers(each ->
+        each.pending() == 0
+            || owners.add(
+                Reply.array(limit.bulk(each.name()), limit.bulk(Decimal.write(each.pending())))));
     List<EntryId> ends = group.pendingEnds();
     return Reply.array(count, ends.get(0).reply(), ends.get(1).reply(), new Reply.Array(owners));
   }

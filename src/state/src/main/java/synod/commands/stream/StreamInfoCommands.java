@@ -98,14 +98,13 @@ public final class StreamInfoCommands {
     MemoryLimit limit = MemoryLimit.ofConsumers(database);
     List<Reply> all = new ArrayList<>();
     StreamCommands.existing(arguments.get(2), database)
-        .scanGroups(
-            group ->
-                all.add(
-                    Fields.named(group.name(), limit)
-                        .with("consumers", group.consumerCount())
-                        .with("pending", group.pendingCount())
-                        .withPosition(group)
-                        .reply()));
+        .scanGroups(group ->
+            all.add(
+                Fields.named(group.name(), limit)
+                    .with("consumers", group.consumerCount())
+                    .with("pending", group.pendingCount())
+                    .withPosition(group)
+                    .reply()));
     return new Reply.Array(all);
   }
 
@@ -114,17 +113,16 @@ public final class StreamInfoCommands {
         GroupCommands.group(StreamCommands.existing(arguments.get(2), database), arguments);
     Consumers all = new Consumers(database, MemoryLimit.ofConsumers(database));
     long now = database.now();
-    group.scanConsumers(
-        each -> {
-          all.charge(each, 0);
-          return all.add(
-              each,
-              fields ->
-                  fields
-                      .with("pending", each.pending())
-                      .with("idle", since(each.seenAt(), now))
-                      .with("inactive", since(each.activeAt(), now)));
-        });
+    group.scanConsumers(each -> {
+      all.charge(each, 0);
+      return all.add(
+          each,
+          fields ->
+              fields
+                  .with("pending", each.pending())
+                  .with("idle", since(each.seenAt(), now))
+                  .with("inactive", since(each.activeAt(), now)));
+    });
     return all.reply();
   }
 

@@ -57,13 +57,12 @@ public final class CacheTrim {
   private void survey(Records records) {
     footprint += records.footprint();
     if (records.table() == Table.CACHES) {
-      records.forEach(
-          (key, value) -> {
-            if (key.equals(Caches.KEY)) {
-              put(Table.CACHES, key, value);
-            }
-            return false; // it comes before the index
-          });
+      records.forEach((key, value) -> {
+        if (key.equals(Caches.KEY)) {
+          put(Table.CACHES, key, value);
+        }
+        return false; // it comes before the index
+      });
     } else if (!records.table().isOfKeys() || records.table() == Table.SPACES) {
       tables.put(records);
     }
@@ -135,11 +134,10 @@ public final class CacheTrim {
     void add(Records records) {
       boolean isFirst = records.table() == Table.DATA;
       if (isFirst || records.table() == Table.OTHER_DATA) {
-        records.forEach(
-            (stored, record) -> {
-              add(isFirst ? Space.FIRST : Space.of(stored), stored, record);
-              return true;
-            });
+        records.forEach((stored, record) -> {
+          add(isFirst ? Space.FIRST : Space.of(stored), stored, record);
+          return true;
+        });
       }
     }
 
@@ -181,13 +179,12 @@ public final class CacheTrim {
   private void addElements(Records records, long[] ids) {
     Table table = records.table();
     if (table.isOfElements()) {
-      records.forEach(
-          (key, value) -> {
-            if (Arrays.binarySearch(ids, ByteReader.of(key).readLong()) >= 0) {
-              put(table, key, value);
-            }
-            return true;
-          });
+      records.forEach((key, value) -> {
+        if (Arrays.binarySearch(ids, ByteReader.of(key).readLong()) >= 0) {
+          put(table, key, value);
+        }
+        return true;
+      });
     }
   }
 

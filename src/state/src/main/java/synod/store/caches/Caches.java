@@ -123,11 +123,10 @@ public final class Caches {
     }
     boolean counts = cache.policy().inRedis().order() == EvictionPolicy.Order.FREQUENCY;
     return CacheIndex.find(cache, key.name(), place -> tables.get(Table.CACHES, place))
-        .map(
-            entry ->
-                new Database.Use(
-                    entry.idleMs(now),
-                    counts ? OptionalInt.of(entry.frequency(now)) : OptionalInt.empty()));
+        .map(entry ->
+            new Database.Use(
+                entry.idleMs(now),
+                counts ? OptionalInt.of(entry.frequency(now)) : OptionalInt.empty()));
   }
 
   /** Whether the key belongs to a cache that counts uses, even if that cache never evicts it. */

@@ -81,19 +81,18 @@ public final class ReadReporter {
     lastMs = now;
     lastEvicted = evicted;
     List<OfCaches.Read> news = new ArrayList<>();
-    reads.forEach(
-        (place, uses) -> {
-          Optional<Cache> cache = caches.withId(CacheEntry.idOf(place));
-          Optional<CacheEntry> entry = entries.apply(place);
-          if (cache.isPresent() && entry.isPresent()) {
-            seed = Hash64.mix(seed, place);
-            int steps = entry.get().stepsFor(uses, now, seed);
-            long staleMs = staleMs(cache.get(), entry.get().weight(now), isEvicting);
-            if (steps > 0 || entry.get().idleMs(now) >= staleMs) {
-              news.add(new OfCaches.Read(place, steps));
-            }
-          }
-        });
+    reads.forEach((place, uses) -> {
+      Optional<Cache> cache = caches.withId(CacheEntry.idOf(place));
+      Optional<CacheEntry> entry = entries.apply(place);
+      if (cache.isPresent() && entry.isPresent()) {
+        seed = Hash64.mix(seed, place);
+        int steps = entry.get().stepsFor(uses, now, seed);
+        long staleMs = staleMs(cache.get(), entry.get().weight(now), isEvicting);
+        if (steps > 0 || entry.get().idleMs(now) >= staleMs) {
+          news.add(new OfCaches.Read(place, steps));
+        }
+      }
+    });
     reads.clear();
     return news.isEmpty() ? Optional.empty() : Optional.of(new OfCaches.Reads(news));
   }

@@ -57,13 +57,12 @@ public final class StoredPops implements HeldPops {
     if (tables.size(Table.HELD) == 0) {
       return List.of();
     }
-    return tables.readAtomically(
-        state -> {
-          StoredPops held = new StoredPops(state, new Undo(), steps -> {});
-          return held.holders().stream()
-              .map(holder -> new Holding(holder, held.countOf(holder.session())))
-              .toList();
-        });
+    return tables.readAtomically(state -> {
+      StoredPops held = new StoredPops(state, new Undo(), steps -> {});
+      return held.holders().stream()
+          .map(holder -> new Holding(holder, held.countOf(holder.session())))
+          .toList();
+    });
   }
 
   /** What the changes so far add to the digest. */

@@ -149,16 +149,15 @@ public final class StoredImports implements Imports {
   // ---------------------------------------------------------------- records
 
   private void scan(Bytes prefix, BiConsumer<Bytes, Bytes> visitor) {
-    paid(
-        () ->
-            table.scan(
-                prefix,
-                (key, value) -> {
-                  if (key.startsWith(prefix)) {
-                    visitor.accept(key, value);
-                  }
-                  return key.startsWith(prefix);
-                }));
+    paid(() ->
+        table.scan(
+            prefix,
+            (key, value) -> {
+              if (key.startsWith(prefix)) {
+                visitor.accept(key, value);
+              }
+              return key.startsWith(prefix);
+            }));
   }
 
   private void paid(Runnable access) {

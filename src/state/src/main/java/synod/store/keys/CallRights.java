@@ -151,10 +151,9 @@ final class CallRights {
   void check(Usage usage, Arguments arguments) {
     if (hasUser) {
       denial(usage, arguments)
-          .ifPresent(
-              denial -> {
-                throw CommandError.of("ACL failure in script: " + denial.text());
-              });
+          .ifPresent(denial -> {
+            throw CommandError.of("ACL failure in script: " + denial.text());
+          });
     }
   }
 
@@ -184,11 +183,10 @@ final class CallRights {
   Optional<Boolean> mayCall(List<Bytes> arguments, Rules rules) {
     Arguments parsed = new Arguments(arguments);
     return usage(parsed, rules)
-        .map(
-            usage ->
-                !hasUser
-                    || !usage.accepts(arguments.size()) // the call gets an arity error instead
-                    || denial(usage, parsed).isEmpty());
+        .map(usage ->
+            !hasUser
+                || !usage.accepts(arguments.size()) // the call gets an arity error instead
+                || denial(usage, parsed).isEmpty());
   }
 
   private static Optional<Usage> usage(Arguments arguments, Rules rules) {

@@ -78,23 +78,21 @@ public final class Calls {
 
   private static Bytes subscribers(Command.Subscribers report, Keyspace keys) {
     long used = keys.limit().used();
-    return keys.undoable(
-        () -> {
-          long registration = keys.subscribers().apply(report, keys.nextVersion());
-          keys.limit().check(used, false);
-          return AnswerCodec.encode(new Reply.Int(registration));
-        });
+    return keys.undoable(() -> {
+      long registration = keys.subscribers().apply(report, keys.nextVersion());
+      keys.limit().check(used, false);
+      return AnswerCodec.encode(new Reply.Int(registration));
+    });
   }
 
   private static Bytes changeUser(Command.ChangeUser change, Keyspace keys) {
     long used = keys.limit().used();
     return keys.undo()
-        .atomically(
-            () -> {
-              Reply reply = StoredUsers.change(change, keys);
-              keys.limit().check(used, false);
-              return OldAnswer.AMOUNT.encode(reply);
-            });
+        .atomically(() -> {
+          Reply reply = StoredUsers.change(change, keys);
+          keys.limit().check(used, false);
+          return OldAnswer.AMOUNT.encode(reply);
+        });
   }
 
   private static Bytes call(Command.Call call, Keyspace keys) {
@@ -143,17 +141,16 @@ public final class Calls {
   static Bytes attempt(Supplier<Reply> effect, Keyspace keys) {
     long used = keys.limit().used();
     try {
-      return keys.undoable(
-          () -> {
-            Bytes answer = AnswerCodec.encode(effect.get());
-            keys.accounting().endCredit();
-            if (keys.rights().isSubjectToPause()) {
-              ClientOrders.checkWrite(keys);
-            }
-            keys.limit().check(used, keys.rights().adds());
-            keys.memory().takeAnswer(answer);
-            return answer;
-          });
+      return keys.undoable(() -> {
+        Bytes answer = AnswerCodec.encode(effect.get());
+        keys.accounting().endCredit();
+        if (keys.rights().isSubjectToPause()) {
+          ClientOrders.checkWrite(keys);
+        }
+        keys.limit().check(used, keys.rights().adds());
+        keys.memory().takeAnswer(answer);
+        return answer;
+      });
     } catch (CommandError | LimitExceeded | MalformedException | StoreException known) {
       throw known;
     } catch (RuntimeException fault) {

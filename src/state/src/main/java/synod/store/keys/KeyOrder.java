@@ -73,14 +73,13 @@ final class KeyOrder implements Names {
   void scan(Bytes from, BiPredicate<Bytes, KeyRecord> visitor) {
     Visitor ofNames = new Scan(visitor);
     Bytes end = space.isFirst() ? null : space.end();
-    use(
-        table -> {
-          boolean isAtEnd = keys.tables().scan(space.table(), space.stored(from), end, ofNames);
-          if (isAtEnd && end != null && !keys.rules().seesOnlyPresentKeys()) {
-            countNextRecord();
-          }
-          return table;
-        });
+    use(table -> {
+      boolean isAtEnd = keys.tables().scan(space.table(), space.stored(from), end, ofNames);
+      if (isAtEnd && end != null && !keys.rules().seesOnlyPresentKeys()) {
+        countNextRecord();
+      }
+      return table;
+    });
   }
 
   private final class Scan implements Visitor {

@@ -107,12 +107,11 @@ final class Notifications {
     if (!hasEmitted && !command.usage().has(Trait.NO_DEFAULT_EVENT)) {
       changes.forEach((key, change) -> sendDefault(key, event, change));
     }
-    changes.forEach(
-        (key, change) -> {
-          if (!change.existed && key.exists()) {
-            add(key, Notification.CREATED);
-          }
-        });
+    changes.forEach((key, change) -> {
+      if (!change.existed && key.exists()) {
+        add(key, Notification.CREATED);
+      }
+    });
     forgetCommand();
   }
 

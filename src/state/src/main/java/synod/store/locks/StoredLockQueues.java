@@ -63,12 +63,11 @@ public final class StoredLockQueues implements LockQueues {
   public static long nextExpiry(Tables tables) {
     return count(tables) == 0
         ? Lifetime.NEVER
-        : tables.readAtomically(
-            state ->
-                new StoredLockQueues(state, new Undo(), 0, steps -> {})
-                    .firstToExpire()
-                    .map(QueueKeys::expiryIn)
-                    .orElse(Lifetime.NEVER));
+        : tables.readAtomically(state ->
+            new StoredLockQueues(state, new Undo(), 0, steps -> {})
+                .firstToExpire()
+                .map(QueueKeys::expiryIn)
+                .orElse(Lifetime.NEVER));
   }
 
   /** What the changes so far add to the digest. */

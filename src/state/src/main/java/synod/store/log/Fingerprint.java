@@ -74,18 +74,16 @@ public final class Fingerprint {
             : List.of(user);
     LongStream applied =
         Stream.of(Command.SpacePressure.values())
-            .flatMap(
-                pressure ->
-                    users.stream()
-                        .map(
-                            id ->
-                                new CallLimits(
-                                    limits.maxKeyBytes(),
-                                    limits.maxValueBytes(),
-                                    pressure,
-                                    id,
-                                    limits.database(),
-                                    limits.databases())))
+            .flatMap(pressure ->
+                users.stream()
+                    .map(id ->
+                        new CallLimits(
+                            limits.maxKeyBytes(),
+                            limits.maxValueBytes(),
+                            pressure,
+                            id,
+                            limits.database(),
+                            limits.databases())))
             .mapToLong(other -> ofAll(new Command.Transaction(all.watched(), all.calls(), other)));
     return LongStream.concat(LongStream.of(ofRefused(all)), applied);
   }

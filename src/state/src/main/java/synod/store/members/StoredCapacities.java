@@ -91,14 +91,13 @@ public final class StoredCapacities {
       return;
     }
     ByteWriter to = new ByteWriter(9 * Long.BYTES * members.size());
-    members.forEach(
-        (replica, capacity) -> {
-          to.putLong(replica.number())
-              .putLong(capacity.maxMemory())
-              .putLong(capacity.heap())
-              .putLong(capacity.maxCommand());
-          capacity.commands().write(to::putLong);
-        });
+    members.forEach((replica, capacity) -> {
+      to.putLong(replica.number())
+          .putLong(capacity.maxMemory())
+          .putLong(capacity.heap())
+          .putLong(capacity.maxCommand());
+      capacity.commands().write(to::putLong);
+    });
     table.put(KEY, to.done());
   }
 }

@@ -72,13 +72,12 @@ final class StoredLibraries implements Libraries {
 
   @Override
   public List<Library> all() {
-    return charged(
-        () -> {
-          List<Library> all = new ArrayList<>();
-          Bytes prefix = key(LIBRARY, Bytes.EMPTY);
-          table.scan(prefix, (key, record) -> key.startsWith(prefix) && all.add(library(record)));
-          return all;
-        });
+    return charged(() -> {
+      List<Library> all = new ArrayList<>();
+      Bytes prefix = key(LIBRARY, Bytes.EMPTY);
+      table.scan(prefix, (key, record) -> key.startsWith(prefix) && all.add(library(record)));
+      return all;
+    });
   }
 
   @Override

@@ -583,11 +583,10 @@ public final class Tables {
   }
 
   private void putEach(Records records) {
-    records.forEach(
-        (key, value) -> {
-          edit(records.table()).put(key, value, Removal.UNSEEN);
-          return true;
-        });
+    records.forEach((key, value) -> {
+      edit(records.table()).put(key, value, Removal.UNSEEN);
+      return true;
+    });
   }
 
   /** Returns an independent copy. */

@@ -34,12 +34,11 @@ class CacheTrimTest {
   private final CacheFixture state = new CacheFixture(LARGE);
 
   private CacheTrim trim() {
-    return new CacheTrim(
-        reader -> {
-          try (FrozenLeaves leaves = state.store.tables().leaves()) {
-            leaves.forEach(reader);
-          }
-        });
+    return new CacheTrim(reader -> {
+      try (FrozenLeaves leaves = state.store.tables().leaves()) {
+        leaves.forEach(reader);
+      }
+    });
   }
 
   private Tables load(long limit) {

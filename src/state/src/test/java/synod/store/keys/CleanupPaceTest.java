@@ -98,11 +98,10 @@ class CleanupPaceTest {
 
   @Test
   void keepsPaceWithACommandOfManyKeys() {
-    assertStaysSmall(
-        round ->
-            StateMachineFixture.command(
-                numbered(round + ":$i v", 1000)
-                    .collect(Collectors.joining(" ", "msetex 1000 ", " px 5"))));
+    assertStaysSmall(round ->
+        StateMachineFixture.command(
+            numbered(round + ":$i v", 1000)
+                .collect(Collectors.joining(" ", "msetex 1000 ", " px 5"))));
   }
 
   @Test

@@ -141,9 +141,8 @@ class CommandLimitsTest {
     assertEquals(
         12,
         answers.stream()
-            .filter(
-                answer ->
-                    answer instanceof Answer.Refused no && no.reason().startsWith("TRYAGAIN "))
+            .filter(answer ->
+                answer instanceof Answer.Refused no && no.reason().startsWith("TRYAGAIN "))
             .count());
   }
 

@@ -259,12 +259,11 @@ class ComplexityTest {
           CancellationException.class,
           () ->
               slot.keys()
-                  .atomically(
-                      () -> {
-                        call(arguments);
-                        after.add(work());
-                        throw new CancellationException();
-                      }));
+                  .atomically(() -> {
+                    call(arguments);
+                    after.add(work());
+                    throw new CancellationException();
+                  }));
       return after.get(0).minus(before);
     }
 

@@ -37,7 +37,8 @@ class CountedVersionsTest {
       local version = redis.call('SYNOD', 'VERSION', 'k')[1]
       if version ~= tonumber(ARGV[1]) and version ~= ARGV[1] then return 0 end
       redis.call('SET', 'k', 'mine')
-      return 1""";
+      return 1\
+      """;
 
   private final StateMachineFixture state = new StateMachineFixture();
 

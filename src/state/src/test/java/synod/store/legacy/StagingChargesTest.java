@@ -45,16 +45,15 @@ class StagingChargesTest {
     boolean fails = random.nextInt(3) == 0;
     Runnable command =
         () ->
-            undo.atomically(
-                () -> {
-                  for (int i = 0; i < changes; i++) {
-                    change.run();
-                  }
-                  if (fails) {
-                    throw new CancellationException();
-                  }
-                  return changes;
-                });
+            undo.atomically(() -> {
+              for (int i = 0; i < changes; i++) {
+                change.run();
+              }
+              if (fails) {
+                throw new CancellationException();
+              }
+              return changes;
+            });
     if (fails) {
       assertThrows(CancellationException.class, command::run);
     } else {

@@ -189,17 +189,12 @@ final class MutableStore {
     @Override
     public Void visitVariable(VariableTree tree, Void nothing) {
       Optional<Integer> constant = constantAt(getCurrentPath());
-      constant.ifPresent(
-          number ->
-              insertBefore(
-                  tree.getInitializer(),
-                  "%1$s; public static %2$s %3$s$() { return (%2$s) %4$s.of(%5$s, (%2$s) ("
-                      .formatted(
-                          tree.getInitializer(),
-                          tree.getType(),
-                          tree.getName(),
-                          MUTATION,
-                          number)));
+      constant.ifPresent(number ->
+          insertBefore(
+              tree.getInitializer(),
+              "%1$s; public static %2$s %3$s$() { return (%2$s) %4$s.of(%5$s, (%2$s) ("
+                  .formatted(
+                      tree.getInitializer(), tree.getType(), tree.getName(), MUTATION, number)));
       super.visitVariable(tree, nothing);
       constant.ifPresent(number -> insertAfter(tree.getInitializer(), ")); }"));
       return null;

@@ -194,12 +194,11 @@ class PinnedConstantsTest {
   }
 
   private boolean isNoticedByLoadedClasses(List<Integer> constants, Change change) {
-    return anyNotices(
-        run -> {
-          long reads = sum(run.cost.reads, constants);
-          Mutation.change(constants, change, 10 * reads + 100_000);
-          return reads > 0 && differs(run.replay);
-        });
+    return anyNotices(run -> {
+      long reads = sum(run.cost.reads, constants);
+      Mutation.change(constants, change, 10 * reads + 100_000);
+      return reads > 0 && differs(run.replay);
+    });
   }
 
   /** Much slower, since the code has to be compiled again. */

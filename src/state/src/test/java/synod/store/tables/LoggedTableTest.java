@@ -81,11 +81,10 @@ class LoggedTableTest {
     assertThrows(
         IllegalStateException.class,
         () ->
-            undo.atomically(
-                () -> {
-                  random.ints(10).forEach(each -> change());
-                  throw new IllegalStateException();
-                }));
+            undo.atomically(() -> {
+              random.ints(10).forEach(each -> change());
+              throw new IllegalStateException();
+            }));
     map = before;
   }
 
@@ -189,21 +188,19 @@ class LoggedTableTest {
     assertEquals(entry + 1000, keptFor(table -> table.put(key(5), value)));
     assertEquals(
         2 * entry + 1000,
-        keptFor(
-            table -> {
-              table.cut(key(50), key(89));
-              table.put(key(200), value);
-            }));
+        keptFor(table -> {
+          table.cut(key(50), key(89));
+          table.put(key(200), value);
+        }));
   }
 
   private long keptFor(Consumer<LoggedTable> change) {
     Undo own = new Undo();
     long kept =
-        own.atomically(
-            () -> {
-              change.accept(new LoggedTable(tables, TABLE, own));
-              return own.kept();
-            });
+        own.atomically(() -> {
+          change.accept(new LoggedTable(tables, TABLE, own));
+          return own.kept();
+        });
     assertEquals(0, own.budget().staged() + own.kept());
     return kept;
   }
@@ -228,13 +225,12 @@ class LoggedTableTest {
   void fromLevel9OnAChangeIsChargedOnceHoweverManyActionsUndoIt(int level, long bytes) {
     Undo own = new Undo(Rules.of(level), Undo.Tariff.OF_LOG);
 
-    own.atomically(
-        () -> {
-          own.addCharged(own.prices().heap().change(), 0, () -> {});
-          own.add(0, () -> {});
-          own.add(0, () -> {});
-          return level;
-        });
+    own.atomically(() -> {
+      own.addCharged(own.prices().heap().change(), 0, () -> {});
+      own.add(0, () -> {});
+      own.add(0, () -> {});
+      return level;
+    });
 
     assertEquals(bytes, own.budget().maxNeeded());
   }

@@ -61,14 +61,12 @@ class TablesTest {
 
   private static Map<Bytes, Bytes> records(FrozenLeaves image) {
     TreeMap<Bytes, Bytes> found = new TreeMap<>();
-    image.forEach(
-        records ->
-            records.forEach(
-                (key, value) -> {
-                  Bytes before = found.put(key, value);
-                  assertEquals(null, before, "twice in an image: " + key);
-                  return true;
-                }));
+    image.forEach(records ->
+        records.forEach((key, value) -> {
+          Bytes before = found.put(key, value);
+          assertEquals(null, before, "twice in an image: " + key);
+          return true;
+        }));
     return found;
   }
 
@@ -368,13 +366,11 @@ class TablesTest {
         assertEquals(second, records(two));
       }
       Map<Bytes, Bytes> rest = records(one);
-      read.forEach(
-          records ->
-              records.forEach(
-                  (key, value) -> {
-                    assertEquals(null, rest.put(key, value), "twice in an image: " + key);
-                    return true;
-                  }));
+      read.forEach(records ->
+          records.forEach((key, value) -> {
+            assertEquals(null, rest.put(key, value), "twice in an image: " + key);
+            return true;
+          }));
       assertEquals(first, rest);
     }
     holdsWhatTheMapHolds();

@@ -45,12 +45,11 @@ public final class ClusterStatus {
       List<Address> replicas, Map<Integer, ReplicaStatus> statuses, Verdict verdict) {
     this.replicas = replicas;
     this.statuses = statuses;
-    statuses.forEach(
-        (id, status) -> {
-          if (status.presence() == ReplicaStatus.Presence.UP) {
-            up.put(id, new ReplicaFields(id, status.fields()));
-          }
-        });
+    statuses.forEach((id, status) -> {
+      if (status.presence() == ReplicaStatus.Presence.UP) {
+        up.put(id, new ReplicaFields(id, status.fields()));
+      }
+    });
     this.refusals = new ReplicaFields.Refusals(up.values());
     this.verdict = verdict;
   }

@@ -80,17 +80,16 @@ final class CostsCommand {
   /** {@code replies}: to {@code SYNOD COSTS}, by replica. */
   static TextTable table(Map<Integer, RespReply> replies, int rows) {
     Map<String, Cost> costs = new LinkedHashMap<>();
-    replies.forEach(
-        (id, reply) -> {
-          for (RespReply line : reply.items()) {
-            String[] parts = line.text().split(" ", 5);
-            if (parts.length == 5) {
-              // Client 7 of one replica is not client 7 of another.
-              String scope = parts[0].equals("client") ? String.valueOf(id) : "";
-              costs.merge(scope + parts[0] + " " + parts[4], cost(id, parts), Cost::plus);
-            }
-          }
-        });
+    replies.forEach((id, reply) -> {
+      for (RespReply line : reply.items()) {
+        String[] parts = line.text().split(" ", 5);
+        if (parts.length == 5) {
+          // Client 7 of one replica is not client 7 of another.
+          String scope = parts[0].equals("client") ? String.valueOf(id) : "";
+          costs.merge(scope + parts[0] + " " + parts[4], cost(id, parts), Cost::plus);
+        }
+      }
+    });
     TextTable table = new TextTable("what", "ms", "calls", "failed", "replica", "name");
     for (String kind : List.of("client", "command", "key")) {
       List<Cost> sorted = new ArrayList<>(costs.values());

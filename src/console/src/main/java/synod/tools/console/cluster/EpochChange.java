@@ -70,11 +70,10 @@ final class EpochChange {
 
   /** Prints what the change does, and returns when exactly that is in force. */
   void explainAndMake() throws ConsoleCommand.Failed {
-    atAnyMember(
-        replica -> {
-          RespReply plan = explained.isPresent() ? new RespReply.Nil() : explainAt(replica);
-          return explained.isPresent() ? makeAt(replica, explained.get()) : plan;
-        });
+    atAnyMember(replica -> {
+      RespReply plan = explained.isPresent() ? new RespReply.Nil() : explainAt(replica);
+      return explained.isPresent() ? makeAt(replica, explained.get()) : plan;
+    });
   }
 
   /** Returns when the change is in force. */

@@ -131,18 +131,17 @@ public record LinkCommands(ClusterClient client, Screen screen) {
   /** Names the faults in the statuses by the commands that cause them. */
   private void printUndone(Map<Integer, RespReply> statuses) {
     Set<String> undone = new TreeSet<>();
-    statuses.forEach(
-        (id, reply) -> {
-          ReplicaFields status = new ReplicaFields(id, reply.fields());
-          if (!status.text("cut").isEmpty()) {
-            for (int peer : status.ids("cut")) {
-              undone.add("cut " + Math.min(id, peer) + " " + Math.max(id, peer));
-            }
-          }
-          if (status.number("sync_delay_ms") > 0) {
-            undone.add("slow " + id + " " + status.number("sync_delay_ms"));
-          }
-        });
+    statuses.forEach((id, reply) -> {
+      ReplicaFields status = new ReplicaFields(id, reply.fields());
+      if (!status.text("cut").isEmpty()) {
+        for (int peer : status.ids("cut")) {
+          undone.add("cut " + Math.min(id, peer) + " " + Math.max(id, peer));
+        }
+      }
+      if (status.number("sync_delay_ms") > 0) {
+        undone.add("slow " + id + " " + status.number("sync_delay_ms"));
+      }
+    });
     if (!undone.isEmpty()) {
       screen.print("undone: " + String.join(", ", undone));
     }

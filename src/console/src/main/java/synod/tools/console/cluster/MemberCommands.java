@@ -34,7 +34,8 @@ public final class MemberCommands {
         announce HOST PORT [sentinel PORT]  clients find it at another address
       At the end, in this order:
         quorums PHASE1 PHASE2               how many voters an election and a write need
-        dryrun                              only tell what would change""";
+        dryrun                              only tell what would change\
+      """;
 
   private final ClusterClient client;
   private final Screen screen;
@@ -100,21 +101,20 @@ public final class MemberCommands {
   private void newcomers(ReplicaFields answer) {
     answer
         .fields()
-        .forEach(
-            (name, line) -> {
-              if (name.startsWith(NEWCOMER)) {
-                ReplicaFields at = MemberFields.parts(line);
-                screen.print(
-                    String.format(
-                        Locale.ROOT,
-                        "a newcomer learns: 'member add %s %s %s %s %s' makes it a member",
-                        name.substring(NEWCOMER.length()),
-                        at.text("host"),
-                        at.text("artery"),
-                        at.text("link"),
-                        at.text("client")));
-              }
-            });
+        .forEach((name, line) -> {
+          if (name.startsWith(NEWCOMER)) {
+            ReplicaFields at = MemberFields.parts(line);
+            screen.print(
+                String.format(
+                    Locale.ROOT,
+                    "a newcomer learns: 'member add %s %s %s %s %s' makes it a member",
+                    name.substring(NEWCOMER.length()),
+                    at.text("host"),
+                    at.text("artery"),
+                    at.text("link"),
+                    at.text("client")));
+          }
+        });
   }
 
   // ---------------------------------------------------------------- changes

@@ -45,10 +45,9 @@ public final class RollingRestart {
     int leader =
         status
             .leader()
-            .orElseThrow(
-                () ->
-                    new ConsoleCommand.Failed(
-                        "there is no leader, so nothing was restarted: 'status'"));
+            .orElseThrow(() ->
+                new ConsoleCommand.Failed(
+                    "there is no leader, so nothing was restarted: 'status'"));
     for (Address replica : client.replicas()) {
       Optional<String> reason = whyNotVoting(replica);
       if (reason.isPresent()) {

@@ -78,9 +78,8 @@ public final class SettingsCommands {
       if (reply instanceof RespReply.Items) {
         reply
             .fields()
-            .forEach(
-                (name, value) ->
-                    add(settings.computeIfAbsent(name, n -> new TreeMap<>()), value, replica));
+            .forEach((name, value) ->
+                add(settings.computeIfAbsent(name, n -> new TreeMap<>()), value, replica));
       } else {
         missing.add(replica + ": " + (reply == null ? "no answer" : reply.display()));
       }
@@ -90,10 +89,9 @@ public final class SettingsCommands {
           missing.isEmpty() ? "no setting has such a name" : String.join("; ", missing));
     }
     TextTable table = new TextTable("setting", "value", "at");
-    settings.forEach(
-        (name, values) ->
-            values.forEach(
-                (value, ids) -> table.add(List.of(name, value, ReplicaFields.replicas(ids)))));
+    settings.forEach((name, values) ->
+        values.forEach(
+            (value, ids) -> table.add(List.of(name, value, ReplicaFields.replicas(ids)))));
     screen.print(table);
     missing.forEach(screen::print);
   }

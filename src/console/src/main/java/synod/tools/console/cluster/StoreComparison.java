@@ -57,13 +57,12 @@ public final class StoreComparison {
     replicas.stream()
         .filter(replica -> !hashes.replicas().contains(replica.id()))
         .filter(replica -> !hashes.empty().contains(replica.id()))
-        .forEach(
-            replica ->
-                screen.print(
-                    screen.style().bad("no answer: ")
-                        + replica
-                        + ": "
-                        + Poll.reasonForSilence(replica)));
+        .forEach(replica ->
+            screen.print(
+                screen.style().bad("no answer: ")
+                    + replica
+                    + ": "
+                    + Poll.reasonForSilence(replica)));
     if (hashes.replicas().isEmpty()) {
       throw new ConsoleCommand.Failed(ClusterClient.NO_REPLICA);
     }
@@ -113,12 +112,11 @@ public final class StoreComparison {
         replicas.stream().filter(replica -> hashes.replicas().contains(replica.id())).toList();
     TextTable table = new TextTable("id", "slot", "time", "commands", "");
     Poll.ask(up, CATCH_UP_MS, "SYNOD", "LOG", String.valueOf(slot), "1")
-        .forEach(
-            (id, reply) -> {
-              List<String> row = new ArrayList<>(List.of(String.valueOf(id)));
-              row.addAll(ReplicaCommands.logRow(firstLine(reply)));
-              table.add(row);
-            });
+        .forEach((id, reply) -> {
+          List<String> row = new ArrayList<>(List.of(String.valueOf(id)));
+          row.addAll(ReplicaCommands.logRow(firstLine(reply)));
+          table.add(row);
+        });
     screen.print(table);
   }
 
@@ -128,17 +126,16 @@ public final class StoreComparison {
 
   private void auditStores() {
     Poll.ask(replicas, AUDIT_TIMEOUT_MS, "SYNOD", "AUDIT")
-        .forEach(
-            (id, reply) -> {
-              Map<String, String> fields = reply.fields();
-              if ("yes".equals(fields.get("sound"))) {
-                screen.print("replica " + id + " has read its whole store: it matches its hash");
-              } else {
-                screen.print("replica " + id + " expects " + fields.get("told"));
-                screen.print("replica " + id + " reads   " + fields.get("counted"));
-                faults.add("the store of replica " + id + " does not match its hash");
-              }
-            });
+        .forEach((id, reply) -> {
+          Map<String, String> fields = reply.fields();
+          if ("yes".equals(fields.get("sound"))) {
+            screen.print("replica " + id + " has read its whole store: it matches its hash");
+          } else {
+            screen.print("replica " + id + " expects " + fields.get("told"));
+            screen.print("replica " + id + " reads   " + fields.get("counted"));
+            faults.add("the store of replica " + id + " does not match its hash");
+          }
+        });
   }
 
   /** Slots, both ends included. */
@@ -156,16 +153,15 @@ public final class StoreComparison {
       Map<Integer, NavigableMap<Long, String>> hashes = new TreeMap<>();
       Set<Integer> empty = new TreeSet<>();
       Poll.ask(replicas, HASH_TIMEOUT_MS, "SYNOD", "HASH", "1", "10000")
-          .forEach(
-              (id, reply) -> {
-                if (reply instanceof RespReply.Items lines) {
-                  if (lines.items().isEmpty()) {
-                    empty.add(id);
-                  } else {
-                    hashes.put(id, parse(lines.items()));
-                  }
-                }
-              });
+          .forEach((id, reply) -> {
+            if (reply instanceof RespReply.Items lines) {
+              if (lines.items().isEmpty()) {
+                empty.add(id);
+              } else {
+                hashes.put(id, parse(lines.items()));
+              }
+            }
+          });
       return new Hashes(hashes, empty);
     }
 

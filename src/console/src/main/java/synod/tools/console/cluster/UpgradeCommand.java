@@ -83,12 +83,11 @@ public final class UpgradeCommand {
     Map<Integer, ReplicaFields> levels = new TreeMap<>();
     client
         .askAll(TIMEOUT_MS, "SYNOD", "UPGRADE")
-        .forEach(
-            (id, reply) -> {
-              if (reply instanceof RespReply.Items) {
-                levels.put(id, new ReplicaFields(id, reply.fields()));
-              }
-            });
+        .forEach((id, reply) -> {
+          if (reply instanceof RespReply.Items) {
+            levels.put(id, new ReplicaFields(id, reply.fields()));
+          }
+        });
     return levels;
   }
 }

@@ -166,12 +166,11 @@ final class LeaderExplanation {
   /** The most replicas that one of them could ask for a promise, itself included. */
   private long together() {
     return answers.stream()
-        .mapToLong(
-            candidate ->
-                answers.stream()
-                    .filter(peer -> peer.text("acceptor").equals("voting") && !hasHungDisk(peer))
-                    .filter(peer -> peer.id() == candidate.id() || hears(candidate, peer.id()))
-                    .count())
+        .mapToLong(candidate ->
+            answers.stream()
+                .filter(peer -> peer.text("acceptor").equals("voting") && !hasHungDisk(peer))
+                .filter(peer -> peer.id() == candidate.id() || hears(candidate, peer.id()))
+                .count())
         .max()
         .orElse(0);
   }
@@ -217,15 +216,14 @@ final class LeaderExplanation {
     Map<Integer, ReplicaStatus> statuses = new TreeMap<>();
     answers.forEach(answer -> statuses.put(answer.id(), ReplicaStatus.up(answer.fields(), 0)));
     Problem.of(statuses)
-        .forEach(
-            problem ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "  %-9s replica %d: %s",
-                        problem.kind(),
-                        problem.replica(),
-                        problem.text())));
+        .forEach(problem ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "  %-9s replica %d: %s",
+                    problem.kind(),
+                    problem.replica(),
+                    problem.text())));
     for (ReplicaFields answer : answers) {
       if (hasHungDisk(answer)) {
         lines.add(

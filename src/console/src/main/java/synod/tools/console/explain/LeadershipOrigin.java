@@ -28,11 +28,8 @@ final class LeadershipOrigin {
             .max(Comparator.comparingLong(answer -> answer.number("elected.round")));
     return closer
         .map(one -> election(one, leader))
-        .orElseGet(
-            () ->
-                wasNominated(leader)
-                    ? nomination(leader)
-                    : List.of("  why       " + other(leader)));
+        .orElseGet(() ->
+            wasNominated(leader) ? nomination(leader) : List.of("  why       " + other(leader)));
   }
 
   private static boolean wasAsked(ReplicaFields leader) {

@@ -16,16 +16,15 @@ public interface FoundKeys {
   /** Returns how many it has deleted. Stops before they are more than the user has agreed to. */
   default long delete(Sink<List<String>> deletion, long agreed) throws ConsoleCommand.Failed {
     long[] deleted = {0};
-    scan(
-        names -> {
-          if (deleted[0] + names.size() > agreed) {
-            String done = "deleted " + KeyText.counted(deleted[0]);
-            throw new ConsoleCommand.Failed(
-                done + "; there are more than " + agreed + " now: run it again");
-          }
-          deletion.accept(names);
-          deleted[0] += names.size();
-        });
+    scan(names -> {
+      if (deleted[0] + names.size() > agreed) {
+        String done = "deleted " + KeyText.counted(deleted[0]);
+        throw new ConsoleCommand.Failed(
+            done + "; there are more than " + agreed + " now: run it again");
+      }
+      deletion.accept(names);
+      deleted[0] += names.size();
+    });
     return deleted[0];
   }
 }

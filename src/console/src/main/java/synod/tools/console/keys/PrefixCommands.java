@@ -73,11 +73,10 @@ public final class PrefixCommands {
   private long printKeys(FoundKeys found, long limit) throws ConsoleCommand.Failed {
     List<String> shown = new ArrayList<>();
     long[] count = {0};
-    found.scan(
-        names -> {
-          count[0] += names.size();
-          names.stream().limit(limit - shown.size()).forEach(shown::add);
-        });
+    found.scan(names -> {
+      count[0] += names.size();
+      names.stream().limit(limit - shown.size()).forEach(shown::add);
+    });
     shown.forEach(screen::printKey);
     return count[0];
   }

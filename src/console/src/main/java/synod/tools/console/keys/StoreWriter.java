@@ -55,16 +55,15 @@ public final class StoreWriter implements CommandSender, AutoCloseable {
 
   @Override
   public List<RespReply> call(List<List<String>> commands) throws ConsoleCommand.Failed {
-    return repeat(
-        open -> {
-          List<RespReply> replies = open.callAll(commands);
-          for (RespReply reply : replies) {
-            if (mayPass(reply)) {
-              throw new Postponed(reply);
-            }
-          }
-          return replies;
-        });
+    return repeat(open -> {
+      List<RespReply> replies = open.callAll(commands);
+      for (RespReply reply : replies) {
+        if (mayPass(reply)) {
+          throw new Postponed(reply);
+        }
+      }
+      return replies;
+    });
   }
 
   /** All replies were read. So the connection stays in use if the store takes no new one. */

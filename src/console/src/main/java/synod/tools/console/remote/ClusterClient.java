@@ -160,9 +160,8 @@ public final class ClusterClient {
     return replicas().stream()
         .filter(replica -> String.valueOf(replica.id()).equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ConsoleCommand.Failed("there is no replica '" + id + "'; there are " + ids()));
+        .orElseThrow(() ->
+            new ConsoleCommand.Failed("there is no replica '" + id + "'; there are " + ids()));
   }
 
   /** Asks all members, because a single one may still name a leader that was deposed. */
@@ -176,10 +175,9 @@ public final class ClusterClient {
               .collect(Collectors.toSet());
       leader = new Verdict(statuses, withoutRoute).leader();
     }
-    return leader.orElseThrow(
-        () ->
-            new ConsoleCommand.Failed(
-                "no replica leads at the moment; 'explain leader' tells why. Name a replica by its id"));
+    return leader.orElseThrow(() ->
+        new ConsoleCommand.Failed(
+            "no replica leads at the moment; 'explain leader' tells why. Name a replica by its id"));
   }
 
   private String ids() {

@@ -16,12 +16,11 @@ public final class MemberFields {
   /** The client ports of the members, at the hosts that the other replicas use. */
   static List<Address> addresses(ReplicaFields answer, Access access) {
     return memberNames(answer).stream()
-        .map(
-            name -> {
-              ReplicaFields member = parts(answer.text(name));
-              return new Address(
-                  id(name), member.text("host"), Integer.parseInt(member.text("client")), access);
-            })
+        .map(name -> {
+          ReplicaFields member = parts(answer.text(name));
+          return new Address(
+              id(name), member.text("host"), Integer.parseInt(member.text("client")), access);
+        })
         .toList();
   }
 
@@ -29,10 +28,8 @@ public final class MemberFields {
   public static Optional<Address> announced(ReplicaFields answer, String name, Access access) {
     ReplicaFields member = parts(answer.text(name));
     return Optional.ofNullable(member.fields().get("announce_host"))
-        .map(
-            host ->
-                new Address(
-                    id(name), host, Integer.parseInt(member.text("announce_port")), access));
+        .map(host ->
+            new Address(id(name), host, Integer.parseInt(member.text("announce_port")), access));
   }
 
   private static int id(String name) {

@@ -93,9 +93,8 @@ public final class MemberSurvey {
   private boolean isSuperseded(ReplicaFields answer) {
     return answer.has("applied")
         && answers.values().stream()
-            .anyMatch(
-                other ->
-                    RestoreOffset.liesBetween(answer.number("applied"), other.number("applied")));
+            .anyMatch(other ->
+                RestoreOffset.liesBetween(answer.number("applied"), other.number("applied")));
   }
 
   /**

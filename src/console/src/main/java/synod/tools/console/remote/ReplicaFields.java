@@ -105,14 +105,13 @@ public record ReplicaFields(int id, Map<String, String> fields) {
     /** One line for each reason, such as {@code 3 by 1 2 4 5: it has the replicas 1 2 3, ...}. */
     public List<String> lines() {
       return byReason.entrySet().stream()
-          .map(
-              e ->
-                  String.format(
-                      Locale.ROOT,
-                      "%s by %s: %s",
-                      joined(e.getValue().refused()),
-                      joined(e.getValue().by()),
-                      e.getKey()))
+          .map(e ->
+              String.format(
+                  Locale.ROOT,
+                  "%s by %s: %s",
+                  joined(e.getValue().refused()),
+                  joined(e.getValue().by()),
+                  e.getKey()))
           .toList();
     }
   }

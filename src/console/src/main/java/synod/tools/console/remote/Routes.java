@@ -63,10 +63,8 @@ record Routes(List<Address> configured, List<Address> detours) {
       Address listed, Optional<ReplicaFields> newest, Map<Address, ReplicaFields> answers) {
     Stream<Address> announced =
         newest
-            .flatMap(
-                answer ->
-                    MemberFields.announced(
-                        answer, MemberFields.MEMBER + listed.id(), listed.access()))
+            .flatMap(answer ->
+                MemberFields.announced(answer, MemberFields.MEMBER + listed.id(), listed.access()))
             .stream();
     List<Address> all = new ArrayList<>();
     if (areGiven()) {

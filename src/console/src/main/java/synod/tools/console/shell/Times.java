@@ -65,12 +65,11 @@ public record Times(ZoneId zone) {
   /** Tells which zone was assumed for a time; empty if it has named one. */
   public Optional<String> assumption(Typed time) {
     return time.assumed()
-        .map(
-            assumed ->
-                "the time names no zone, so it is read in that of this machine, "
-                    + assumed
-                    + ": "
-                    + show(time.instant()));
+        .map(assumed ->
+            "the time names no zone, so it is read in that of this machine, "
+                + assumed
+                + ": "
+                + show(time.instant()));
   }
 
   /** Reads a date and a time of day, to the minute at least. */

@@ -60,11 +60,10 @@ public final class TopCommand {
       Terminal usable =
           terminal
               .filter(TopScreen::canShow)
-              .orElseThrow(
-                  () ->
-                      new ConsoleCommand.Failed(
-                          "the live view needs a terminal (TERM is dumb, or this is a script);"
-                              + " 'top once' prints one frame"));
+              .orElseThrow(() ->
+                  new ConsoleCommand.Failed(
+                      "the live view needs a terminal (TERM is dumb, or this is a script);"
+                          + " 'top once' prints one frame"));
       show(usable);
     } else {
       throw new ConsoleCommand.Failed("usage: top, or top once");

@@ -128,14 +128,13 @@ final class TopKeys implements AutoCloseable {
   // ---------------------------------------------------------------- actions
 
   private void execute(Action action) {
-    executor.execute(
-        () -> {
-          try {
-            view.showMessage(action.run());
-          } catch (ConsoleCommand.Failed e) {
-            view.showMessage("error: " + e.getMessage());
-          }
-        });
+    executor.execute(() -> {
+      try {
+        view.showMessage(action.run());
+      } catch (ConsoleCommand.Failed e) {
+        view.showMessage("error: " + e.getMessage());
+      }
+    });
   }
 
   private void crash(int key) {
@@ -145,11 +144,10 @@ final class TopKeys implements AutoCloseable {
         .findFirst()
         .ifPresentOrElse(
             role ->
-                execute(
-                    () -> {
-                      call(replica, "SYNOD", "CRASH", role);
-                      return "the " + role + " of replica " + replica + " crashes";
-                    }),
+                execute(() -> {
+                  call(replica, "SYNOD", "CRASH", role);
+                  return "the " + role + " of replica " + replica + " crashes";
+                }),
             () -> view.showMessage("a role is p, a, l or e"));
   }
 
@@ -173,11 +171,10 @@ final class TopKeys implements AutoCloseable {
 
   private void launch(String message, String... arguments) {
     view.showMessage("...");
-    execute(
-        () -> {
-          launcher.run(List.of(arguments));
-          return message;
-        });
+    execute(() -> {
+      launcher.run(List.of(arguments));
+      return message;
+    });
   }
 
   private void cutOrHeal(int key) {
@@ -188,28 +185,25 @@ final class TopKeys implements AutoCloseable {
       return;
     }
     String action = view.isCut(replica, peer) ? "HEAL" : "CUT";
-    execute(
-        () -> {
-          call(replica, "SYNOD", action, String.valueOf(peer));
-          call(peer, "SYNOD", action, String.valueOf(replica));
-          return "link " + replica + "-" + peer + (action.equals("CUT") ? " is cut" : " is healed");
-        });
+    execute(() -> {
+      call(replica, "SYNOD", action, String.valueOf(peer));
+      call(peer, "SYNOD", action, String.valueOf(replica));
+      return "link " + replica + "-" + peer + (action.equals("CUT") ? " is cut" : " is healed");
+    });
   }
 
   private void healAll() {
-    execute(
-        () -> {
-          Poll.ask(replicas.get(), TIMEOUT_MS, "SYNOD", "HEAL");
-          return "all links and disks of the replicas that answer are healed";
-        });
+    execute(() -> {
+      Poll.ask(replicas.get(), TIMEOUT_MS, "SYNOD", "HEAL");
+      return "all links and disks of the replicas that answer are healed";
+    });
   }
 
   private void elect(int replica) {
-    execute(
-        () -> {
-          call(replica, "SYNOD", "ELECT");
-          return "replica " + replica + " starts an election; another leads if it knows as much";
-        });
+    execute(() -> {
+      call(replica, "SYNOD", "ELECT");
+      return "replica " + replica + " starts an election; another leads if it knows as much";
+    });
   }
 
   private void call(int replica, String... command) throws ConsoleCommand.Failed {
@@ -224,11 +218,10 @@ final class TopKeys implements AutoCloseable {
   /** Completes the actions that were begun, and ends the load. */
   @Override
   public void close() {
-    execute(
-        () -> {
-          load.stop();
-          return "";
-        });
+    execute(() -> {
+      load.stop();
+      return "";
+    });
     executor.shutdown();
   }
 

@@ -69,10 +69,9 @@ public final class TraceCommand {
 
   private void stop(Arguments parsed) throws ConsoleCommand.Failed {
     TraceRecording recording =
-        started.orElseThrow(
-            () ->
-                new ConsoleCommand.Failed(
-                    "no trace is running; 'trace start' begins one, or 'trace 5s'"));
+        started.orElseThrow(() ->
+            new ConsoleCommand.Failed(
+                "no trace is running; 'trace start' begins one, or 'trace 5s'"));
     parsed.checkFile();
     started = Optional.empty();
     output(parsed, recording);

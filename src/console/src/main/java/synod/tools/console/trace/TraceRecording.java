@@ -165,14 +165,9 @@ final class TraceRecording implements AutoCloseable {
   /** Says whether entries are missing. */
   synchronized List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    dropped.forEach(
-        (id, count) ->
-            warnings.add(
-                "the trace of replica "
-                    + id
-                    + " is incomplete: "
-                    + count
-                    + " entries are missing"));
+    dropped.forEach((id, count) ->
+        warnings.add(
+            "the trace of replica " + id + " is incomplete: " + count + " entries are missing"));
     if (full.getCount() == 0) {
       warnings.add("the trace is full: it ends after " + MAX_ENTRIES + " messages and events");
     }

@@ -14,9 +14,8 @@ import synod.tools.console.FakeReplica;
 
 final class CacheCommandTest extends ConsoleFixture {
   private static FakeReplica replying(String reply) throws IOException {
-    return new FakeReplica(
-        arguments ->
-            arguments.contains("CACHE") || arguments.contains("CACHES") ? reply : "+OK\r\n");
+    return new FakeReplica(arguments ->
+        arguments.contains("CACHE") || arguments.contains("CACHES") ? reply : "+OK\r\n");
   }
 
   @Test

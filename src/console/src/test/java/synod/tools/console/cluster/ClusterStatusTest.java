@@ -292,9 +292,8 @@ final class ClusterStatusTest {
         FakeReplica two =
             new FakeReplica(arguments -> status(2, 1, "full", "disk", "disk", reason));
         FakeReplica three =
-            new FakeReplica(
-                arguments ->
-                    status(3, 1, "full", "memory", "memory", "9000000", "maxmemory", "8000000"));
+            new FakeReplica(arguments ->
+                status(3, 1, "full", "memory", "memory", "9000000", "maxmemory", "8000000"));
         FakeReplica four = new FakeReplica(arguments -> status(4, 1, "pauses", pauses))) {
       ClusterStatus status =
           ClusterStatus.query(

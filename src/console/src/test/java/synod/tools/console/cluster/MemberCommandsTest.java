@@ -37,15 +37,14 @@ final class MemberCommandsTest extends ConsoleFixture {
                 Stream.of(
                     "epoch", "" + epoch, "first_slot", "9", "applied", "90", "quorums", "2 1"),
                 Stream.of(members)
-                    .flatMap(
-                        at ->
-                            Stream.of(
-                                "member." + at.id(),
-                                "host="
-                                    + at.host()
-                                    + " artery=1 link=2 client="
-                                    + at.port()
-                                    + " priority=0 role=voter disk=0f reached=yes leads=no")))
+                    .flatMap(at ->
+                        Stream.of(
+                            "member." + at.id(),
+                            "host="
+                                + at.host()
+                                + " artery=1 link=2 client="
+                                + at.port()
+                                + " priority=0 role=voter disk=0f reached=yes leads=no")))
             .toArray(String[]::new));
   }
 
@@ -78,11 +77,10 @@ final class MemberCommandsTest extends ConsoleFixture {
   @Test
   void tellsTheCostAndThenChanges() throws IOException {
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments ->
-                arguments.get(1).equals("MEMBERS")
-                    ? members(0)
-                    : arguments.contains("DRYRUN") ? items("one may fail") : items("x", "OK"))) {
+        new FakeReplica(arguments ->
+            arguments.get(1).equals("MEMBERS")
+                ? members(0)
+                : arguments.contains("DRYRUN") ? items("one may fail") : items("x", "OK"))) {
       Commands commands = commands(replica.address(1));
 
       assertTrue(commands.run("member remove 3"), this::output);
@@ -113,13 +111,12 @@ final class MemberCommandsTest extends ConsoleFixture {
   /** Refuses so many changes for this reason, and makes the next one. */
   private static FakeReplica refusing(int times, String reason) throws IOException {
     AtomicInteger asked = new AtomicInteger();
-    return new FakeReplica(
-        arguments ->
-            arguments.contains("replace")
-                    && !arguments.contains("DRYRUN")
-                    && asked.incrementAndGet() <= times
-                ? "-" + reason + "\r\n"
-                : items());
+    return new FakeReplica(arguments ->
+        arguments.contains("replace")
+                && !arguments.contains("DRYRUN")
+                && asked.incrementAndGet() <= times
+            ? "-" + reason + "\r\n"
+            : items());
   }
 
   @Test
@@ -180,14 +177,13 @@ final class MemberCommandsTest extends ConsoleFixture {
   void changesOnlyTheEpochForWhichItHasToldTheCost() throws IOException {
     AtomicInteger epoch = new AtomicInteger();
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments -> {
-              if (arguments.get(1).equals("MEMBERS")) {
-                return items("epoch", "" + epoch.get());
-              }
-              epoch.incrementAndGet();
-              return items("one may fail");
-            })) {
+        new FakeReplica(arguments -> {
+          if (arguments.get(1).equals("MEMBERS")) {
+            return items("epoch", "" + epoch.get());
+          }
+          epoch.incrementAndGet();
+          return items("one may fail");
+        })) {
       assertTrue(commands(replica.address(1)).run("member remove 3"), this::output);
 
       assertEquals(
@@ -202,9 +198,8 @@ final class MemberCommandsTest extends ConsoleFixture {
   void followsTheEpochsToAPresentMember(String line) throws IOException {
     List<Address> present = new CopyOnWriteArrayList<>();
     try (FakeReplica three =
-            new FakeReplica(
-                arguments ->
-                    arguments.contains("MEMBERS") ? members(2, present.get(0)) : "+OK\r\n");
+            new FakeReplica(arguments ->
+                arguments.contains("MEMBERS") ? members(2, present.get(0)) : "+OK\r\n");
         FakeReplica two = new FakeReplica(arguments -> members(2, three.address(3)));
         FakeReplica one = new FakeReplica(arguments -> members(1, two.address(2)))) {
       present.add(three.address(3));
@@ -256,9 +251,8 @@ final class MemberCommandsTest extends ConsoleFixture {
   void printsTheReasonOfARefusal() throws IOException {
     // A replica that refuses the status as well does not let the console in.
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments ->
-                arguments.contains("STATUS") ? "*0\r\n" : "-ERR replica 7 is no member\r\n")) {
+        new FakeReplica(arguments ->
+            arguments.contains("STATUS") ? "*0\r\n" : "-ERR replica 7 is no member\r\n")) {
       assertFalse(commands(replica.address(1)).run("member remove 7"));
       assertEquals(List.of("error: ERR replica 7 is no member"), outputLines());
     }

@@ -47,13 +47,12 @@ final class RollingRestartTest extends ConsoleFixture {
             "role.proposer", (id == leader ? "leading" : "idle") + " restarts=0",
             "role.acceptor", acceptor + " restarts=0");
     var replica =
-        new FakeReplica(
-            request ->
-                switch (request.get(1)) {
-                  case "STATUS" -> status;
-                  case "UPGRADE" -> items("log", "" + level, "version", "" + level);
-                  default -> "+OK\r\n";
-                });
+        new FakeReplica(request ->
+            switch (request.get(1)) {
+              case "STATUS" -> status;
+              case "UPGRADE" -> items("log", "" + level, "version", "" + level);
+              default -> "+OK\r\n";
+            });
     replicas.add(replica);
     addresses.add(replica.address(id));
   }

@@ -84,11 +84,10 @@ final class PrefixCommandsTest extends ConsoleFixture {
   void deletesNoMoreKeysThanSomebodyHasAgreedTo() throws IOException {
     AtomicBoolean hasMore = new AtomicBoolean();
     try (FakeReplica replica =
-        new FakeReplica(
-            arguments ->
-                arguments.get(0).equals("SCAN") && !hasMore.get()
-                    ? "*2\r\n$1\r\n0\r\n*1\r\n$4\r\na*:2\r\n"
-                    : answer(arguments))) {
+        new FakeReplica(arguments ->
+            arguments.get(0).equals("SCAN") && !hasMore.get()
+                ? "*2\r\n$1\r\n0\r\n*1\r\n$4\r\na*:2\r\n"
+                : answer(arguments))) {
       Commands commands = commands(replica.address(1));
       commands.askWith(question -> !hasMore.getAndSet(true));
 

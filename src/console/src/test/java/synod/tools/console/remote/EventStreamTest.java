@@ -47,11 +47,10 @@ final class EventStreamTest {
     Queue<Fact.Happened> read = new ConcurrentLinkedQueue<>();
     CountDownLatch arrived = new CountDownLatch(1);
     try (FakeReplica replica =
-            new FakeReplica(
-                arguments ->
-                    arguments.equals(List.of("SYNOD", "EVENTS", "FIELDS"))
-                        ? "+OK\r\n" + bulk
-                        : "-ERR\r\n");
+            new FakeReplica(arguments ->
+                arguments.equals(List.of("SYNOD", "EVENTS", "FIELDS"))
+                    ? "+OK\r\n" + bulk
+                    : "-ERR\r\n");
         EventStream stream =
             new EventStream(
                 List.of(replica.address(1)),

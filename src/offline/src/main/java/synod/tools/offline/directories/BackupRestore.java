@@ -352,11 +352,9 @@ public final class BackupRestore {
    */
   public Optional<ReplicaId> signer(long clusterId, DataDirectory.Owner any) {
     return any.members().replicas().stream()
-        .filter(
-            first ->
-                clusterId
-                    == sign(
-                        clusterId, new DataDirectory.Owner(any.cluster(), first, any.members())))
+        .filter(first ->
+            clusterId
+                == sign(clusterId, new DataDirectory.Owner(any.cluster(), first, any.members())))
         .findFirst();
   }
 
@@ -401,13 +399,12 @@ public final class BackupRestore {
     return DirectoryContent.identity(data)
         .filter(identity -> identity.clusterId() != 0 && identity.history().earlier().isEmpty())
         .filter(identity -> !Files.exists(data.resolve("log")))
-        .map(
-            identity ->
-                String.format(
-                    Locale.ROOT,
-                    ". It has a finished restore or recovery with the cluster-id %016x, on which no"
-                        + " replica has started yet",
-                    identity.clusterId()))
+        .map(identity ->
+            String.format(
+                Locale.ROOT,
+                ". It has a finished restore or recovery with the cluster-id %016x, on which no"
+                    + " replica has started yet",
+                identity.clusterId()))
         .orElse("");
   }
 

@@ -27,9 +27,8 @@ public final class MovedDirectories {
     for (Path path : candidates(given)) {
       DirectoryContent.identity(path)
           .filter(identity -> identity.owner().cluster().equals(cluster) && !isInUse(path))
-          .ifPresent(
-              identity ->
-                  found.computeIfAbsent(identity.clusterId(), id -> new ArrayList<>()).add(path));
+          .ifPresent(identity ->
+              found.computeIfAbsent(identity.clusterId(), id -> new ArrayList<>()).add(path));
     }
     return found;
   }

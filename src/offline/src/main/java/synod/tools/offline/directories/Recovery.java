@@ -291,13 +291,12 @@ public final class Recovery {
     return survivors.stream()
         .flatMap(survivor -> survivor.chosen(slot).stream())
         .findFirst()
-        .or(
-            () ->
-                survivors.stream()
-                    .flatMap(survivor -> survivor.accepted(slot).stream())
-                    .filter(acceptance -> acceptance.ballot().epoch() == epoch)
-                    .max(Comparator.comparing(Acceptance::ballot))
-                    .map(Acceptance::batch));
+        .or(() ->
+            survivors.stream()
+                .flatMap(survivor -> survivor.accepted(slot).stream())
+                .filter(acceptance -> acceptance.ballot().epoch() == epoch)
+                .max(Comparator.comparing(Acceptance::ballot))
+                .map(Acceptance::batch));
   }
 
   // ---------------------------------------------------------------- what may be lost
@@ -337,10 +336,9 @@ public final class Recovery {
         .forEach(survivor -> known.putAll(InitialAddresses.read(survivor.path())));
     List<Epoch.Member> members =
         first.members().stream()
-            .map(
-                one ->
-                    new Epoch.Member(
-                        one.id(), known.getOrDefault(one.id(), one.address()), 0, true, one.disk()))
+            .map(one ->
+                new Epoch.Member(
+                    one.id(), known.getOrDefault(one.id(), one.address()), 0, true, one.disk()))
             .toList();
     return new Epoch(0, first.first(), first.level(), 0, members, first.quorums());
   }
@@ -353,14 +351,9 @@ public final class Recovery {
   private Findings findings(StateSummary state) {
     List<Source> sources =
         survivors.stream()
-            .map(
-                one ->
-                    new Source(
-                        one.path(),
-                        one.replica(),
-                        one.state().applied(),
-                        one.lastSlot(),
-                        flaw(one)))
+            .map(one ->
+                new Source(
+                    one.path(), one.replica(), one.state().applied(), one.lastSlot(), flaw(one)))
             .toList();
     return new Findings(
         sources,

@@ -150,9 +150,8 @@ record Survivor(
   Optional<Batch> chosen(long slot) {
     return Optional.ofNullable(log.learned().get(slot))
         .flatMap(RecordGroup.BatchLocation::read)
-        .or(
-            () ->
-                accepted(slot).filter(any -> slot <= log.state().applied()).map(Acceptance::batch));
+        .or(() ->
+            accepted(slot).filter(any -> slot <= log.state().applied()).map(Acceptance::batch));
   }
 
   Optional<Acceptance> accepted(long slot) {

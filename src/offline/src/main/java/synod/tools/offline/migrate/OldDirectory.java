@@ -201,10 +201,9 @@ final class OldDirectory {
   /** Whether the other log knows a later process of this replica: then this is an old copy. */
   boolean isOlderThan(Log other) {
     return Optional.ofNullable(other.met().get(identity.replica()))
-        .filter(
-            met ->
-                met.directory() != identity.last().directory()
-                    || met.number() > identity.last().number())
+        .filter(met ->
+            met.directory() != identity.last().directory()
+                || met.number() > identity.last().number())
         .isPresent();
   }
 

@@ -55,14 +55,13 @@ public final class NotRestorable extends StoreException {
 
   private static String list(List<Offer> offers, Times times) {
     return offers.stream()
-        .map(
-            offer ->
-                String.format(
-                    Locale.ROOT,
-                    "%n  %s   # %s%s",
-                    offer.arguments(),
-                    times.show(offer.point().time()),
-                    offer.cluster().map(name -> ", cluster " + name).orElse("")))
+        .map(offer ->
+            String.format(
+                Locale.ROOT,
+                "%n  %s   # %s%s",
+                offer.arguments(),
+                times.show(offer.point().time()),
+                offer.cluster().map(name -> ", cluster " + name).orElse("")))
         .collect(Collectors.joining("", offers.isEmpty() ? "" : ". You can ask for:", ""));
   }
 }

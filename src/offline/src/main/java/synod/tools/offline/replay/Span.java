@@ -38,13 +38,12 @@ public record Span(BackupHistory history, Range range) {
       return BackupFiles.in(history.path()).logs().stream()
           .filter(log -> log.first() > end + 1)
           .findFirst()
-          .map(
-              log ->
-                  "the slots between "
-                      + end
-                      + " and "
-                      + UserText.show(log.path().toString())
-                      + " are missing");
+          .map(log ->
+              "the slots between "
+                  + end
+                  + " and "
+                  + UserText.show(log.path().toString())
+                  + " are missing");
     } catch (IOException e) {
       throw DurableFiles.failure("read", history.path(), e);
     }

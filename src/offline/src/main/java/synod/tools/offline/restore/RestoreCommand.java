@@ -195,12 +195,11 @@ public final class RestoreCommand {
         .filter(id -> source.restoration().signer(id, firstOwner()).isPresent())
         .filter(id -> arguments.clusterId().orElse(id) == id)
         .findAny()
-        .orElseThrow(
-            () ->
-                new StoreException(
-                    "another restore was interrupted in "
-                        + owners.keySet()
-                        + ": repeat it with the same arguments, or move the directories away"));
+        .orElseThrow(() ->
+            new StoreException(
+                "another restore was interrupted in "
+                    + owners.keySet()
+                    + ": repeat it with the same arguments, or move the directories away"));
   }
 
   // ---------------------------------------------------------------- the result

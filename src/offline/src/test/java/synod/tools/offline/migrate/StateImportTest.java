@@ -90,12 +90,11 @@ class StateImportTest {
     assertThrows(
         MalformedException.class,
         () ->
-            StateImport.read(
-                (table, from, visitor) -> {
-                  if (!table.equals("data")) {
-                    scan(log.tables(), table, from, visitor);
-                  }
-                }));
+            StateImport.read((table, from, visitor) -> {
+              if (!table.equals("data")) {
+                scan(log.tables(), table, from, visitor);
+              }
+            }));
   }
 
   /** Today it exists until the ms is over, so the increment would give 2. */

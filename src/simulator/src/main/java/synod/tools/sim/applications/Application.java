@@ -87,21 +87,19 @@ final class Application {
   /** The thread must end after the work. */
   void start(Runnable task) {
     threads++;
-    machine.start(
-        () -> {
-          task.run();
-          threads--;
-        });
+    machine.start(() -> {
+      task.run();
+      threads--;
+    });
   }
 
   /** Runs rounds on a thread of their own until the work ends. An interrupt ends one round. */
   void repeat(long maxPauseMs, Blocking round) {
-    start(
-        () -> {
-          for (block(upTo(maxPauseMs)); isWorking; block(upTo(maxPauseMs))) {
-            untilInterrupted(round);
-          }
-        });
+    start(() -> {
+      for (block(upTo(maxPauseMs)); isWorking; block(upTo(maxPauseMs))) {
+        untilInterrupted(round);
+      }
+    });
   }
 
   void block(long ms) {
@@ -164,18 +162,17 @@ final class Application {
   /** L7. Each blocked continuation delays the later results by 0.2 s. */
   <T> CompletableFuture<T> timed(CompletableFuture<T> request) {
     long deadline = nowMs() + timeout.toMillis() + 1_000;
-    checkUntil(
-        () -> {
-          check(
-              request.isDone() || nowMs() < deadline || !isAlert(),
-              "L7",
-              () -> "a request outlasts its timeout");
-          check(
-              !hasHarmlessFaults || request.isCancelled() || !request.isCompletedExceptionally(),
-              "L4",
-              () -> "a request fails: " + request.handle((value, failure) -> failure).join());
-          return request.isDone();
-        });
+    checkUntil(() -> {
+      check(
+          request.isDone() || nowMs() < deadline || !isAlert(),
+          "L7",
+          () -> "a request outlasts its timeout");
+      check(
+          !hasHarmlessFaults || request.isCancelled() || !request.isCompletedExceptionally(),
+          "L4",
+          () -> "a request fails: " + request.handle((value, failure) -> failure).join());
+      return request.isDone();
+    });
     return request;
   }
 

@@ -92,16 +92,14 @@ final class ChangeFollower implements WatchListener {
   }
 
   private void follow(LiveMap map, View polled, View told) {
-    app.checkUntil(
-        () -> {
-          polled.show(map.snapshot());
-          return app.isClosed();
-        });
-    map.onChange(
-        state -> {
-          told.show(state);
-          app.misbehave();
-        });
+    app.checkUntil(() -> {
+      polled.show(map.snapshot());
+      return app.isClosed();
+    });
+    map.onChange(state -> {
+      told.show(state);
+      app.misbehave();
+    });
     app.afterWork.add(
         new Application.Goal(
             "L11: a live map stays behind",

@@ -66,14 +66,13 @@ final class DataUser {
                       .add("SET", anyKey(), id));
         };
     app.timed(request)
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                done(counter, reply instanceof List<?> replies ? replies.get(0) : reply);
-              } else {
-                failed(counter, failure);
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            done(counter, reply instanceof List<?> replies ? replies.get(0) : reply);
+          } else {
+            failed(counter, failure);
+          }
+        });
     return request;
   }
 
@@ -89,27 +88,25 @@ final class DataUser {
     boolean isOpen =
         failure instanceof CancellationException
             || failure.getCause() instanceof UnknownOutcomeException;
-    app.checkUntil(
-        () -> {
-          app.check(
-              isOpen || app.store.value(counter).isEmpty(),
-              "L8",
-              () -> counter + " is written after " + failure);
-          return isOpen;
-        });
+    app.checkUntil(() -> {
+      app.check(
+          isOpen || app.store.value(counter).isEmpty(),
+          "L8",
+          () -> counter + " is written after " + failure);
+      return isOpen;
+    });
   }
 
   private void read() {
     String key = anyKey();
     long sentAt = app.store.states.lastKey();
     app.timed(app.client.get(key))
-        .thenAccept(
-            value -> {
-              var read = value.map(found -> ChangeFollower.entry(key, found));
-              boolean wasCurrent =
-                  app.store.states.tailMap(sentAt).values().stream()
-                      .anyMatch(state -> read.equals(Optional.ofNullable(state.get(key))));
-              app.check(wasCurrent, "L8", () -> "a stale read of " + key + ": " + value);
-            });
+        .thenAccept(value -> {
+          var read = value.map(found -> ChangeFollower.entry(key, found));
+          boolean wasCurrent =
+              app.store.states.tailMap(sentAt).values().stream()
+                  .anyMatch(state -> read.equals(Optional.ofNullable(state.get(key))));
+          app.check(wasCurrent, "L8", () -> "a stale read of " + key + ": " + value);
+        });
   }
 }

@@ -30,13 +30,12 @@ final class ElectionUser {
     app.afterFaults.add(
         new Application.Goal(
             "L6: a candidate never leads", () -> hasResigned || candidate.isLeader()));
-    app.checkUntil(
-        () -> {
-          if (!app.isWorking() && !app.isClosed()) {
-            resign();
-          }
-          return hasResigned;
-        });
+    app.checkUntil(() -> {
+      if (!app.isWorking() && !app.isClosed()) {
+        resign();
+      }
+      return hasResigned;
+    });
   }
 
   /** For good. */

@@ -121,11 +121,10 @@ final class StoreHistory implements Observer {
   /** Whether the lock, or a permit of the semaphore, is held with this token. */
   boolean isHeld(String name, long token) {
     return lastHolders.entrySet().stream()
-        .anyMatch(
-            lock ->
-                lock.getValue().token() == token
-                    && lock.getKey().startsWith(name)
-                    && values.containsKey(lock.getKey()));
+        .anyMatch(lock ->
+            lock.getValue().token() == token
+                && lock.getKey().startsWith(name)
+                && values.containsKey(lock.getKey()));
   }
 
   List<String> heldLocks() {

@@ -109,15 +109,12 @@ final class AdoptionCheck {
   private static NavigableMap<Long, Acceptance> highest(
       Map<ReplicaId, Report> all, Set<ReplicaId> some) {
     TreeMap<Long, Acceptance> highest = new TreeMap<>();
-    all.forEach(
-        (acceptor, report) -> {
-          if (some.contains(acceptor)) {
-            report.accepted.forEach(
-                (slot, accepted) ->
-                    highest.merge(
-                        slot, accepted, (a, b) -> a.ballot().isBelow(b.ballot()) ? b : a));
-          }
-        });
+    all.forEach((acceptor, report) -> {
+      if (some.contains(acceptor)) {
+        report.accepted.forEach((slot, accepted) ->
+            highest.merge(slot, accepted, (a, b) -> a.ballot().isBelow(b.ballot()) ? b : a));
+      }
+    });
     return highest;
   }
 }

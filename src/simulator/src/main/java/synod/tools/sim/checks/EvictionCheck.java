@@ -86,11 +86,10 @@ public final class EvictionCheck implements Observer {
   private boolean runs(Command.Numbered command, List<CommandResult> results) {
     CommandId id = command.id();
     return results.stream()
-            .anyMatch(
-                result ->
-                    result.session() == id.session()
-                        && result.number() == id.number()
-                        && AnswerCodec.decode(result.answer()) instanceof Answer.Replied)
+            .anyMatch(result ->
+                result.session() == id.session()
+                    && result.number() == id.number()
+                    && AnswerCodec.decode(result.answer()) instanceof Answer.Replied)
         && answered.add(id.session() + " " + id.number());
   }
 }

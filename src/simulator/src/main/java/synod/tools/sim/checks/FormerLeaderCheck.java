@@ -57,14 +57,13 @@ public final class FormerLeaderCheck implements Observer {
 
   private void read(SimulatedReplica at, long slot) {
     if (at.isUp()) {
-      at.read(
-          outcome ->
-              Invariant.check(
-                  !(outcome instanceof Outcome.Done) || at.state().applied() >= slot,
-                  "I10: %s serves a read at slot %s after another replica has applied slot %s",
-                  at.self(),
-                  at.state().applied(),
-                  slot));
+      at.read(outcome ->
+          Invariant.check(
+              !(outcome instanceof Outcome.Done) || at.state().applied() >= slot,
+              "I10: %s serves a read at slot %s after another replica has applied slot %s",
+              at.self(),
+              at.state().applied(),
+              slot));
     }
   }
 }

@@ -88,13 +88,12 @@ final class PauseCheck {
     clients.forEach((request, client) -> replies.put(request, send(client, request)));
     wake(paused, random.nextBoolean() ? LONG_PAUSE : random.nextLong(1_000));
 
-    replies.forEach(
-        (request, reply) ->
-            Invariant.check(
-                Replies.isError(await(reply)),
-                "I42: %s serves %s by old rights",
-                paused.self(),
-                request));
+    replies.forEach((request, reply) ->
+        Invariant.check(
+            Replies.isError(await(reply)),
+            "I42: %s serves %s by old rights",
+            paused.self(),
+            request));
     clients.values().forEach(RedisConnection::close);
   }
 

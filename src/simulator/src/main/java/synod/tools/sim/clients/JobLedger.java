@@ -184,12 +184,11 @@ final class JobLedger implements Observer {
     }
     Set<String> found = new TreeSet<>(queued);
     Invariant.check(found.size() == queued.size(), "W2: a job is queued twice: %s", queued);
-    receivers.forEach(
-        (job, all) -> {
-          List<Worker> known = all.stream().filter(one -> reported.contains(one.id())).toList();
-          int copies = known.size() + (found.add(job) ? 0 : 1);
-          Invariant.check(copies <= 1, "W2: %s has come again after %s", job, known);
-        });
+    receivers.forEach((job, all) -> {
+      List<Worker> known = all.stream().filter(one -> reported.contains(one.id())).toList();
+      int copies = known.size() + (found.add(job) ? 0 : 1);
+      Invariant.check(copies <= 1, "W2: %s has come again after %s", job, known);
+    });
     added.forEach(job -> Invariant.check(found.contains(job), "W2: %s is lost", job));
   }
 

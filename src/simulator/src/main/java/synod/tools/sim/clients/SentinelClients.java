@@ -115,12 +115,11 @@ final class SentinelClients implements Listeners.Listener {
     return followers.stream()
         .filter(
             one -> one.connection.isOpen() && one.master.isPresent() && !one.master.equals(leader))
-        .map(
-            one ->
-                "a client of the sentinel "
-                    + one.connection.replica().self()
-                    + " follows "
-                    + one.master)
+        .map(one ->
+            "a client of the sentinel "
+                + one.connection.replica().self()
+                + " follows "
+                + one.master)
         .findFirst();
   }
 }

@@ -127,13 +127,12 @@ final class SimulatedClient {
     RedisConnection to = any.get();
     SimulatedRequest request = one.request;
     one.attempts++;
-    clients.log(
-        () ->
-            name
-                + " asks "
-                + to.replica().self()
-                + ": "
-                + Replies.shorten(request.commands().toString()));
+    clients.log(() ->
+        name
+            + " asks "
+            + to.replica().self()
+            + ": "
+            + Replies.shorten(request.commands().toString()));
     if (request.kind() == Kind.WRITE && wantsSession && session == 0) {
       to.send(List.of("SYNOD", "SESSION", "OPEN"), inTime(to, reply -> opened(one, reply)));
       return;

@@ -142,12 +142,8 @@ final class Subscribers implements Listeners.Listener {
   public Optional<String> missing() {
     return subscribers.stream()
         .filter(one -> one.connection.isOpen())
-        .flatMap(
-            one ->
-                one
-                    .firstMissing(published)
-                    .map(number -> one + " lacks message " + number)
-                    .stream())
+        .flatMap(one ->
+            one.firstMissing(published).map(number -> one + " lacks message " + number).stream())
         .findFirst();
   }
 }

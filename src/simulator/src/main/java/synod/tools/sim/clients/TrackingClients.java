@@ -152,10 +152,8 @@ final class TrackingClients implements Listeners.Listener {
   @Override
   public Optional<String> missing() {
     return caches.stream()
-        .filter(
-            one ->
-                one.connection.isOpen()
-                    && !one.kept.values().stream().allMatch(lastAt(one)::equals))
+        .filter(one ->
+            one.connection.isOpen() && !one.kept.values().stream().allMatch(lastAt(one)::equals))
         .map(one -> one + " holds " + one.kept + ", not " + lastAt(one))
         .findFirst();
   }

@@ -291,12 +291,11 @@ public final class Workers {
 
   private List<Worker> neglected() {
     return busy.stream()
-        .filter(
-            worker ->
-                worker.hasTimeout()
-                    || worker.isLeaving()
-                    || worker.queues().stream()
-                        .anyMatch(queue -> queue.hasJob(newestState(), database)))
+        .filter(worker ->
+            worker.hasTimeout()
+                || worker.isLeaving()
+                || worker.queues().stream()
+                    .anyMatch(queue -> queue.hasJob(newestState(), database)))
         .toList();
   }
 

@@ -192,13 +192,12 @@ public final class OrdinaryDay implements Observer {
 
   private static void awaitAll(Program program, Map<String, String> sent) {
     BlockingClient reader = program.connect();
-    sent.forEach(
-        (key, expected) -> {
-          for (int waits = 0; !reader.call("GET", key).equals(Reply.text(expected)); waits++) {
-            Invariant.check(waits < 50, "I44: %s lacks writes, or has them in another order", key);
-            program.pass(SECOND / 10);
-          }
-        });
+    sent.forEach((key, expected) -> {
+      for (int waits = 0; !reader.call("GET", key).equals(Reply.text(expected)); waits++) {
+        Invariant.check(waits < 50, "I44: %s lacks writes, or has them in another order", key);
+        program.pass(SECOND / 10);
+      }
+    });
   }
 
   private void checkGuards(Program program) {

@@ -118,10 +118,9 @@ public final class ClientNetwork implements Observer {
   }
 
   private List<String> leftOver() {
-    wires.removeIf(
-        wire ->
-            wire.socket().process().hasEnded()
-                || (!wire.holdsASocket() && wire.socket().buffersInUse() == 0));
+    wires.removeIf(wire ->
+        wire.socket().process().hasEnded()
+            || (!wire.holdsASocket() && wire.socket().buffersInUse() == 0));
     List<String> left = new ArrayList<>();
     for (Wire wire : wires) {
       left.add(

@@ -109,10 +109,9 @@ public final class Transcript implements Observer {
     public static Supplier<Optional<String>> terminal() {
       Console console =
           Terminal.console()
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "--step waits for Enter and needs a terminal: take --transcript instead"));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "--step waits for Enter and needs a terminal: take --transcript instead"));
       return () -> Optional.ofNullable(console.readLine());
     }
 

@@ -55,11 +55,10 @@ final class Crowd {
   void getsMessages() {
     boolean watches = random.nextBoolean();
     for (RedisConnection connection : all) {
-      connection.onMessage(
-          reply -> {
-            received += Replies.show(reply).contains("news") ? 1 : 0;
-            return true;
-          });
+      connection.onMessage(reply -> {
+        received += Replies.show(reply).contains("news") ? 1 : 0;
+        return true;
+      });
       connection.onClose(() -> Invariant.check(false, "I46: a subscriber is closed"));
       connection.send(
           watches ? new String[] {"SYNOD", "WATCH", "a"} : new String[] {"PSUBSCRIBE", "*"});

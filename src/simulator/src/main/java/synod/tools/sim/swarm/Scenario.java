@@ -53,10 +53,9 @@ public enum Scenario {
   /** A client reads keys around their expiry in an almost idle cluster. */
   EXPIRIES(ClientScenarios::expiries),
   /** Workers outnumber the jobs, leave, and vanish. */
-  HABITS_OF_WORKERS(
-      seed ->
-          ClientScenarios.habits(
-              seed, FEWER_JOBS_THAN_WORKERS, CONSUMER_THAT_HAS_GONE, WORKER_THAT_HAS_VANISHED)),
+  HABITS_OF_WORKERS(seed ->
+      ClientScenarios.habits(
+          seed, FEWER_JOBS_THAN_WORKERS, CONSUMER_THAT_HAS_GONE, WORKER_THAT_HAS_VANISHED)),
   /** No fault, but slow scripts, and clients that close early. */
   ORDINARY_DAY(ClientScenarios::ordinaryDay),
   /** Many clients get large replies from a small heap. */

@@ -133,9 +133,8 @@ public final class Coordinator {
 
   /** Repeats commits that are not acknowledged, and aborts transactions whose votes are late. */
   public void tick() {
-    unacknowledged.forEach(
-        (number, missing) ->
-            missing.forEach(to -> site.send(to, new CommitMessage.Commit(number))));
+    unacknowledged.forEach((number, missing) ->
+        missing.forEach(to -> site.send(to, new CommitMessage.Commit(number))));
     List<Vote> late =
         votes.values().stream().filter(vote -> site.now() - vote.since > VOTE_TIMEOUT).toList();
     late.forEach(vote -> abort(vote.transaction.number(), new Verdict.Aborted(0, "")));

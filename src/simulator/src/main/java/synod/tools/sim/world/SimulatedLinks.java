@@ -54,12 +54,8 @@ final class SimulatedLinks implements Links {
     Optional<SimulatedConnection> opened =
         replica
             .process()
-            .flatMap(
-                own ->
-                    world
-                        .replica(peer)
-                        .process()
-                        .map(other -> new SimulatedConnection(own, other)));
+            .flatMap(own ->
+                world.replica(peer).process().map(other -> new SimulatedConnection(own, other)));
     opened.ifPresent(connection -> connections.put(peer, connection));
     return opened;
   }

@@ -180,11 +180,10 @@ public final class SimulatedProcess {
 
   /** The machine of the peer refuses connections. */
   public void refusedBy(ReplicaId peer) {
-    loop.inNextPass(
-        () -> {
-          links.refusedBy(peer);
-          assembly.listener().stopped(peer);
-        });
+    loop.inNextPass(() -> {
+      links.refusedBy(peer);
+      assembly.listener().stopped(peer);
+    });
   }
 
   // ---------------------------------------------------------------- past the server
@@ -221,11 +220,10 @@ public final class SimulatedProcess {
   /** An operator wants other members. */
   public void change(Epoch wanted) {
     changing++;
-    request(
-        service -> {
-          ChangeCheck.Request asked = world.changes().asked(machine, wanted);
-          service.change(wanted, Set.of(), outcome -> changed(asked, outcome));
-        });
+    request(service -> {
+      ChangeCheck.Request asked = world.changes().asked(machine, wanted);
+      service.change(wanted, Set.of(), outcome -> changed(asked, outcome));
+    });
   }
 
   private void changed(ChangeCheck.Request asked, ChangeOutcome outcome) {

@@ -118,11 +118,10 @@ public final class State implements StateMachine {
   /** A replica drops large answers that are not for its own clients, and the checks need them. */
   private KvStateMachine open() {
     KvStateMachine opened = KvStateMachine.open(store);
-    opened.handOverWith(
-        result -> {
-          whole.add(result);
-          return result;
-        });
+    opened.handOverWith(result -> {
+      whole.add(result);
+      return result;
+    });
     return opened;
   }
 
@@ -175,17 +174,16 @@ public final class State implements StateMachine {
   private record Draft(SnapshotWriter writer, Tables written, SnapshotReader reader) {}
 
   private void write(Draft draft, int writer) {
-    listener.inBackground(
-        () -> {
-          if (writer == process) {
-            draft.writer.next().ifPresent(draft.reader::accept);
-            if (draft.reader.isComplete()) {
-              finish(draft);
-            } else {
-              write(draft, writer);
-            }
-          }
-        });
+    listener.inBackground(() -> {
+      if (writer == process) {
+        draft.writer.next().ifPresent(draft.reader::accept);
+        if (draft.reader.isComplete()) {
+          finish(draft);
+        } else {
+          write(draft, writer);
+        }
+      }
+    });
   }
 
   private void finish(Draft draft) {
@@ -255,16 +253,14 @@ public final class State implements StateMachine {
   /** From now on a snapshot for another replica is finished when {@code maker} runs the task. */
   void holdSnapshots(Consumer<Runnable> maker) {
     MemorySnapshots held = store.snapshots();
-    held.holdMaking(
-        () -> {
-          int begunBy = process;
-          maker.accept(
-              () -> {
-                if (begunBy == process) {
-                  held.finishOne();
-                }
-              });
-        });
+    held.holdMaking(() -> {
+      int begunBy = process;
+      maker.accept(() -> {
+        if (begunBy == process) {
+          held.finishOne();
+        }
+      });
+    });
   }
 
   /** From now on such snapshots are made at once. */

@@ -194,11 +194,10 @@ public final class World {
     long applied =
         replicas.values().stream().mapToLong(one -> one.state().applied()).max().orElse(0);
     return Stream.concat(Stream.of(last), proposed.stream())
-        .filter(
-            epoch ->
-                epoch.equals(last)
-                    || epoch.number() > last.number()
-                    || (epoch.number() == last.number() - 1 && applied < last.first()))
+        .filter(epoch ->
+            epoch.equals(last)
+                || epoch.number() > last.number()
+                || (epoch.number() == last.number() - 1 && applied < last.first()))
         .allMatch(epoch -> wholeVoters(epoch, lost) >= needed(epoch));
   }
 

@@ -34,14 +34,13 @@ final class Planter {
     Map<String, byte[]> originals = new TreeMap<>();
     compiler
         .compile(bug)
-        .forEach(
-            (name, bytes) -> {
-              Optional<byte[]> original = PatchedLoader.original(name);
-              if (!Arrays.equals(bytes, original.orElse(null))) {
-                patched.put(name, bytes);
-                original.ifPresent(before -> originals.put(name, before));
-              }
-            });
+        .forEach((name, bytes) -> {
+          Optional<byte[]> original = PatchedLoader.original(name);
+          if (!Arrays.equals(bytes, original.orElse(null))) {
+            patched.put(name, bytes);
+            original.ifPresent(before -> originals.put(name, before));
+          }
+        });
     if (!redefine(patched)) {
       return task.apply(new PatchedLoader(patched));
     }

@@ -139,9 +139,8 @@ class SaturationTest {
     Epoch all = bed.replica(1).epoch();
     List<Epoch.Member> members =
         all.members().stream()
-            .map(
-                one ->
-                    new Epoch.Member(one.id(), one.address(), 0, one.id().number() < 4, one.disk()))
+            .map(one ->
+                new Epoch.Member(one.id(), one.address(), 0, one.id().number() < 4, one.disk()))
             .toList();
     bed.replica(1)
         .process()

@@ -90,10 +90,9 @@ public final class SpecRecorder implements RoleWatcher {
     result
         .failure()
         .filter(failure -> !(failure.cause() instanceof TraceComplete))
-        .ifPresent(
-            failure -> {
-              throw new IllegalStateException("seed " + seed + ": " + failure, failure.cause());
-            });
+        .ifPresent(failure -> {
+          throw new IllegalStateException("seed " + seed + ": " + failure, failure.cause());
+        });
     return recorder.recorded();
   }
 

@@ -46,11 +46,10 @@ record Destination(
             .toList();
     Set<String> allowed = guard.orElseThrow().replaceable(existing);
     return changes.stream()
-        .map(
-            it ->
-                !it.existed() || allowed.contains(it.name())
-                    ? RespReply.status("OK")
-                    : GuardedStore.KEPT)
+        .map(it ->
+            !it.existed() || allowed.contains(it.name())
+                ? RespReply.status("OK")
+                : GuardedStore.KEPT)
         .toList();
   }
 

@@ -47,13 +47,12 @@ final class FencingTokens {
     source.callSure("DBSIZE");
     long given =
         bound(source)
-            .orElseThrow(
-                () ->
-                    new ConsoleCommand.Failed(
-                        source.name()
-                            + " does not tell its fencing tokens, so they cannot be carried"
-                            + " forward: its user needs +info, and its version must be 0.4.0 or"
-                            + " later"));
+            .orElseThrow(() ->
+                new ConsoleCommand.Failed(
+                    source.name()
+                        + " does not tell its fencing tokens, so they cannot be carried"
+                        + " forward: its user needs +info, and its version must be 0.4.0 or"
+                        + " later"));
     if (fence < given + LEAD) {
       fence = bound(store).orElse(0);
     }

@@ -186,9 +186,8 @@ public final class ImportSource implements CommandSender, AutoCloseable {
     return DatabaseSizes.fromInfo(this).stream()
         .flatMap(sizes -> sizes.entrySet().stream())
         .filter(size -> !size.getKey().equals(database.get()))
-        .map(
-            size ->
-                "not read: " + KeyText.counted(size.getValue()) + " in database " + size.getKey())
+        .map(size ->
+            "not read: " + KeyText.counted(size.getValue()) + " in database " + size.getKey())
         .toList();
   }
 

@@ -122,9 +122,8 @@ public final class ImportTally {
   public void refuse(RespReply.Failure failure, String name) throws ConsoleCommand.Failed {
     refuse(
         reason(failure)
-            .orElseThrow(
-                () ->
-                    new ConsoleCommand.Failed("the store refuses the data: " + failure.message())),
+            .orElseThrow(() ->
+                new ConsoleCommand.Failed("the store refuses the data: " + failure.message())),
         name);
   }
 
@@ -182,13 +181,12 @@ public final class ImportTally {
 
   private TextTable table() {
     TextTable table = new TextTable("not copied", "keys", "such as");
-    refused.forEach(
-        (reason, keys) ->
-            table.add(
-                List.of(
-                    UserText.inLine(reason),
-                    String.valueOf(keys.count()),
-                    String.join("  ", keys.names().stream().map(ImportTally::shown).toList()))));
+    refused.forEach((reason, keys) ->
+        table.add(
+            List.of(
+                UserText.inLine(reason),
+                String.valueOf(keys.count()),
+                String.join("  ", keys.names().stream().map(ImportTally::shown).toList()))));
     return table;
   }
 

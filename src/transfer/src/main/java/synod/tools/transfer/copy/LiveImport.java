@@ -147,9 +147,8 @@ final class LiveImport implements SourcePass, Leftovers.Source, AutoCloseable {
         // Each master of a cluster has the same libraries.
         if (libraries.add(library.getValue())) {
           to.load(library.getValue())
-              .ifPresent(
-                  no ->
-                      lines.accept("library " + library.getKey() + " could not be copied: " + no));
+              .ifPresent(no ->
+                  lines.accept("library " + library.getKey() + " could not be copied: " + no));
         }
       }
     }

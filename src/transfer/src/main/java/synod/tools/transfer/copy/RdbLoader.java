@@ -190,9 +190,8 @@ public final class RdbLoader {
         throw e;
       }
       flush();
-      notRead.forEach(
-          (number, count) ->
-              notes.add("not read: " + KeyText.counted(count) + " in database " + number));
+      notRead.forEach((number, count) ->
+          notes.add("not read: " + KeyText.counted(count) + " in database " + number));
       return new Loaded(aux, names, keys, reader.offset(), List.copyOf(notes));
     }
 

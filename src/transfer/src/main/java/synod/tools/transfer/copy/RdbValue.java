@@ -100,15 +100,14 @@ final class RdbValue implements AutoCloseable {
     Map<Bytes, Bytes> values = new LinkedHashMap<>(hash.values());
     Map<Bytes, Long> expiries = new LinkedHashMap<>();
     hash.expiries()
-        .forEach(
-            (field, time) -> {
-              OptionalLong inStore = context.expiry(time);
-              if (inStore.isEmpty()) {
-                values.remove(field);
-              } else {
-                expiries.put(field, inStore.getAsLong());
-              }
-            });
+        .forEach((field, time) -> {
+          OptionalLong inStore = context.expiry(time);
+          if (inStore.isEmpty()) {
+            values.remove(field);
+          } else {
+            expiries.put(field, inStore.getAsLong());
+          }
+        });
     return values.isEmpty()
         ? Optional.empty()
         : Optional.of(new RdbItem.Elements(new Dumped.Fields(values, expiries)));

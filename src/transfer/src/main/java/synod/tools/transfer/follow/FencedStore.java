@@ -45,16 +45,15 @@ final class FencedStore {
     store.select(scope.home());
     // Each attempt has a step of its own: a late copy can end this run, but repeats none of it.
     String step =
-        store.repeat(
-            connection -> {
-              String next = UUID.randomUUID().toString();
-              if (connection.call(List.of("SYNOD", "IMPORT", "STEP", name, "*", next))
-                  instanceof RespReply.Failure failure) {
-                check(failure);
-                throw refusal(failure);
-              }
-              return next;
-            });
+        store.repeat(connection -> {
+          String next = UUID.randomUUID().toString();
+          if (connection.call(List.of("SYNOD", "IMPORT", "STEP", name, "*", next))
+              instanceof RespReply.Failure failure) {
+            check(failure);
+            throw refusal(failure);
+          }
+          return next;
+        });
     Optional<ImportState> found = ImportState.find(store, name);
     return new FencedStore(
         store,
@@ -133,11 +132,10 @@ final class FencedStore {
             List.of("EXEC"));
     int[] attempts = {0};
     RespReply reply =
-        store.repeat(
-            connection -> {
-              attempts[0]++;
-              return attempt(connection, commands);
-            });
+        store.repeat(connection -> {
+          attempts[0]++;
+          return attempt(connection, commands);
+        });
     if (reply instanceof RespReply.Failure failure) {
       throw refusal(failure);
     }

@@ -131,13 +131,12 @@ final class Follower {
         server
             .from()
             .filter(from -> !from.isCopying())
-            .map(
-                from ->
-                    "copying again: "
-                        + source.nameOf(server)
-                        + " no longer has the changes after offset "
-                        + from.offset()
-                        + " (repl-backlog-size)")
+            .map(from ->
+                "copying again: "
+                    + source.nameOf(server)
+                    + " no longer has the changes after offset "
+                    + from.offset()
+                    + " (repl-backlog-size)")
             .orElse("copying " + source.nameOf(server)));
     unverified.doubtAll();
     save(server, start);

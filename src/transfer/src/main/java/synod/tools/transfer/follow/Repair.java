@@ -76,9 +76,8 @@ final class Repair {
       Map<Integer, List<String>> names = new TreeMap<>();
       keys.stream()
           .filter(key -> source.owns(server, key.name()))
-          .forEach(
-              key ->
-                  names.computeIfAbsent(key.database(), any -> new ArrayList<>()).add(key.name()));
+          .forEach(key ->
+              names.computeIfAbsent(key.database(), any -> new ArrayList<>()).add(key.name()));
       names.forEach((database, some) -> groups.add(new Group(server, database, some)));
     }
     return groups;
@@ -128,16 +127,15 @@ final class Repair {
   private List<SourceKey> copy(Map<SourceKey, Difference> found, boolean givesUp)
       throws ConsoleCommand.Failed {
     List<SourceKey> keys = new ArrayList<>();
-    found.forEach(
-        (key, difference) -> {
-          if (target.scope().target(key.database()) == DatabaseMapping.NONE) {
-            unverified.fail(key, "databases beyond clients.databases");
-          } else if (givesUp) {
-            unverified.fail(key, difference.description());
-          } else {
-            keys.add(key);
-          }
-        });
+    found.forEach((key, difference) -> {
+      if (target.scope().target(key.database()) == DatabaseMapping.NONE) {
+        unverified.fail(key, "databases beyond clients.databases");
+      } else if (givesUp) {
+        unverified.fail(key, difference.description());
+      } else {
+        keys.add(key);
+      }
+    });
     target.fence().saveNotes();
     List<SourceKey> done = new ArrayList<>();
     for (Group group : groups(keys)) {

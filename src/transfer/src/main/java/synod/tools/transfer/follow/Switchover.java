@@ -58,11 +58,10 @@ record Switchover(Source source, Target target, ImportReport report, Screen scre
     Map<String, List<SourceKey>> byReason = new TreeMap<>();
     failed.forEach((key, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>()).add(key));
     TextTable table = new TextTable("difference", "keys", "such as");
-    byReason.forEach(
-        (why, keys) -> {
-          List<String> names = keys.stream().limit(NAMED).map(Switchover::shown).toList();
-          table.add(List.of(why, String.valueOf(keys.size()), String.join("  ", names)));
-        });
+    byReason.forEach((why, keys) -> {
+      List<String> names = keys.stream().limit(NAMED).map(Switchover::shown).toList();
+      table.add(List.of(why, String.valueOf(keys.size()), String.join("  ", names)));
+    });
     return table;
   }
 

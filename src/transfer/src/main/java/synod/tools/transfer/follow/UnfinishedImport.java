@@ -94,10 +94,9 @@ public final class UnfinishedImport {
             .orElse(List.of(0))) {
       if (found.stream().noneMatch(other -> other.databases.contains(database))) {
         OldImport.in(store, database)
-            .map(
-                it ->
-                    new UnfinishedImport(
-                        RawText.encode(it.source()), it.isWhole(), List.of(database), true))
+            .map(it ->
+                new UnfinishedImport(
+                    RawText.encode(it.source()), it.isWhole(), List.of(database), true))
             .ifPresent(found::add);
       }
     }

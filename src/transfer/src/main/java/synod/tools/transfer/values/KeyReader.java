@@ -206,9 +206,8 @@ public final class KeyReader {
     while (true) {
       long from = at;
       List<RespReply> items =
-          gathered.ask(
-              count ->
-                  List.of("LRANGE", key, String.valueOf(from), String.valueOf(from + count - 1)));
+          gathered.ask(count ->
+              List.of("LRANGE", key, String.valueOf(from), String.valueOf(from + count - 1)));
       if (items.isEmpty()) {
         gathered.end();
         return;
