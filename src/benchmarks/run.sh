@@ -107,7 +107,8 @@ launch() {
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 # SOFAJRaft's client reads private fields of the JDK.
-client=(-Xmx1g --add-opens=java.base/java.lang=ALL-UNNAMED
+client=(-Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+  --add-opens=java.base/java.lang=ALL-UNNAMED
   -Dorg.slf4j.simpleLogger.defaultLogLevel=off "-Dsynod.home=$PWD")
 export LC_ALL=C.UTF-8
 benchmark=${1:-}

@@ -16,6 +16,8 @@
 
   <properties>
     <module.name>synod.lua</module.name>
+    <!-- As in Lua, nil and most other values are compared by identity. -->
+    <errorprone.options>-Xep:ReferenceEquality:OFF</errorprone.options>
   </properties>
 
   <dependencies>

@@ -203,60 +203,57 @@ final class ApplicationsIT {
   }
 
   private void redissonCoordinatesThreads() throws Exception {
-    redisson(
-        client -> {
-          RReadWriteLock lock = client.getReadWriteLock("rw");
-          assertTrue(lock.readLock().tryLock(1, 60, TimeUnit.SECONDS));
-          assertTrue(lock.readLock().tryLock(1, 60, TimeUnit.SECONDS));
-          boolean[] written = {true};
-          Thread writer = new Thread(() -> written[0] = lock.writeLock().tryLock());
-          writer.start();
-          writer.join();
-          assertFalse(written[0]);
-          lock.readLock().unlock();
-          lock.readLock().unlock();
-          assertTrue(lock.writeLock().tryLock());
+    redisson(client -> {
+      RReadWriteLock lock = client.getReadWriteLock("rw");
+      assertTrue(lock.readLock().tryLock(1, 60, TimeUnit.SECONDS));
+      assertTrue(lock.readLock().tryLock(1, 60, TimeUnit.SECONDS));
+      boolean[] written = {true};
+      Thread writer = new Thread(() -> written[0] = lock.writeLock().tryLock());
+      writer.start();
+      writer.join();
+      assertFalse(written[0]);
+      lock.readLock().unlock();
+      lock.readLock().unlock();
+      assertTrue(lock.writeLock().tryLock());
 
-          RSemaphore semaphore = client.getSemaphore("semaphore");
-          assertTrue(semaphore.trySetPermits(2));
-          assertTrue(semaphore.tryAcquire(2));
-          assertFalse(semaphore.tryAcquire());
-          semaphore.release();
-          assertEquals(1, semaphore.availablePermits());
+      RSemaphore semaphore = client.getSemaphore("semaphore");
+      assertTrue(semaphore.trySetPermits(2));
+      assertTrue(semaphore.tryAcquire(2));
+      assertFalse(semaphore.tryAcquire());
+      semaphore.release();
+      assertEquals(1, semaphore.availablePermits());
 
-          RCountDownLatch latch = client.getCountDownLatch("latch");
-          assertTrue(latch.trySetCount(1));
-          new Thread(latch::countDown).start();
-          assertTrue(latch.await(20, TimeUnit.SECONDS));
-        });
+      RCountDownLatch latch = client.getCountDownLatch("latch");
+      assertTrue(latch.trySetCount(1));
+      new Thread(latch::countDown).start();
+      assertTrue(latch.await(20, TimeUnit.SECONDS));
+    });
   }
 
   private void redissonLimitsRatesAndCaches() throws Exception {
-    redisson(
-        client -> {
-          RRateLimiter limiter = client.getRateLimiter("limiter");
-          assertTrue(limiter.trySetRate(RateType.OVERALL, 3, Duration.ofHours(1)));
-          assertTrue(limiter.tryAcquire(3));
-          assertFalse(limiter.tryAcquire());
+    redisson(client -> {
+      RRateLimiter limiter = client.getRateLimiter("limiter");
+      assertTrue(limiter.trySetRate(RateType.OVERALL, 3, Duration.ofHours(1)));
+      assertTrue(limiter.tryAcquire(3));
+      assertFalse(limiter.tryAcquire());
 
-          RMapCache<String, String> cache = client.getMapCache("cache");
-          cache.put("a", "1", 1, TimeUnit.HOURS);
-          assertNull(cache.putIfAbsent("b", "2"));
-          assertEquals(Map.of("a", "1", "b", "2"), cache.getAll(Set.of("a", "b", "c")));
-          assertEquals("1", cache.remove("a"));
-          assertEquals(1, cache.size());
-        });
+      RMapCache<String, String> cache = client.getMapCache("cache");
+      cache.put("a", "1", 1, TimeUnit.HOURS);
+      assertNull(cache.putIfAbsent("b", "2"));
+      assertEquals(Map.of("a", "1", "b", "2"), cache.getAll(Set.of("a", "b", "c")));
+      assertEquals("1", cache.remove("a"));
+      assertEquals(1, cache.size());
+    });
   }
 
   private void redissonPassesMessages() throws Exception {
-    redisson(
-        client -> {
-          var received = new java.util.concurrent.LinkedBlockingQueue<String>();
-          RTopic topic = client.getTopic("topic");
-          topic.addListener(String.class, (channel, message) -> received.add(message));
-          assertEquals(1, topic.publish("hello"));
-          assertEquals("hello", received.poll(20, TimeUnit.SECONDS));
-        });
+    redisson(client -> {
+      var received = new java.util.concurrent.LinkedBlockingQueue<String>();
+      RTopic topic = client.getTopic("topic");
+      topic.addListener(String.class, (channel, message) -> received.add(message));
+      assertEquals(1, topic.publish("hello"));
+      assertEquals("hello", received.poll(20, TimeUnit.SECONDS));
+    });
   }
 
   // ---------------------------------------------------------------- Spring
@@ -271,52 +268,50 @@ final class ApplicationsIT {
   }
 
   private void springCacheForgetsWhatIsEvicted() throws Exception {
-    spring(
-        factory -> {
-          RedisCacheManager manager =
-              RedisCacheManager.builder(
-                      RedisCacheWriter.create(
-                          factory, writer -> writer.immediateWrites().enableLocking()))
-                  .cacheDefaults(
-                      RedisCacheConfiguration.defaultCacheConfig().entryTtl(Duration.ofHours(1)))
-                  .build();
-          manager.afterPropertiesSet();
-          Cache cache = java.util.Objects.requireNonNull(manager.getCache("books"));
-          cache.put("1", "Paxos Made Simple");
-          assertEquals("Paxos Made Simple", cache.get("1", String.class));
-          assertEquals("loaded", cache.get("2", () -> "loaded"));
-          cache.evict("1");
-          assertNull(cache.get("1"));
-          cache.clear();
-          assertNull(cache.get("2"));
-        });
+    spring(factory -> {
+      RedisCacheManager manager =
+          RedisCacheManager.builder(
+                  RedisCacheWriter.create(
+                      factory, writer -> writer.immediateWrites().enableLocking()))
+              .cacheDefaults(
+                  RedisCacheConfiguration.defaultCacheConfig().entryTtl(Duration.ofHours(1)))
+              .build();
+      manager.afterPropertiesSet();
+      Cache cache = java.util.Objects.requireNonNull(manager.getCache("books"));
+      cache.put("1", "Paxos Made Simple");
+      assertEquals("Paxos Made Simple", cache.get("1", String.class));
+      assertEquals("loaded", cache.get("2", () -> "loaded"));
+      cache.evict("1");
+      assertNull(cache.get("1"));
+      cache.clear();
+      assertNull(cache.get("2"));
+    });
   }
 
   private void springSessionFindsTheSessionsOfAUser() throws Exception {
-    spring(
-        factory -> {
-          RedisTemplate<String, Object> template = new RedisTemplate<>();
-          template.setConnectionFactory(factory);
-          template.setKeySerializer(RedisSerializer.string());
-          template.setHashKeySerializer(RedisSerializer.string());
-          template.afterPropertiesSet();
-          var sessions = new RedisIndexedSessionRepository(template);
-          sessions.afterPropertiesSet();
+    spring(factory -> {
+      RedisTemplate<String, Object> template = new RedisTemplate<>();
+      template.setConnectionFactory(factory);
+      template.setKeySerializer(RedisSerializer.string());
+      template.setHashKeySerializer(RedisSerializer.string());
+      template.afterPropertiesSet();
+      var sessions = new RedisIndexedSessionRepository(template);
+      sessions.afterPropertiesSet();
 
-          var session = sessions.createSession();
-          session.setAttribute("cart", "3 books");
-          String index = RedisIndexedSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
-          session.setAttribute(index, "ann");
-          sessions.save(session);
+      var session = sessions.createSession();
+      session.setAttribute("cart", "3 books");
+      String index = RedisIndexedSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
+      session.setAttribute(index, "ann");
+      sessions.save(session);
 
-          var found = sessions.findByPrincipalName("ann");
-          assertEquals(List.of(session.getId()), List.copyOf(found.keySet()));
-          var again = java.util.Objects.requireNonNull(sessions.findById(session.getId()));
-          assertEquals("3 books", again.getAttribute("cart"));
-          sessions.deleteById(session.getId());
-          assertNull(sessions.findById(session.getId()));
-          sessions.destroy();
-        });
+      var found = sessions.findByPrincipalName("ann");
+      assertEquals(List.of(session.getId()), List.copyOf(found.keySet()));
+      var again = java.util.Objects.requireNonNull(sessions.findById(session.getId()));
+      assertEquals("3 books", again.getAttribute("cart"));
+      sessions.deleteById(session.getId());
+      assertNull(sessions.findById(session.getId()));
+      sessions.destroy();
+    });
   }
 
   // ---------------------------------------------------------------- Bucket4j

@@ -60,13 +60,12 @@ final class BacklogsIT {
   /** Each replica answers once it has applied all slots. */
   private List<String> ballots() {
     return processes.ids().stream()
-        .map(
-            id -> {
-              try (Jedis at = new Jedis("127.0.0.1", processes.clientPort(id), TIMEOUT_MS)) {
-                at.dbSize();
-              }
-              return processes.fields(id, "STATUS").get("ballot");
-            })
+        .map(id -> {
+          try (Jedis at = new Jedis("127.0.0.1", processes.clientPort(id), TIMEOUT_MS)) {
+            at.dbSize();
+          }
+          return processes.fields(id, "STATUS").get("ballot");
+        })
         .toList();
   }
 

@@ -51,13 +51,12 @@ final class CountingPrograms implements AutoCloseable {
             Programs.SOURCES.resolve("queues/count.rb"),
             Programs.PYTHON,
             Programs.SOURCES.resolve("python/count.py"));
-    scripts.forEach(
-        (interpreter, script) -> {
-          String name = script.getFileName() + "@" + route;
-          Program program = Programs.launch(directory, interpreter, "" + script, "" + url, name);
-          closers.add(program::close);
-          reports.put(name, program::lines);
-        });
+    scripts.forEach((interpreter, script) -> {
+      String name = script.getFileName() + "@" + route;
+      Program program = Programs.launch(directory, interpreter, "" + script, "" + url, name);
+      closers.add(program::close);
+      reports.put(name, program::lines);
+    });
     startLettuce("Lettuce@" + route, url);
     startJedis("Jedis@" + route, url);
   }
@@ -161,12 +160,11 @@ final class CountingPrograms implements AutoCloseable {
   void awaitProgress(String when) {
     Map<String, Integer> before = new LinkedHashMap<>();
     reports.keySet().forEach(name -> before.put(name, values(name, "heard").size()));
-    before.forEach(
-        (name, heard) ->
-            Await.until(
-                name + " goes on when " + when,
-                () -> values(name, "heard").size() >= heard + 2,
-                () -> reports.get(name).get().toString()));
+    before.forEach((name, heard) ->
+        Await.until(
+            name + " goes on when " + when,
+            () -> values(name, "heard").size() >= heard + 2,
+            () -> reports.get(name).get().toString()));
   }
 
   /** No program has had an error, and no number is missing or repeated anywhere. */

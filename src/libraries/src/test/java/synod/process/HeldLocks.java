@@ -33,17 +33,16 @@ final class HeldLocks {
     List<String> found = new ArrayList<>();
     all.stream()
         .sorted(Comparator.comparingLong(Held::from))
-        .forEach(
-            next -> {
-              Held before = last.get(next.lock());
-              if (before != null && next.from() < before.until()) {
-                long micros = (before.until() - next.from()) / 1000;
-                found.add(before + " and " + next + " for " + micros + " µs");
-              }
-              if (before == null || before.until() < next.until()) {
-                last.put(next.lock(), next);
-              }
-            });
+        .forEach(next -> {
+          Held before = last.get(next.lock());
+          if (before != null && next.from() < before.until()) {
+            long micros = (before.until() - next.from()) / 1000;
+            found.add(before + " and " + next + " for " + micros + " µs");
+          }
+          if (before == null || before.until() < next.until()) {
+            last.put(next.lock(), next);
+          }
+        });
     return found;
   }
 }

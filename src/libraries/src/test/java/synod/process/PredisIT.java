@@ -25,12 +25,11 @@ final class PredisIT {
       programs.startScript(php(processes, "worker"));
       programs.startWriter("predis-sentinel", php(processes, "writer"));
 
-      programs.survive(
-          () -> {
-            programs.cutOffTheFirst("the leader is cut off");
-            programs.gatherAtTheFirst();
-            programs.freezeAndKillTheFirst();
-          });
+      programs.survive(() -> {
+        programs.cutOffTheFirst("the leader is cut off");
+        programs.gatherAtTheFirst();
+        programs.freezeAndKillTheFirst();
+      });
     }
   }
 

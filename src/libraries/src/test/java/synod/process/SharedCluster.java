@@ -126,12 +126,11 @@ final class SharedCluster implements ParameterResolver, AfterEachCallback {
 
     private static List<?> settings(Processes processes) {
       return processes.ids().stream()
-          .flatMap(
-              id ->
-                  Stream.of(
-                      processes.call(id, "CONFIG", "GET", "*"),
-                      processes.call(id, "ACL", "LIST"),
-                      processes.synod(id, "CACHES")))
+          .flatMap(id ->
+              Stream.of(
+                  processes.call(id, "CONFIG", "GET", "*"),
+                  processes.call(id, "ACL", "LIST"),
+                  processes.synod(id, "CACHES")))
           .map(Replicas::comparable)
           .toList();
     }

@@ -24,12 +24,14 @@ final class Libc {
   @SuppressWarnings("restricted") // the functions take and return only ints
   private static int call(String function, Integer... arguments) {
     Linker linker = Linker.nativeLinker();
-    MemoryLayout[] ints = Collections.nCopies(arguments.length, JAVA_INT).toArray(MemoryLayout[]::new);
+    MemoryLayout[] ints =
+        Collections.nCopies(arguments.length, JAVA_INT).toArray(MemoryLayout[]::new);
     try {
       return (int)
           linker
               .downcallHandle(
-                  linker.defaultLookup().findOrThrow(function), FunctionDescriptor.of(JAVA_INT, ints))
+                  linker.defaultLookup().findOrThrow(function),
+                  FunctionDescriptor.of(JAVA_INT, ints))
               .invokeWithArguments((Object[]) arguments);
     } catch (Throwable e) {
       throw new IllegalStateException("cannot call " + function, e);

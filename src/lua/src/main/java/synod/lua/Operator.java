@@ -64,7 +64,7 @@ final class Operator {
   }
 
   /** An operator whose value is a boolean. */
-  private abstract static class Condition extends Expression {
+  abstract static class Condition extends Expression {
     Condition(Node... children) {
       super(children);
     }

@@ -110,12 +110,12 @@ final class SettingsReader {
           "replicas",
           "is missing",
           "a list of at least one replica");
-      return members;
+      return List.of();
     }
     ConfigValue value = config.getValue("replicas");
     if (!(value instanceof ConfigList list) || list.isEmpty()) {
       problems.add(value, "replicas", ConfigKeys.shown(value), "a list of at least one replica");
-      return members;
+      return List.of();
     }
     for (ConfigValue element : list) {
       replica(members.size(), element, addresses).ifPresent(members::add);

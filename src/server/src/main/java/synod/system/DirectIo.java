@@ -17,7 +17,8 @@ public final class DirectIo {
   /** A multiple of the block size of any disk. */
   public static final int BLOCK = 64 << 10;
 
-  private static final OpenOption DIRECT = direct();
+  /** The option with which a file is opened for such reads. */
+  public static final OpenOption DIRECT = direct();
 
   private DirectIo() {}
 

@@ -28,6 +28,7 @@ final class FrameCodec {
   }
 
   /** The caller must release the buffer. */
+  @SuppressWarnings("ReferenceEquality") // one object goes to several peers
   ByteBuf encode(Envelope<?> envelope, ByteBufAllocator buffers) {
     if (envelope.message() != lastMessage
         || envelope.cluster() != lastCluster

@@ -311,7 +311,7 @@ final class OutgoingConnection {
   }
 
   private void respond(Channel opened, Transcript transcript, ByteBuf mac) {
-    if (opened != channel) {
+    if (!opened.equals(channel)) {
       return;
     }
     PeerTrust trust = settings.trust();
@@ -458,7 +458,7 @@ final class OutgoingConnection {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-      if (context.channel() == channel) {
+      if (context.channel().equals(channel)) {
         link().ifPresent(Link::close);
         channel = null;
         writer = null;
@@ -471,7 +471,7 @@ final class OutgoingConnection {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       // In TLS 1.3 the peer judges the certificate of this replica after the handshake.
       // A failure of the handshake itself has been reported already.
-      if (context.channel() == channel && cause.getCause() instanceof SSLException refusal) {
+      if (context.channel().equals(channel) && cause.getCause() instanceof SSLException refusal) {
         compatibility.refuse(peer.id(), "it refuses this replica: " + refusal.getMessage());
       }
       context.close();

@@ -14,7 +14,9 @@ import synod.transport.Sockets;
 public abstract class ServerFixture {
   public static final int MIB = 1024 * 1024;
 
+  @SuppressWarnings("this-escape") // see sockets()
   public final EventLoopThread loop = EventLoopThread.start("server", sockets());
+
   public final SoleReplica sole = new SoleReplica(loop);
   public final Replica replica = sole.service();
   public Server server;

@@ -38,7 +38,7 @@ public final class StorageRun implements LongFunction<List<String>> {
   private static final int PROCESSES = 12;
   private static final int STEPS = 12;
   private static final int SEGMENT = 16 << 10;
-  private static final Locale IRAN = new Locale("fa", "IR");
+  private static final Locale IRAN = Locale.of("fa", "IR");
 
   @Override
   public List<String> apply(long seed) {

@@ -34,7 +34,7 @@ final class Hooks {
 
   synchronized void unfollow(ApplyListener follower) {
     followers =
-        Stream.of(followers).filter(other -> other != follower).toArray(ApplyListener[]::new);
+        Stream.of(followers).filter(other -> !other.equals(follower)).toArray(ApplyListener[]::new);
   }
 
   boolean wantNotifications() {

@@ -1,6 +1,5 @@
 package synod.process.platforms;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,8 +13,7 @@ import synod.threads.BusyVirtualThreads;
 @Tag("full")
 @Tag("platforms")
 class ClientThreadsIT {
-  private static void run(int processors, Class<?> program, String argument)
-      throws Exception {
+  private static void run(int processors, Class<?> program, String argument) throws Exception {
     new Workspace(Workspace.HOME, Map.of())
         .succeed(
             List.of(

@@ -36,9 +36,7 @@ class ForeignMachineIT {
     Path clone = Workspace.cloneTo(directory.resolve("clone"));
     Workspace laptop =
         new Workspace(
-            clone,
-            Map.of(
-                "PATH", bin.toString(), "JAVA_HOME", jdk, "JAVA_TOOL_OPTIONS", OPTIONS));
+            clone, Map.of("PATH", bin.toString(), "JAVA_HOME", jdk, "JAVA_TOOL_OPTIONS", OPTIONS));
 
     new Workspace(clone, Map.of()).succeed(List.of("./run-cluster.sh", "help"));
     String output = laptop.succeed(List.of(find("mvn"), "-B", "-V", "verify"));

@@ -115,15 +115,14 @@ public final class Load {
       if (!timeout.isZero()) {
         operation.orTimeout(timeout.toMillis(), MILLISECONDS);
       }
-      operation.whenComplete(
-          (nothing, failure) -> {
-            if (failure == null) {
-              loop(client);
-            } else {
-              failures.increment();
-              AFTER_A_FAILURE.execute(() -> loop(client));
-            }
-          });
+      operation.whenComplete((nothing, failure) -> {
+        if (failure == null) {
+          loop(client);
+        } else {
+          failures.increment();
+          AFTER_A_FAILURE.execute(() -> loop(client));
+        }
+      });
       return;
     }
     stopped.countDown();

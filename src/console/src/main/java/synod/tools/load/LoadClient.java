@@ -72,12 +72,16 @@ final class LoadClient implements Runnable {
 
   /** The channel itself, unless the socket encrypts. */
   private static InputStream input(Socket socket, SocketChannel channel) throws IOException {
-    return socket == channel.socket() ? Channels.newInputStream(channel) : socket.getInputStream();
+    return socket.equals(channel.socket())
+        ? Channels.newInputStream(channel)
+        : socket.getInputStream();
   }
 
   private static WritableByteChannel output(Socket socket, SocketChannel channel)
       throws IOException {
-    return socket == channel.socket() ? channel : Channels.newChannel(socket.getOutputStream());
+    return socket.equals(channel.socket())
+        ? channel
+        : Channels.newChannel(socket.getOutputStream());
   }
 
   private void sendRequests(WritableByteChannel channel, Replies replies) throws IOException {

@@ -1,5 +1,6 @@
 package synod.tools.svg;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -82,6 +83,7 @@ public final class Svg {
         id, kind, commands);
   }
 
+  @FormatMethod
   private void element(String format, Object... arguments) {
     out.append(String.format(Locale.ROOT, format, arguments)).append('\n');
   }

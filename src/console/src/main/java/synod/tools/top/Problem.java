@@ -65,7 +65,7 @@ public record Problem(String kind, int replica, String text) {
               + (isUp ? "" : ", or remove it from the members");
       problems.add(new Problem("memory", member, text));
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   private static String size(long bytes) {

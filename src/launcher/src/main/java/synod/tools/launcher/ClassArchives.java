@@ -65,7 +65,7 @@ final class ClassArchives {
     }
     List<String> options = new ArrayList<>(layout);
     options.add(USES + archive);
-    return options;
+    return List.copyOf(options);
   }
 
   private String wanted() throws IOException {

@@ -260,6 +260,7 @@ public final class Logins implements AutoCloseable {
    * @param matched the user, if the password is right
    * @param known the users when the check started
    */
+  @SuppressWarnings("ReferenceEquality") // each change makes a new object
   private void decide(Check check, Optional<User> matched, Map<String, User> known) {
     waiting.remove(check.guess, check);
     boolean isRight = matched.isPresent() && matched.equals(userOf(check.guess));

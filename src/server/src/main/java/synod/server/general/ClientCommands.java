@@ -213,7 +213,7 @@ public final class ClientCommands {
 
   /** A client that closes its own connection still receives the reply. */
   private static void close(Connection connection, Call call) {
-    if (connection == call.connection()) {
+    if (connection.equals(call.connection())) {
       call.afterAnswer(connection.endInput());
     } else {
       connection.close();

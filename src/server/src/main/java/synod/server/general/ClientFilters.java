@@ -52,7 +52,7 @@ final class ClientFilters implements Predicate<Connection> {
   /** By default, {@code KILL} skips the connection of its caller. */
   static ClientFilters of(Call call, Users users) {
     return new ClientFilters(call.arguments(), name -> users.find(name, true).isPresent())
-        .parse(each -> each != call.connection());
+        .parse(each -> !each.equals(call.connection()));
   }
 
   /** The other replica has checked the request. */

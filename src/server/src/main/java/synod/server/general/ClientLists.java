@@ -56,7 +56,7 @@ public final class ClientLists {
   private static Reply lines(List<Connection> found, Call call, String ownLine) {
     StringBuilder lines = new StringBuilder(found.size() * USUAL_LINE);
     for (Connection each : found) {
-      if (each == call.connection()) {
+      if (each.equals(call.connection())) {
         lines.append(ownLine);
       } else {
         each.describe(lines);

@@ -109,7 +109,7 @@ final class PendingReads {
       }
     }
     keys = overtaken.isEmpty() ? new HashMap<>() : keys;
-    return outdated;
+    return List.copyOf(outdated);
   }
 
   void close() {

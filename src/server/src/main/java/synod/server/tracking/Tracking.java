@@ -108,7 +108,7 @@ public final class Tracking implements StoreEvents.Listener {
     Invalidations own = invalidationsOf(connection);
     Tracker tracker =
         trackers.computeIfAbsent(client.id(), id -> new Tracker(client, own, tables, events));
-    if (receiver != connection) {
+    if (!receiver.equals(connection)) {
       redirectedTo.add(receiver.client().id());
     }
     tracker.configure(options, invalidationsOf(receiver));

@@ -1,6 +1,5 @@
 package synod.storage.disk;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import synod.system.DirectIo;
 
 /**
  * A disk in memory, with a page cache in front of it. A process sees the cache. A power cut leaves
@@ -183,7 +183,7 @@ public final class SimulatedDisk extends FileSystemProvider {
     if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
       file.truncate(0);
     }
-    return new SimulatedChannel(this, path, file, options.contains(ExtendedOpenOption.DIRECT));
+    return new SimulatedChannel(this, path, file, options.contains(DirectIo.DIRECT));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package synod.tools.check;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -266,7 +267,7 @@ public final class KeyValues implements Model<Map<String, String>> {
     }
     Map<String, String> after = new TreeMap<>(state);
     after.put(key, value);
-    return after;
+    return Collections.unmodifiableMap(after);
   }
 
   static Map<String, String> without(Map<String, String> state, List<String> keys) {

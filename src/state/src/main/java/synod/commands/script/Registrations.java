@@ -19,6 +19,7 @@ import synod.lua.LuaRun;
 import synod.lua.LuaTable;
 
 /** {@code redis.register_function} while a library is loaded. */
+@SuppressWarnings("ReferenceEquality") // there is one nil
 final class Registrations implements LuaFunction {
   private static final String SELF = "redis.register_function";
 

@@ -13,6 +13,7 @@ import synod.lua.LuaTable;
 import synod.lua.library.Library;
 
 /** What a script sees of the server. It makes the parts of a {@link ScriptRun}. */
+@SuppressWarnings("ReferenceEquality") // there is one nil
 public class ScriptApi {
   static final ScriptApi PRESENT = new ScriptApi(List.of("redis", "server"));
 

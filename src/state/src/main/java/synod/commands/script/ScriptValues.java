@@ -23,6 +23,7 @@ import synod.lua.LuaTable;
  * reference", Data type conversion). A script chooses by {@code redis.setresp(3)} whether maps,
  * sets and numbers with a point arrive as such, and booleans leave as such.
  */
+@SuppressWarnings("ReferenceEquality") // there is one nil
 public class ScriptValues {
   private static final int MAX_DEPTH = 128;
 

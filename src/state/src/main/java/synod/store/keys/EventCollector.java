@@ -298,7 +298,7 @@ public final class EventCollector {
     for (Publication each : messages.subList(skippedMessages, messages.size())) {
       all.add(new Publication(each.channel(), Bytes.EMPTY));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   void publish(Topic channel, Bytes message) {

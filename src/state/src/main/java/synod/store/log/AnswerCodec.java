@@ -83,6 +83,7 @@ public final class AnswerCodec {
   }
 
   /** Encodes {@link Answer.Replied}. */
+  @SuppressWarnings("ReferenceEquality") // a shortcut for the most frequent reply
   public static Bytes encode(Reply reply) {
     return reply == Reply.OK ? OK : encodeAny(reply);
   }

@@ -166,10 +166,10 @@ public final class CommandCodec {
    * @throws MalformedException if the payload is damaged
    */
   public static List<Command.Numbered> decode(Bytes payload) {
-    if (Epoch.isIn(payload)) {
-      return List.of();
-    }
     List<Command.Numbered> commands = new ArrayList<>(4);
+    if (Epoch.isIn(payload)) {
+      return commands;
+    }
     ByteReader from = ByteReader.of(payload);
     while (!from.atEnd()) {
       commands.add(decodeNext(from));
@@ -220,10 +220,10 @@ public final class CommandCodec {
    * @throws MalformedException if an id is damaged
    */
   public static List<CommandId.Range> ranges(Bytes payload) {
-    if (Epoch.isIn(payload)) {
-      return List.of();
-    }
     List<CommandId.Range> ranges = new ArrayList<>();
+    if (Epoch.isIn(payload)) {
+      return ranges;
+    }
     ByteReader from = ByteReader.of(payload);
     while (!from.atEnd()) {
       ByteReader command = from.readPart();

@@ -535,6 +535,7 @@ final class BPlusTree {
   }
 
   /** Returns whether the node has become empty. */
+  @SuppressWarnings("ReferenceEquality") // a range of one key passes it twice
   private boolean remove(Node node, byte[] first, byte[] last, Removal gone) {
     if (node instanceof LeafNode leaf) {
       return remove(leaf, first, last, gone);
@@ -594,6 +595,7 @@ final class BPlusTree {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // a range of one key passes it twice
   private boolean remove(LeafNode leaf, byte[] first, byte[] last, Removal gone) {
     steps++;
     int found = leaf.find(last);

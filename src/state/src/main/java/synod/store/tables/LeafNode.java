@@ -523,6 +523,7 @@ final class LeafNode implements BPlusTree.Node {
   }
 
   /** Moves this record and all later ones by the given number of bytes. */
+  @SuppressWarnings("ReferenceEquality") // the page may be changed in place
   private void move(int record, int by) {
     byte[] to = pageFor(bytes() + by);
     if (by != 0 || to != page) {

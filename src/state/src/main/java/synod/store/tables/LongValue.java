@@ -112,6 +112,7 @@ public final class LongValue {
     return pages[number].length;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a page that is shared is unchanged
   boolean sharesPage(int number, LongValue other) {
     return pages[number] == pageOf(other.pages, number);
   }

@@ -46,11 +46,10 @@ final class Failover implements Benchmark {
     Thread.sleep(options.warmUp(15).toMillis());
     int leader = store.cluster().await(driver::leader);
     Duration gap =
-        load.longestGap(
-            () -> {
-              store.cluster().kill(leader);
-              Thread.sleep(options.turn(20).toMillis());
-            });
+        load.longestGap(() -> {
+          store.cluster().kill(leader);
+          Thread.sleep(options.turn(20).toMillis());
+        });
     load.stop();
     driver.close();
     store.cluster().start(leader);

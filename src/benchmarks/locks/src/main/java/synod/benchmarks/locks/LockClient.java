@@ -66,21 +66,19 @@ final class LockClient {
 
   /** The result is the {@link System#nanoTime} at which the client had the lock. */
   Future<Long> acquire() {
-    return thread.submit(
-        () -> {
-          lock.run();
-          return System.nanoTime();
-        });
+    return thread.submit(() -> {
+      lock.run();
+      return System.nanoTime();
+    });
   }
 
   /** The result is the {@link System#nanoTime} at which the client began to release the lock. */
   Future<Long> release() {
-    return thread.submit(
-        () -> {
-          long now = System.nanoTime();
-          unlock.run();
-          return now;
-        });
+    return thread.submit(() -> {
+      long now = System.nanoTime();
+      unlock.run();
+      return now;
+    });
   }
 
   void close() throws Exception {

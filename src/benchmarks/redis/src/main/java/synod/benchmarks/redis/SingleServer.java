@@ -199,12 +199,11 @@ final class SingleServer {
               return settle();
             });
     Cost polls =
-        once(
-            () -> {
-              for (int i = 0; i < cost.units(); i++) {
-                poll();
-              }
-            });
+        once(() -> {
+          for (int i = 0; i < cost.units(); i++) {
+            poll();
+          }
+        });
     return new Sample(cost.micros() * cost.units() - polls.micros(), 0, cost.compiling());
   }
 

@@ -145,15 +145,14 @@ public sealed class SynodStore implements Store, Servers {
             directory.resolve("synod.conf"),
             "certificates",
             directory.resolve("certificates").toString()));
-    cluster.await(
-        () -> {
-          for (int server = 0; server < layout.replicas(); server++) {
-            if (old.contains(certificateOf(server))) {
-              throw new IOException("replica " + (server + 1) + " keeps its old certificate");
-            }
-          }
-          return true;
-        });
+    cluster.await(() -> {
+      for (int server = 0; server < layout.replicas(); server++) {
+        if (old.contains(certificateOf(server))) {
+          throw new IOException("replica " + (server + 1) + " keeps its old certificate");
+        }
+      }
+      return true;
+    });
   }
 
   private Certificate certificateOf(int server) throws IOException, GeneralSecurityException {

@@ -36,7 +36,7 @@ final class BackupLines {
     }
     problems.forEach(
         (text, ids) -> lines.add("backups: replica " + String.join(" ", ids) + ": " + text));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String directory(ReplicaFields replica) {

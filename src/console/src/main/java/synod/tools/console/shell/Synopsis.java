@@ -90,7 +90,7 @@ final class Synopsis {
     }
     List<Form> all = new ArrayList<>(inner);
     all.add(Form.EMPTY);
-    return all;
+    return List.copyOf(all);
   }
 
   private boolean skip(String token) {

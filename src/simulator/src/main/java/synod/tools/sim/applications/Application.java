@@ -129,7 +129,8 @@ final class Application {
   // ---------------------------------------------------------------- checks
 
   /** Works also inside a callback, whose exceptions the client would catch. */
-  @SuppressWarnings("FormatStringAnnotation") // the format must begin with the invariant
+  // The label must be in the format.
+  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"})
   void check(boolean holds, String invariant, Supplier<String> text) {
     if (!holds) {
       try {

@@ -197,7 +197,8 @@ public final class Applications implements AutoCloseable {
   }
 
   /** Each goal must hold at some moment. */
-  @SuppressWarnings("FormatStringAnnotation") // the format must begin with the invariant
+  // The label must be in the format.
+  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"})
   private void reach(List<Goal> goals) {
     List<Goal> open = new ArrayList<>(goals);
     boolean areReached =

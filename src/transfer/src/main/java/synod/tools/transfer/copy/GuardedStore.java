@@ -245,7 +245,7 @@ final class GuardedStore implements CommandSender {
         int half = changes.size() / 2;
         List<RespReply> replies = new ArrayList<>(writeLike(step, changes.subList(0, half)));
         replies.addAll(writeLike(step, changes.subList(half, changes.size())));
-        return replies;
+        return List.copyOf(replies);
       }
     }
     throw new ConsoleCommand.Failed("the keys of the store keep changing: stop the programs");

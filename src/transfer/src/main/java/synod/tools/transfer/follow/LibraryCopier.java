@@ -41,7 +41,7 @@ record LibraryCopier(Source source, Target target) {
         change(library.getKey(), FunctionLibraries.load(library.getValue()), problems);
       }
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   private void change(String name, List<String> command, List<String> problems)

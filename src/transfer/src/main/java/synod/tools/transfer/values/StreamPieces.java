@@ -103,7 +103,7 @@ final class StreamPieces {
               ? Pending.released(id, deliveries)
               : new Pending(id, bytes(parts.get(1)), Math.max(0, now - idle), deliveries));
     }
-    return page;
+    return List.copyOf(page);
   }
 
   /** A server refuses entries that are too long together, but gives one of them. */
