@@ -13,6 +13,13 @@
   <description>Synod, Redis and Valkey through clients for Redis.</description>
 
   <dependencies>
+    <!-- @FormatMethod: a wrong format string is a compile error. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>synod</groupId>
       <artifactId>synod-benchmarks-harness</artifactId>

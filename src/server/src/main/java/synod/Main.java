@@ -181,7 +181,7 @@ public final class Main {
           STREAMS.finish(why);
           Runtime.getRuntime().halt(code);
         };
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor(WorkerThread.daemons("synod-halt"))
             .schedule(halt, SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }

@@ -54,7 +54,7 @@ final class MavenCall {
   private Optional<TagExpression> expression(String property) throws Exception {
     List<String> values = inPom("properties/" + property);
     values.addAll(after("-D" + property + "="));
-    return Optional.of(values.get(values.size() - 1).replace(',', '|'))
+    return Optional.of(values.getLast().replace(',', '|'))
         .filter(text -> !text.isEmpty())
         .map(text ->
             TagExpression.parseFrom(text).tagExpressionOrThrow(IllegalArgumentException::new));

@@ -54,7 +54,7 @@ public final class Clients implements AutoCloseable {
 
   /** A connection to another replica than the first clients have. */
   RawClient connectElsewhere() throws IOException {
-    return connectTo(ports.get(ports.size() - 1));
+    return connectTo(ports.getLast());
   }
 
   private RawClient connectTo(int port) throws IOException {

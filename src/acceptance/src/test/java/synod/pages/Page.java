@@ -73,7 +73,7 @@ final class Page {
     String end = "";
     for (String line : block.stripTrailing().stripIndent().lines().toList()) {
       if (!end.isEmpty() || CONTINUATION.matcher(line).matches()) {
-        texts.add(texts.remove(texts.size() - 1) + "\n" + line);
+        texts.add(texts.removeLast() + "\n" + line);
         end = line.equals(end) ? "" : end;
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         texts.add(line);

@@ -137,7 +137,7 @@ public final class Away {
   /** Who has offered it the state that it receives. */
   public int senderTo(int id) {
     List<String> begun = processes.told(id, "receives the state at slot");
-    Matcher sender = SENDER.matcher(begun.get(begun.size() - 1));
+    Matcher sender = SENDER.matcher(begun.getLast());
     assertTrue(sender.find(), () -> "no sender in " + begun);
     return Integer.parseInt(sender.group(1));
   }

@@ -97,7 +97,7 @@ public final class MemoryCurve {
     for (long value : values) {
       plot.append(LEVELS.charAt((int) (value * (LEVELS.length() - 1) / most)));
     }
-    plot.append(' ').append(values.get(values.size() - 1)).append(" MiB\n");
+    plot.append(' ').append(values.getLast()).append(" MiB\n");
   }
 
   /** Whether each process has enough samples. One with fewer is never reported as growing. */

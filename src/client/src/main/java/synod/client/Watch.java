@@ -142,17 +142,17 @@ public final class Watch implements AutoCloseable {
   }
 
   private void tell(WatchEvent event, long at) {
-    if (event instanceof WatchEvent.Changed change) {
-      listener.changed(change.key(), at, change.value().map(bytes -> new Value(at, bytes)));
-    } else if (event instanceof WatchEvent.Deleted deletion) {
-      listener.deleted(deletion.key(), at);
-    } else if (event instanceof WatchEvent.AllDeleted) {
-      listener.allDeleted(at);
-    } else if (event instanceof WatchEvent.Lost) {
-      listener.lost(at);
-    } else if (event instanceof WatchEvent.Refused refused) {
-      close();
-      listener.failed(SynodException.of(new Outcome.Refused(refused.failure())));
+    switch (event) {
+      case WatchEvent.Changed change ->
+          listener.changed(change.key(), at, change.value().map(bytes -> new Value(at, bytes)));
+      case WatchEvent.Deleted deletion -> listener.deleted(deletion.key(), at);
+      case WatchEvent.AllDeleted _ -> listener.allDeleted(at);
+      case WatchEvent.Lost _ -> listener.lost(at);
+      case WatchEvent.Refused refused -> {
+        close();
+        listener.failed(SynodException.of(new Outcome.Refused(refused.failure())));
+      }
+      default -> {}
     }
   }
 }

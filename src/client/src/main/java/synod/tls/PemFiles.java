@@ -127,7 +127,7 @@ public record PemFiles(Path authorities, Optional<Identity> identity) {
       return latest(trusted.stream().map(PemFiles::end));
     }
     List<X509Certificate> own = chain(certificates(identity.get().certificate()));
-    Instant above = endAbove(own.get(own.size() - 1), trusted);
+    Instant above = endAbove(own.getLast(), trusted);
     return own.stream().map(PemFiles::end).reduce(above, PemFiles::earlier);
   }
 

@@ -267,22 +267,18 @@ public final class Gateway implements Role<Message.ToGateway> {
   @Override
   public void receive(Envelope<Message.ToGateway> envelope, Outbox out) {
     Message.ToGateway message = envelope.message();
-    if (message instanceof Message.Applied slot) {
-      applied(slot, out);
-    } else if (message instanceof Message.ReadIndex index) {
-      if (reads.index(index, applied)) {
-        retries.oldestReadIsAnswered();
+    switch (message) {
+      case Message.Applied slot -> applied(slot, out);
+      case Message.ReadIndex index -> {
+        if (reads.index(index, applied)) {
+          retries.oldestReadIsAnswered();
+        }
       }
-    } else if (message instanceof Message.Receipt receipt) {
-      retries.received(receipt, applied, out);
-    } else if (message instanceof Message.DiskIs disk) {
-      members.answered(envelope.from(), disk);
-    } else if (message instanceof Message.Leader changed) {
-      retries.leaderChanged(changed.ballot(), out);
-    } else if (message instanceof Message.NotLeading refusal) {
-      retries.notLeading(refusal, out);
-    } else if (message instanceof Message.Busy) {
-      sender.leaderIsBusy();
+      case Message.Receipt receipt -> retries.received(receipt, applied, out);
+      case Message.DiskIs disk -> members.answered(envelope.from(), disk);
+      case Message.Leader changed -> retries.leaderChanged(changed.ballot(), out);
+      case Message.NotLeading refusal -> retries.notLeading(refusal, out);
+      case Message.Busy _ -> sender.leaderIsBusy();
     }
   }
 

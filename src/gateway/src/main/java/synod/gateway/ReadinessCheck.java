@@ -223,7 +223,7 @@ final class ReadinessCheck {
     if (announced.isEmpty() || fits) {
       return Optional.empty();
     }
-    Address real = announced.get(announced.size() - 1);
+    Address real = announced.getLast();
     String advice =
         isOld
             ? "correct its configuration, or type 'member move " + id + " " + real + "'"

@@ -112,7 +112,7 @@ class MemberChangeTest extends GatewayFixture {
     members.verdicts.put(new ReplicaId(5), verdict);
     gateway.change(next(member(1), member(4), member(5)), Set.of(), told::add, out);
     out.release();
-    long question = ((Message.AskDisk) sent.get(sent.size() - 1).message()).question();
+    long question = ((Message.AskDisk) sent.getLast().message()).question();
     for (int id : List.of(1, 4, 5)) {
       var answer = new Message.DiskIs(question, new Incarnation(id, 1), 7, Level.NEWEST);
       gateway.receive(new Envelope<>(new ReplicaId(id), SELF, answer), out);

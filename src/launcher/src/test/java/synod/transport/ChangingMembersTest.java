@@ -171,7 +171,7 @@ class ChangingMembersTest extends NetworkFixture {
     List<Socket> guests = new ArrayList<>();
     for (int id = 3; id < 3 + Peers.MAX_GUESTS; id++) {
       guests.add(greeting(fromGuest(id, "127.0.0.1")));
-      assertEquals(0, guests.get(guests.size() - 1).getInputStream().read(), "a sign of life");
+      assertEquals(0, guests.getLast().getInputStream().read(), "a sign of life");
     }
 
     try (Socket late = greeting(fromGuest(99, "127.0.0.1"))) {

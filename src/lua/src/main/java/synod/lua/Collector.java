@@ -135,19 +135,19 @@ final class Collector {
 
     void reach(@Nullable Object value) {
       visited++;
-      if (value instanceof Bytes text) {
-        bytes += (long) prices.stringBytes() + text.size();
-      } else if (value instanceof Double) {
-        bytes += prices.stringBytes(); // an object too, and no allocation has paid for it
-      } else if (value instanceof Cell cell) {
-        reach(cell.value);
-      } else if (value instanceof Traced other) {
-        if (other.isUnreached) {
-          other.isUnreached = false;
-          open.push(other);
+      switch (value) {
+        case Bytes text -> bytes += (long) prices.stringBytes() + text.size();
+        // A number is an object too, and no allocation has paid for it.
+        case Double _ -> bytes += prices.stringBytes();
+        case Cell cell -> reach(cell.value);
+        case Traced other -> {
+          if (other.isUnreached) {
+            other.isUnreached = false;
+            open.push(other);
+          }
         }
-      } else if (value instanceof LuaFunction function) {
-        bytes += function.keptBytes();
+        case LuaFunction function -> bytes += function.keptBytes();
+        case null, default -> {}
       }
     }
 

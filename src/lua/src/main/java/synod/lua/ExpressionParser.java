@@ -149,14 +149,14 @@ abstract class ExpressionParser extends TokenReader {
 
   private Expression simple() {
     Token first = token;
-    switch (first.kind()) {
+    return switch (first.kind()) {
       case Lexer.NUMBER, Lexer.STRING -> {
         advance();
-        return built(new Constant(first.value()));
+        yield built(new Constant(first.value()));
       }
       case "nil", "true", "false" -> {
         advance();
-        return built(first.is("nil") ? Constant.NIL : new Constant(first.is("true")));
+        yield built(first.is("nil") ? Constant.NIL : new Constant(first.is("true")));
       }
       case "..." -> {
         if (!scope.hasVarargs) {
@@ -164,19 +164,15 @@ abstract class ExpressionParser extends TokenReader {
         }
         advance();
         scope.usesVarargs = true;
-        return built(new Expression.Varargs());
+        yield built(new Expression.Varargs());
       }
-      case "{" -> {
-        return table();
-      }
+      case "{" -> table();
       case "function" -> {
         advance();
-        return built(new Expression.FunctionExpression(function(false, first.line())));
+        yield built(new Expression.FunctionExpression(function(false, first.line())));
       }
-      default -> {
-        return suffixed();
-      }
-    }
+      default -> suffixed();
+    };
   }
 
   private Expression table() {

@@ -173,16 +173,15 @@ public final class LuaTable extends Collector.Traced {
 
   /** A hash that is the same in every process: never the address of an object. */
   static int hash(Object key) {
-    int hash;
-    if (key instanceof LuaTable table) {
-      hash = table.number;
-    } else if (key instanceof LuaClosure closure) {
-      hash = closure.number();
-    } else if (key instanceof Bytes || key instanceof Double || key instanceof Boolean) {
-      hash = key.hashCode();
-    } else {
-      hash = key instanceof Lua.Numbered numbered ? numbered.number() : 0;
-    }
+
+    int hash =
+        switch (key) {
+          case LuaTable table -> table.number;
+          case LuaClosure closure -> closure.number();
+          case Bytes _, Double _, Boolean _ -> key.hashCode();
+          case Lua.Numbered numbered -> numbered.number();
+          default -> 0;
+        };
     hash *= 0x9E3779B9;
     return hash ^ hash >>> 15;
   }

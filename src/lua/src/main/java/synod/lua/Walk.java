@@ -70,7 +70,7 @@ final class Walk {
   /** Evaluates the operands of a node, and then the node. */
   Object afterOperands(Node node) {
     List<Expression> operands = new ArrayList<>();
-    var unused =
+    var _ =
         node.with(operand -> {
           operands.add(operand);
           return operand;

@@ -198,28 +198,22 @@ public final class Elector implements Role<Message.ToElector> {
   @Override
   public void receive(Envelope<Message.ToElector> envelope, Outbox outbox) {
     Message.ToElector message = envelope.message();
-    if (message instanceof Message.Heard heard) {
-      heard(heard, outbox);
-    } else if (message instanceof Message.Progress progress) {
-      state.progress(progress);
-    } else if (message instanceof Message.Voting voting) {
-      state.voting(voting.voting());
-    } else if (message instanceof Message.ProposerStarted) {
-      proposerStarted(outbox);
-    } else if (message instanceof Message.Leading leading) {
-      leading(leading, outbox);
-    } else if (message instanceof Message.StoodDown stoodDown) {
-      stoodDown(stoodDown, outbox);
-    } else if (message instanceof Message.Outbid outbid) {
-      outbid(outbid, outbox);
-    } else if (message instanceof Message.TakeOver) {
-      request.begin(now, outbox);
-    } else if (message instanceof Message.Gone gone) {
-      gone(gone.replica());
-    } else if (message instanceof Message.Elect && state.ring.has(state.self)) {
-      election.start(true, now, outbox);
-    } else if (state.ring.others(state.self).contains(envelope.from())) {
-      heard(envelope.from(), message, outbox);
+    switch (message) {
+      case Message.Heard heard -> heard(heard, outbox);
+      case Message.Progress progress -> state.progress(progress);
+      case Message.Voting voting -> state.voting(voting.voting());
+      case Message.ProposerStarted _ -> proposerStarted(outbox);
+      case Message.Leading leading -> leading(leading, outbox);
+      case Message.StoodDown stoodDown -> stoodDown(stoodDown, outbox);
+      case Message.Outbid outbid -> outbid(outbid, outbox);
+      case Message.TakeOver _ -> request.begin(now, outbox);
+      case Message.Gone gone -> gone(gone.replica());
+      case Message.Elect _ when state.ring.has(state.self) -> election.start(true, now, outbox);
+      default -> {
+        if (state.ring.others(state.self).contains(envelope.from())) {
+          heard(envelope.from(), message, outbox);
+        }
+      }
     }
   }
 
@@ -237,27 +231,27 @@ public final class Elector implements Role<Message.ToElector> {
   }
 
   private void receive(ReplicaId from, Message.ToElector message, Outbox outbox) {
-    if (message instanceof Message.Token token) {
-      election.token(from, token, now, outbox);
-    } else if (message instanceof Message.TokenAck ack) {
-      state.reach.answered(from, now);
-      election.acknowledged(from, ack);
-    } else if (message instanceof Message.Coordinator coordinator) {
-      election.coordinator(from, coordinator, now, outbox);
-    } else if (message instanceof Message.Successor successor) {
-      request.named(successor, now, outbox);
-    } else if (message instanceof Message.AskSuspicion ask) {
-      election.asked(from, ask, now, outbox);
-    } else if (message instanceof Message.Suspicion suspicion) {
-      state.reach.answered(from, now);
-      election.suspicion(from, suspicion, now, outbox);
-    } else if (message instanceof Message.AskFigures) {
-      slowLeader.asked(from, outbox);
-    } else if (message instanceof Message.Measured measured) {
-      slowLeader.answered(from, measured, now);
-    } else if (message instanceof Message.Nominate nomination
-        && slowLeader.nominated(nomination, now, outbox)) {
-      request.begin(now, outbox);
+    switch (message) {
+      case Message.Token token -> election.token(from, token, now, outbox);
+      case Message.TokenAck ack -> {
+        state.reach.answered(from, now);
+        election.acknowledged(from, ack);
+      }
+      case Message.Coordinator coordinator -> election.coordinator(from, coordinator, now, outbox);
+      case Message.Successor successor -> request.named(successor, now, outbox);
+      case Message.AskSuspicion ask -> election.asked(from, ask, now, outbox);
+      case Message.Suspicion suspicion -> {
+        state.reach.answered(from, now);
+        election.suspicion(from, suspicion, now, outbox);
+      }
+      case Message.AskFigures _ -> slowLeader.asked(from, outbox);
+      case Message.Measured measured -> slowLeader.answered(from, measured, now);
+      case Message.Nominate nomination -> {
+        if (slowLeader.nominated(nomination, now, outbox)) {
+          request.begin(now, outbox);
+        }
+      }
+      default -> {}
     }
   }
 

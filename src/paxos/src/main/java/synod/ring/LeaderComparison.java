@@ -74,8 +74,8 @@ final class LeaderComparison {
                 .filter(time -> (delayMs() - MARGIN_MS) / FACTOR >= time)
                 .mapToObj(time -> slowness(voter.getKey(), time)))
         .max(
-            Comparator.comparing((Slowness one) -> ring.priority(one.successor()))
-                .thenComparing(one -> -one.successorMs())
+            Comparator.comparingInt((Slowness one) -> ring.priority(one.successor()))
+                .thenComparingLong(one -> -one.successorMs())
                 .thenComparing(Slowness::successor));
   }
 

@@ -93,7 +93,7 @@ final class Tokens {
         .max(
             Comparator.comparingLong(TokenEntry::chosen)
                 .thenComparing(entry -> !(forced && entry.replica().equals(leads)))
-                .thenComparing(entry -> ring.priority(entry.replica()))
+                .thenComparingInt(entry -> ring.priority(entry.replica()))
                 .thenComparing(TokenEntry::replica))
         .map(TokenEntry::replica);
   }

@@ -68,7 +68,7 @@ public final class Probe {
 
   public <T extends Message> Optional<T> last(Class<T> kind) {
     List<T> found = only(kind);
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(found.size() - 1));
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.getLast());
   }
 
   /** Delivers a message. A batch that it reports as accepted is put into the journal first. */

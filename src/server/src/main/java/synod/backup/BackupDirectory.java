@@ -106,7 +106,7 @@ public final class BackupDirectory {
   }
 
   private static Instant latestSnapshot(BackupHistory history) {
-    return history.snapshots().get(history.snapshots().size() - 1).point().time();
+    return history.snapshots().getLast().point().time();
   }
 
   private static List<Path> folders(Path directory) {

@@ -32,7 +32,7 @@ public record LogBlock(BlockHeader header, List<ChosenSlot> slots) {
       crc.update(piece);
       bytes = Math.addExact(bytes, piece.length);
     }
-    ChosenSlot last = slots.get(slots.size() - 1);
+    ChosenSlot last = slots.getLast();
     return new LogBlock(
         new BlockHeader(
             slots.get(0).slot(),

@@ -15,7 +15,7 @@ public record Range(RestorePoint first, RestorePoint last) {
     List<Range> ranges = new ArrayList<>();
     for (StoredSnapshot snapshot : snapshots) {
       RestorePoint first = snapshot.point();
-      if (ranges.isEmpty() || first.slot() > ranges.get(ranges.size() - 1).last().slot()) {
+      if (ranges.isEmpty() || first.slot() > ranges.getLast().last().slot()) {
         ranges.add(new Range(first, reach(first, inOrder)));
       }
     }

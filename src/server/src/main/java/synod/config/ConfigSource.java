@@ -57,19 +57,19 @@ record ConfigSource(Path file, String text) {
         Optional.ofNullable(failure.origin())
             .map(new BadSettings.Problems(file)::place)
             .orElse(file.toString());
-    String problem;
-    if (failure instanceof NoText) {
-      problem = String.valueOf(failure.getMessage());
-    } else if (failure instanceof ConfigException.IO) {
-      problem = place + ": cannot read " + Redaction.value(failure.origin().description());
-    } else if (failure instanceof ConfigException.UnresolvedSubstitution) {
-      problem = place + ": a ${...} has no value in the file or the environment";
-    } else {
-      problem =
-          place
-              + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a"
-              + " text with special characters in \"\"";
-    }
+
+    String problem =
+        switch (failure) {
+          case NoText _ -> String.valueOf(failure.getMessage());
+          case ConfigException.IO _ ->
+              place + ": cannot read " + Redaction.value(failure.origin().description());
+          case ConfigException.UnresolvedSubstitution _ ->
+              place + ": a ${...} has no value in the file or the environment";
+          default ->
+              place
+                  + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a"
+                  + " text with special characters in \"\"";
+        };
     return new BadSettings(List.of(problem));
   }
 

@@ -91,7 +91,7 @@ public final class Events implements Consumer<Event> {
   public CompletableFuture<TakeoverOutcome> nextTakeover() {
     CompletableFuture<TakeoverOutcome> end = new CompletableFuture<>();
     takeovers.add(end);
-    var unused = end.thenRun(() -> takeovers.removeIf(Future::isDone));
+    var _ = end.thenRun(() -> takeovers.removeIf(Future::isDone));
     return end;
   }
 

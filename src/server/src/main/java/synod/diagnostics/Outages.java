@@ -181,7 +181,7 @@ public final class Outages {
   }
 
   private static String names(List<ReplicaId> replicas) {
-    String last = replicas.get(replicas.size() - 1).toString();
+    String last = replicas.getLast().toString();
     String first =
         replicas.subList(0, replicas.size() - 1).stream()
             .map(ReplicaId::toString)

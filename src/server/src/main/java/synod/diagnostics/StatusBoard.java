@@ -44,64 +44,58 @@ public final class StatusBoard implements Consumer<Event> {
 
   @Override
   public void accept(Event event) {
-    if (event instanceof Event.Applied e) {
-      chosen = Math.max(chosen, e.slot());
-      commands.add(e.commands());
-    } else if (event instanceof Event.Proposed e) {
-      proposed = e.slot();
-    } else if (event instanceof Event.Promised e) {
-      promised = e.ballot();
-    } else if (event instanceof Event.RoleStarted e) {
-      RoleName.of(e.role()).ifPresent(role -> started(role, e.restarts()));
-    } else if (event instanceof Event.RoleCrashed e) {
-      RoleName.of(e.role()).ifPresent(role -> setState(role, "crashed"));
-    } else {
-      acceptRare(event);
+    switch (event) {
+      case Event.Applied e -> {
+        chosen = Math.max(chosen, e.slot());
+        commands.add(e.commands());
+      }
+      case Event.Proposed e -> proposed = e.slot();
+      case Event.Promised e -> promised = e.ballot();
+      case Event.RoleStarted e ->
+          RoleName.of(e.role()).ifPresent(role -> started(role, e.restarts()));
+      case Event.RoleCrashed e ->
+          RoleName.of(e.role()).ifPresent(role -> setState(role, "crashed"));
+      default -> acceptRare(event);
     }
   }
 
   private void acceptRare(Event event) {
-    if (event instanceof Event.LeaderChanged e) {
-      leaderChanged(e.ballot());
-    } else if (event instanceof Event.Stands e) {
-      acceptor = e.status().kind().name().toLowerCase(Locale.ROOT);
-    } else if (event instanceof Event.Listens) {
-      acceptor = "learning";
-    } else if (event instanceof Event.SnapshotBegun || event instanceof Event.SnapshotResumed) {
-      learner = "receiving";
-    } else if (event instanceof Event.SnapshotInstalled
-        || event instanceof Event.SnapshotAbandoned) {
-      learner = behind ? "catching-up" : "following";
-    } else if (event instanceof Event.EpochBegan began) {
-      forgetLeaderOutside(began.epoch());
-      proposer = "idle";
-      proposed = 0;
-      behind = false;
-      learner = "following";
-    } else if (event instanceof Event.BallotMade) {
-      proposer = "preparing";
-    } else if (event instanceof Event.Recovered e) {
-      proposer = "recovering";
-      proposed = e.from() - 1;
-    } else if (event instanceof Event.Led) {
-      proposer = "leading";
-    } else if (event instanceof Event.StoodDown) {
-      proposer = "idle";
-    } else if (event instanceof Event.FellBehind e) {
-      chosen = Math.max(chosen, e.chosen());
-      behind = true;
-      learner = "catching-up";
-    } else if (event instanceof Event.CaughtUp) {
-      behind = false;
-      learner = "following";
-    } else if (event instanceof Event.Suspected) {
-      elector = "suspecting";
-    } else if (event instanceof Event.TokenStarted) {
-      elector = "electing";
-    } else if (event instanceof Event.ReachChanged e) {
-      reach = e.reach();
-    } else if (event instanceof Event.ClockCompared e) {
-      clock = e.state() == ClockState.RIGHT ? "right" : EventText.of(e);
+    switch (event) {
+      case Event.LeaderChanged e -> leaderChanged(e.ballot());
+      case Event.Stands e -> acceptor = e.status().kind().name().toLowerCase(Locale.ROOT);
+      case Event.Listens _ -> acceptor = "learning";
+      case Event.SnapshotBegun _, Event.SnapshotResumed _ -> learner = "receiving";
+      case Event.SnapshotInstalled _, Event.SnapshotAbandoned _ ->
+          learner = behind ? "catching-up" : "following";
+      case Event.EpochBegan began -> {
+        forgetLeaderOutside(began.epoch());
+        proposer = "idle";
+        proposed = 0;
+        behind = false;
+        learner = "following";
+      }
+      case Event.BallotMade _ -> proposer = "preparing";
+      case Event.Recovered e -> {
+        proposer = "recovering";
+        proposed = e.from() - 1;
+      }
+      case Event.Led _ -> proposer = "leading";
+      case Event.StoodDown _ -> proposer = "idle";
+      case Event.FellBehind e -> {
+        chosen = Math.max(chosen, e.chosen());
+        behind = true;
+        learner = "catching-up";
+      }
+      case Event.CaughtUp _ -> {
+        behind = false;
+        learner = "following";
+      }
+      case Event.Suspected _ -> elector = "suspecting";
+      case Event.TokenStarted _ -> elector = "electing";
+      case Event.ReachChanged e -> reach = e.reach();
+      case Event.ClockCompared e ->
+          clock = e.state() == ClockState.RIGHT ? "right" : EventText.of(e);
+      default -> {}
     }
   }
 

@@ -72,19 +72,17 @@ public final class TraceFormat {
   }
 
   private static void add(List<String> fields, Fact fact) {
-    if (fact instanceof Fact.Sent f) {
-      add(fields, "sent", f);
-    } else if (fact instanceof Fact.Received f) {
-      add(fields, "received", f);
-    } else if (fact instanceof Fact.Dropped f) {
-      add(fields, "dropped", f);
-    } else if (fact instanceof Fact.Lost f) {
-      add(fields, "lost", f);
-    } else if (fact instanceof Fact.Happened f) {
-      fields.addAll(List.of("happened", f.role(), f.kind(), f.ballot()));
-      fields.addAll(List.of(String.valueOf(f.slot()), f.text()));
-    } else if (fact instanceof Fact.Synced f) {
-      fields.addAll(List.of("synced", f.role(), String.valueOf(f.tookMicros())));
+    switch (fact) {
+      case Fact.Sent f -> add(fields, "sent", f);
+      case Fact.Received f -> add(fields, "received", f);
+      case Fact.Dropped f -> add(fields, "dropped", f);
+      case Fact.Lost f -> add(fields, "lost", f);
+      case Fact.Happened f -> {
+        fields.addAll(List.of("happened", f.role(), f.kind(), f.ballot()));
+        fields.addAll(List.of(String.valueOf(f.slot()), f.text()));
+      }
+      case Fact.Synced f ->
+          fields.addAll(List.of("synced", f.role(), String.valueOf(f.tookMicros())));
     }
   }
 

@@ -520,7 +520,7 @@ final class ReplicaService implements Replica, AutoCloseable {
   public void lead(Consumer<TakeoverOutcome> then) {
     CompletableFuture<TakeoverOutcome> end = events.nextTakeover();
     parts.loop().after(TAKEOVER_TIMEOUT, () -> end.complete(new TakeoverOutcome.Unknown()));
-    var unused = end.thenAccept(then);
+    var _ = end.thenAccept(then);
     ticker.wake();
     roles.elector().tell(new Envelope<>(self(), self(), new Message.TakeOver()));
   }

@@ -89,7 +89,7 @@ public final class RunningReplica implements AutoCloseable {
             () -> parts.settings().replicas().size() - 1, ArteryConnections.COUNT_INTERVAL),
         "synod-connections",
         Props.empty());
-    var unused = guardian.ended().thenRun(this::actorsEnded);
+    var _ = guardian.ended().thenRun(this::actorsEnded);
     joinClusterBy(loop.nowMs() + JOIN_AFTER_START_MS);
   }
 
@@ -209,7 +209,7 @@ public final class RunningReplica implements AutoCloseable {
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(WorkerThread.daemons("synod-timeout"));
     try {
-      var unused =
+      var _ =
           timer.schedule(
               () -> step.completeExceptionally(new TimeoutException()),
               START_STOP_TIMEOUT.toSeconds(),

@@ -76,6 +76,6 @@ public final class LinkKey implements AutoCloseable {
   /** Deletes the file. One that stays is worthless. */
   @Override
   public void close() {
-    var unused = file.toFile().delete();
+    var _ = file.toFile().delete();
   }
 }

@@ -68,7 +68,7 @@ public interface EventLoop extends Clock {
 
   /** Like {@link #call}, for a task without a result. */
   default void await(Runnable task) {
-    var unused =
+    var _ =
         call(() -> {
           task.run();
           return this;

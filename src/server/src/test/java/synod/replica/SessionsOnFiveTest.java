@@ -108,11 +108,11 @@ class SessionsOnFiveTest {
         "an outcome through replica " + through,
         () -> {
           told.add(TestCluster.await(fate(cluster, through, unknown.session(), unknown.number())));
-          Outcome last = told.get(told.size() - 1);
+          Outcome last = told.getLast();
           return !(last instanceof Outcome.Unknown)
               && !last.equals(done(refusal(SessionAnswer.Reason.TOO_EARLY)));
         });
-    return told.get(told.size() - 1);
+    return told.getLast();
   }
 
   private static long open(TestCluster cluster, int through) {

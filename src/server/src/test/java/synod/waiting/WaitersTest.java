@@ -448,7 +448,7 @@ final class WaitersTest {
 
     role.stop();
 
-    assertEquals(Optional.of(OpenWaits.STOPPED), workers.get(workers.size() - 1).reply);
+    assertEquals(Optional.of(OpenWaits.STOPPED), workers.getLast().reply);
     finishSteps();
     assertEquals(Reply.texts(List.of("a")), queue());
   }

@@ -24,7 +24,7 @@ public record Rights(Selector main, List<Selector> others) {
 
   /** Redis reports the selector that has come furthest. */
   private static final Comparator<Denied> PROGRESS =
-      Comparator.comparing(Denied::reason).thenComparing(Denied::passed);
+      Comparator.comparing(Denied::reason).thenComparingInt(Denied::passed);
 
   /** Whether every request is allowed, so that nothing has to be checked. */
   public boolean areUnlimited() {

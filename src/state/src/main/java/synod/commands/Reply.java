@@ -166,10 +166,7 @@ public sealed interface Reply {
     return new Pairs(flat);
   }
 
-  /**
-   * Items of an aggregate that are read when they are asked for. Each reply is tested for this
-   * type, and a test for an interface that fails is slow on JDK 17.
-   */
+  /** Items of an aggregate that are read when they are asked for. */
   abstract class LazyItems extends AbstractList<Reply> {
     /** The most bytes that are in memory at a time. */
     public abstract long memory();
@@ -177,22 +174,17 @@ public sealed interface Reply {
 
   /** The items of an aggregate; none for other replies. */
   static List<Reply> itemsOf(Reply reply) {
-    if (reply instanceof Array array) {
-      return array.items();
-    } else if (reply instanceof Pairs map) {
-      return map.flat();
-    } else if (reply instanceof Members set) {
-      return set.items();
-    } else if (reply instanceof Tuples tuples) {
-      return tuples.flat();
-    } else if (reply instanceof ByKey values) {
-      return values.flat();
-    } else if (reply instanceof Message message) {
-      return message.items();
-    } else if (reply instanceof Sequence sequence) {
-      return sequence.replies();
-    }
-    return reply instanceof Push push ? push.items() : List.of();
+    return switch (reply) {
+      case Array array -> array.items();
+      case Pairs map -> map.flat();
+      case Members set -> set.items();
+      case Tuples tuples -> tuples.flat();
+      case ByKey values -> values.flat();
+      case Message message -> message.items();
+      case Sequence sequence -> sequence.replies();
+      case Push push -> push.items();
+      default -> List.of();
+    };
   }
 
   /** About how many bytes a reply keeps in memory until it is written. */

@@ -133,7 +133,7 @@ final class ScansTest {
   }
 
   private List<String> after(List<String> page, int count) {
-    return present.tailSet(page.get(page.size() - 1), false).stream().limit(count).toList();
+    return present.tailSet(page.getLast(), false).stream().limit(count).toList();
   }
 
   private void make(Change change, List<String> page) {

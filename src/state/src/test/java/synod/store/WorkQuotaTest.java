@@ -51,8 +51,8 @@ class WorkQuotaTest {
   void defersTheScriptsForWhichASlotHasNoTimeAndRunsEachOnce() {
     List<CommandResult> results = new ArrayList<>(apply(Level.APPLIED_LIMITS));
 
-    CommandResult other = results.remove(results.size() - 1);
-    CommandResult last = results.remove(results.size() - 1);
+    CommandResult other = results.removeLast();
+    CommandResult last = results.removeLast();
     assertEquals(OTHER, other.session());
     assertFalse(other.wasDeferred());
     assertTrue(last.wasDeferred());

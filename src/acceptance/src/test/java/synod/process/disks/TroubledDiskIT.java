@@ -185,7 +185,7 @@ class TroubledDiskIT {
     ReplicaProcess process = processes.process(id);
     assertEquals(exitCode, process.exitCode(), process::lastLines);
     List<String> said = process.output();
-    String last = said.get(said.size() - 1);
+    String last = said.getLast();
     assertTrue(last.startsWith("synod: ") && last.contains(reason), process::lastLines);
   }
 

@@ -115,7 +115,7 @@ class FuzzIT {
     assertEquals(0, exit, () -> target + ": " + String.join("\n", said));
     assertTrue(
         said.stream().anyMatch(line -> line.contains("DONE")), () -> "no end: " + target + said);
-    System.out.println(target + ": " + said.get(said.size() - 1));
+    System.out.println(target + ": " + said.getLast());
   }
 
   /** Sends all that has reached new code to the ports of replicas. */

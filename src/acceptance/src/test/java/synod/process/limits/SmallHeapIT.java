@@ -41,7 +41,7 @@ class SmallHeapIT {
         small.exitCode();
         output = small.output();
       }
-      Matcher heap = Pattern.compile("-Xmx\\d+m").matcher(output.get(output.size() - 1));
+      Matcher heap = Pattern.compile("-Xmx\\d+m").matcher(output.getLast());
       assertTrue(heap.find(), output::toString);
 
       try (var named = ReplicaProcess.start(cluster.conf(), 1, cluster.data(1), heap.group())) {
@@ -63,7 +63,7 @@ class SmallHeapIT {
 
       assertEquals(3, cluster.process(1).exitCode(), cluster::lastLines);
       List<String> output = cluster.process(1).output();
-      String last = output.get(output.size() - 1);
+      String last = output.getLast();
       assertTrue(last.contains("=-Xmx512m. ") && last.contains("OutOfMemory"), output::toString);
     }
   }

@@ -17,7 +17,7 @@ final class LeaderWrites {
   }
 
   synchronized Write last() {
-    return all.get(all.size() - 1).write();
+    return all.getLast().write();
   }
 
   /** Each token with each name that has used it. */
@@ -33,7 +33,7 @@ final class LeaderWrites {
     return all.stream()
         .filter(one -> one.at() - since >= 0 && one.write().equals(last()))
         .findFirst()
-        .filter(first -> all.get(all.size() - 1).at() - first.at() > Competitor.TERM.toNanos())
+        .filter(first -> all.getLast().at() - first.at() > Competitor.TERM.toNanos())
         .map(first -> Duration.ofNanos(first.at() - since));
   }
 

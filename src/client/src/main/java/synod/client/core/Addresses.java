@@ -75,7 +75,7 @@ final class Addresses {
     tried = isReserve ? 0 : tried + 1;
     List<String> from = isReserve ? reserve : first;
     Collections.rotate(from, -1);
-    return from.get(from.size() - 1);
+    return from.getLast();
   }
 
   /** A replica has let the client in at this address. */

@@ -111,24 +111,29 @@ public final class PrefixMirror {
 
   private void receive(WatchEvent event) {
     mark = 0;
-    if (event instanceof WatchEvent.Changed change) {
-      pending.put(change.key(), change);
-    } else if (event instanceof WatchEvent.Deleted gone) {
-      pending.put(gone.key(), new WatchEvent.Changed(gone.key(), gone.version(), Optional.empty()));
-    } else if (event instanceof WatchEvent.AllDeleted) {
-      pending.clear();
-      pendingFlush = event.version();
-    } else if (event instanceof WatchEvent.Mark) {
-      mark = event.version();
-      backoff.reset();
-      publish();
-    } else if (event instanceof WatchEvent.Refused refused) {
-      subscription = Optional.empty();
-      readLater(new Outcome.Refused(refused.failure()));
-    } else {
-      pending.clear();
-      pendingFlush = 0;
-      read();
+    switch (event) {
+      case WatchEvent.Changed change -> pending.put(change.key(), change);
+      case WatchEvent.Deleted gone ->
+          pending.put(
+              gone.key(), new WatchEvent.Changed(gone.key(), gone.version(), Optional.empty()));
+      case WatchEvent.AllDeleted _ -> {
+        pending.clear();
+        pendingFlush = event.version();
+      }
+      case WatchEvent.Mark _ -> {
+        mark = event.version();
+        backoff.reset();
+        publish();
+      }
+      case WatchEvent.Refused refused -> {
+        subscription = Optional.empty();
+        readLater(new Outcome.Refused(refused.failure()));
+      }
+      case WatchEvent.Began _, WatchEvent.Lost _ -> {
+        pending.clear();
+        pendingFlush = 0;
+        read();
+      }
     }
   }
 

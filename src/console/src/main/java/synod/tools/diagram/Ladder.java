@@ -108,21 +108,26 @@ public final class Ladder {
   private void add(Entry entry, int position) {
     Fact fact = entry.fact();
     int self = entry.replica();
-    if (fact instanceof Fact.Received f) {
-      String again = received.add(f.id()) ? "" : ", again";
-      Row row = new Row(entry, position, Kind.ARROW, label(f.said()) + again);
-      add(row.between(f.from(), self), sentAt.getOrDefault(f.id(), -1));
-    } else if (fact instanceof Fact.Dropped f) {
-      Row row = new Row(entry, position, Kind.DROPPED, label(f.said()));
-      add(row.between(f.from(), self), sentAt.getOrDefault(f.id(), -1));
-    } else if (fact instanceof Fact.Sent f && !arrived.contains(f.id())) {
-      add(new Row(entry, position, Kind.LOST, label(f.said())).between(self, f.to()), -1);
-    } else if (fact instanceof Fact.Happened f) {
-      boolean crash = f.kind().equals("RoleCrashed") || f.kind().equals("Ended");
-      Kind kind = crash ? Kind.CRASH : Kind.EVENT;
-      add(new Row(entry, position, kind, text(f)).between(self, self), -1);
-    } else if (fact instanceof Fact.Synced f) {
-      add(new Row(entry, position, Kind.SYNC, f.role() + " synced").between(self, self), -1);
+    switch (fact) {
+      case Fact.Received f -> {
+        String again = received.add(f.id()) ? "" : ", again";
+        Row row = new Row(entry, position, Kind.ARROW, label(f.said()) + again);
+        add(row.between(f.from(), self), sentAt.getOrDefault(f.id(), -1));
+      }
+      case Fact.Dropped f -> {
+        Row row = new Row(entry, position, Kind.DROPPED, label(f.said()));
+        add(row.between(f.from(), self), sentAt.getOrDefault(f.id(), -1));
+      }
+      case Fact.Sent f when !arrived.contains(f.id()) ->
+          add(new Row(entry, position, Kind.LOST, label(f.said())).between(self, f.to()), -1);
+      case Fact.Happened f -> {
+        boolean crash = f.kind().equals("RoleCrashed") || f.kind().equals("Ended");
+        Kind kind = crash ? Kind.CRASH : Kind.EVENT;
+        add(new Row(entry, position, kind, text(f)).between(self, self), -1);
+      }
+      case Fact.Synced f ->
+          add(new Row(entry, position, Kind.SYNC, f.role() + " synced").between(self, self), -1);
+      default -> {}
     }
   }
 

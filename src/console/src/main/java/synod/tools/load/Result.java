@@ -45,7 +45,7 @@ public record Result(
     long lastEndNs = Long.MIN_VALUE;
     for (Interval interval : intervals.stream().filter(Interval::isOutage).toList()) {
       boolean continues = interval.fromNs() == lastEndNs;
-      long from = continues ? outages.remove(outages.size() - 1).fromNs() : interval.fromNs();
+      long from = continues ? outages.removeLast().fromNs() : interval.fromNs();
       outages.add(new Outage(from, interval.toNs() - from));
       lastEndNs = interval.toNs();
     }

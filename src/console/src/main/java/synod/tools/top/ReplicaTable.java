@@ -161,7 +161,7 @@ record ReplicaTable(
       int ago = back;
       rates.add(replicas.stream().mapToDouble(r -> rate(r.rates(), ago)).max().orElse(0));
     }
-    double last = rates.isEmpty() ? 0 : rates.get(rates.size() - 1);
+    double last = rates.isEmpty() ? 0 : rates.getLast();
     int room = now.width() - LABEL_WIDTH - RATE_WIDTH - 1;
     return new ViewLine()
         .add("puts/s  ", ViewLine.Style.FAINT)

@@ -426,7 +426,7 @@ final class CommandsTest extends ConsoleFixture {
 
       assertTrue(output().endsWith("ended early; the demo has removed its keys"), this::output);
       List<List<String>> requests = replica.requests();
-      assertEquals(List.of("DEL", "demo:x"), requests.get(requests.size() - 1));
+      assertEquals(List.of("DEL", "demo:x"), requests.getLast());
     }
   }
 

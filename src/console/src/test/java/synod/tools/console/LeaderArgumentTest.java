@@ -61,7 +61,7 @@ final class LeaderArgumentTest extends ConsoleFixture {
       assertTrue(commands(five.address(5)).run("member " + typed), this::output);
 
       List<List<String>> requests = five.requests();
-      assertEquals("SYNOD MEMBER " + sent, String.join(" ", requests.get(requests.size() - 1)));
+      assertEquals("SYNOD MEMBER " + sent, String.join(" ", requests.getLast()));
     }
   }
 }

@@ -111,7 +111,7 @@ class FoldsTest {
   @Test
   void anExchangeWithAnotherEndDiffers() {
     exchanges(1, 4);
-    shown.remove(shown.size() - 1);
+    shown.removeLast();
 
     assertEquals(List.of(), found());
   }

@@ -52,17 +52,15 @@ final class MessagePack {
   private void write(Object value, int depth) {
     run.step(1);
     run.charge(1);
-    if (value instanceof Bytes text) {
-      writeSize(text.size(), 0xa0, 32, 0xd9);
-      output.write(text);
-    } else if (value instanceof Boolean flag) {
-      output.write(flag ? 0xc3 : 0xc2);
-    } else if (value instanceof Double number) {
-      writeNumber(number);
-    } else if (value instanceof LuaTable table && depth < DEEPEST) {
-      writeTable(table, depth + 1);
-    } else {
-      output.write(0xc0);
+    switch (value) {
+      case Bytes text -> {
+        writeSize(text.size(), 0xa0, 32, 0xd9);
+        output.write(text);
+      }
+      case Boolean flag -> output.write(flag ? 0xc3 : 0xc2);
+      case Double number -> writeNumber(number);
+      case LuaTable table when depth < DEEPEST -> writeTable(table, depth + 1);
+      default -> output.write(0xc0);
     }
   }
 

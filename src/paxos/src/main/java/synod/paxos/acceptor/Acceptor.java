@@ -79,21 +79,17 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
   public void receive(Envelope<Message.ToAcceptor> envelope, Outbox out) {
     ReplicaId from = envelope.from();
     Message.ToAcceptor message = envelope.message();
-    if (message instanceof Message.Accept accept) {
-      accept(from, accept, out);
-    } else if (message instanceof Message.Prepare prepare) {
-      prepare(from, prepare, out);
-    } else if (message instanceof Message.AskVotes ask) {
-      vote(from, ask, out);
-    } else if (message instanceof Message.Confirm confirm) {
-      confirm(from, confirm, out);
-    } else if (message instanceof Message.Release release) {
-      leases.release(release.ballot());
-      answerDelayed(out);
-    } else if (message instanceof Message.GrantEnded) {
-      answerDelayed(out);
-    } else {
-      relay(from, message, out);
+    switch (message) {
+      case Message.Accept accept -> accept(from, accept, out);
+      case Message.Prepare prepare -> prepare(from, prepare, out);
+      case Message.AskVotes ask -> vote(from, ask, out);
+      case Message.Confirm confirm -> confirm(from, confirm, out);
+      case Message.Release release -> {
+        leases.release(release.ballot());
+        answerDelayed(out);
+      }
+      case Message.GrantEnded _ -> answerDelayed(out);
+      default -> relay(from, message, out);
     }
   }
 
@@ -125,14 +121,11 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
    */
   public void listen(Envelope<Message.ToAcceptor> envelope, Outbox out) {
     Message.ToAcceptor message = envelope.message();
-    if (message instanceof Message.Accept accept) {
-      passOn(accept, out);
-    } else if (message instanceof Message.Confirm confirm) {
-      hear(confirm.ballot());
-    } else if (message instanceof Message.AskVotes ask) {
-      hear(ask.ballot());
-    } else {
-      relay(envelope.from(), message, out);
+    switch (message) {
+      case Message.Accept accept -> passOn(accept, out);
+      case Message.Confirm confirm -> hear(confirm.ballot());
+      case Message.AskVotes ask -> hear(ask.ballot());
+      default -> relay(envelope.from(), message, out);
     }
   }
 
@@ -200,7 +193,7 @@ public final class Acceptor implements Role<Message.ToAcceptor> {
     if (page.isEmpty()) {
       return 0;
     }
-    long next = page.get(page.size() - 1).slot() + 1;
+    long next = page.getLast().slot() + 1;
     return journal.accepted(next, 1).isEmpty() ? 0 : next;
   }
 

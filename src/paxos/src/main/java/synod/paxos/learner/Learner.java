@@ -180,20 +180,22 @@ public final class Learner implements Role<Message.ToLearner> {
   @Override
   public void receive(Envelope<Message.ToLearner> envelope, Outbox out) {
     Message.ToLearner message = envelope.message();
-    if (message instanceof Message.Accepted accepted) {
-      accepted(envelope.from(), accepted, out);
-    } else if (message instanceof Message.Journaled m) {
-      take(new Acceptance(m.slot(), m.ballot(), m.batch()), journaled, m.chosen(), out);
-    } else if (message instanceof Message.Proposed m) {
-      take(new Acceptance(m.slot(), m.ballot(), m.batch()), proposed, m.chosen(), out);
-    } else if (message instanceof Message.Recalled recalled) {
-      recalled.accepted().forEach(own -> hold(own, journaled));
-      applyChosen(out);
-    } else if (message instanceof Message.Chosen chosen) {
-      announced(chosen.ballot(), chosen.chosen());
-      applyChosen(out);
-    } else if (message instanceof Message.Learned learned) {
-      learned(learned, out);
+    switch (message) {
+      case Message.Accepted accepted -> accepted(envelope.from(), accepted, out);
+      case Message.Journaled m ->
+          take(new Acceptance(m.slot(), m.ballot(), m.batch()), journaled, m.chosen(), out);
+      case Message.Proposed m ->
+          take(new Acceptance(m.slot(), m.ballot(), m.batch()), proposed, m.chosen(), out);
+      case Message.Recalled recalled -> {
+        recalled.accepted().forEach(own -> hold(own, journaled));
+        applyChosen(out);
+      }
+      case Message.Chosen chosen -> {
+        announced(chosen.ballot(), chosen.chosen());
+        applyChosen(out);
+      }
+      case Message.Learned learned -> learned(learned, out);
+      default -> {}
     }
   }
 

@@ -123,34 +123,26 @@ public final class Proposer implements Role<Message.ToProposer> {
   public void receive(Envelope<Message.ToProposer> envelope, Outbox out) {
     ReplicaId from = envelope.from();
     Message.ToProposer message = envelope.message();
-    if (message instanceof Message.Submit submit) {
-      submit(from, submit, out);
-    } else if (message instanceof Message.SlotChosen chosen) {
-      slotChosen(chosen, out);
-    } else if (message instanceof Message.Read read) {
-      read(from, read, out);
-    } else if (message instanceof Message.Confirmed confirmed) {
-      confirmed(from, confirmed, out);
-    } else if (message instanceof Message.Alarm && state == State.LEADING) {
-      leader.alarmRang(out);
-    } else if (message instanceof Message.Promise promise) {
-      promised(from, promise, out);
-    } else if (message instanceof Message.Rejected rejected) {
-      rejected(from, rejected, out);
-    } else if (message instanceof Message.Missing missing && leadsAt(missing.ballot())) {
-      leader.missing(from, missing, out);
-    } else if (message instanceof Message.Writing writing && writing.ballot().equals(ballot)) {
-      writing(from);
-    } else if (message instanceof Message.AskReceipt ask) {
-      answer(from, ask, out);
-    } else if (message instanceof Message.Lead lead) {
-      lead(lead, out);
-    } else if (message instanceof Message.HandOver handOver) {
-      handOver(from, handOver, out);
-    } else if (message instanceof Message.StepDown stepDown) {
-      stepDown(stepDown, out);
-    } else if (message instanceof Message.Change change && state == State.LEADING) {
-      Epoch.read(change.epoch()).ifPresent(next -> leader.change(next, out));
+    switch (message) {
+      case Message.Submit submit -> submit(from, submit, out);
+      case Message.SlotChosen chosen -> slotChosen(chosen, out);
+      case Message.Read read -> read(from, read, out);
+      case Message.Confirmed confirmed -> confirmed(from, confirmed, out);
+      case Message.Alarm _ when state == State.LEADING -> leader.alarmRang(out);
+      case Message.Promise promise -> promised(from, promise, out);
+      case Message.Rejected rejected -> rejected(from, rejected, out);
+      case Message.Missing missing when leadsAt(missing.ballot()) ->
+          leader.missing(from, missing, out);
+      case Message.Writing writing when writing.ballot().equals(ballot) -> writing(from);
+      case Message.AskReceipt ask -> answer(from, ask, out);
+      case Message.Lead lead -> lead(lead, out);
+      case Message.HandOver handOver -> handOver(from, handOver, out);
+      case Message.StepDown stepDown -> stepDown(stepDown, out);
+      case Message.Change change when state == State.LEADING ->
+          Epoch.read(change.epoch()).ifPresent(next -> leader.change(next, out));
+      case Message.Alarm _, Message.Missing _, Message.Writing _, Message.Change _ -> {
+        // It concerns a ballot at which this proposer does not lead.
+      }
     }
   }
 

@@ -79,7 +79,7 @@ final class QuorumSelector {
     List<ReplicaId> ranking = new ArrayList<>(replicas.subList(own + 1, replicas.size()));
     ranking.addAll(replicas.subList(0, Math.max(0, own)));
     ranking.sort(
-        Comparator.comparing((ReplicaId acceptor) -> -helped.getOrDefault(acceptor, 0))
+        Comparator.comparingInt((ReplicaId acceptor) -> -helped.getOrDefault(acceptor, 0))
             .thenComparing(suspects::contains));
     ranking.add(0, leader);
     return List.copyOf(ranking.subList(0, size));

@@ -38,30 +38,33 @@ public final class HostedGateway implements Hosted<Message.ToGateway> {
 
   @Override
   public void handle(RoleInput<Message.ToGateway> input, Mailbox<Message.ToGateway> self) {
-    if (input instanceof ControlMessage.Requests requests) {
-      arrived = requests.gathered().take().iterator();
-      while (arrived.hasNext()) {
-        accept(arrived.next());
+    switch (input) {
+      case ControlMessage.Requests requests -> {
+        arrived = requests.gathered().take().iterator();
+        while (arrived.hasNext()) {
+          accept(arrived.next());
+        }
+        arrived = Collections.emptyIterator();
+        flushSoon(self);
       }
-      arrived = Collections.emptyIterator();
-      flushSoon(self);
-    } else if (input instanceof ControlMessage.ChangeMembers change) {
-      gateway.change(change.wanted(), change.needed(), change.then(), outbox);
-    } else if (input instanceof ControlMessage.GiveUp) {
-      gateway.giveUpAll();
-    } else if (input instanceof ControlMessage.Flush) {
-      flushing = false;
-      gateway.flush(outbox);
-    } else if (input instanceof ControlMessage.Tick) {
-      backlog.reset();
-      gateway.tick(shared.clock().getAsLong(), outbox);
-    } else if (input instanceof ControlMessage.Start) {
-      gateway.start(shared.clock().getAsLong(), outbox);
-    } else if (input instanceof Envelope<Message.ToGateway> envelope) {
-      receive(envelope);
-    } else if (input instanceof ControlMessage.Traced<Message.ToGateway> traced) {
-      shared.observers().trace().received(traced);
-      receive(traced.envelope());
+      case ControlMessage.ChangeMembers change ->
+          gateway.change(change.wanted(), change.needed(), change.then(), outbox);
+      case ControlMessage.GiveUp _ -> gateway.giveUpAll();
+      case ControlMessage.Flush<?> _ -> {
+        flushing = false;
+        gateway.flush(outbox);
+      }
+      case ControlMessage.Tick<?> _ -> {
+        backlog.reset();
+        gateway.tick(shared.clock().getAsLong(), outbox);
+      }
+      case ControlMessage.Start<?> _ -> gateway.start(shared.clock().getAsLong(), outbox);
+      case Envelope<Message.ToGateway> envelope -> receive(envelope);
+      case ControlMessage.Traced<Message.ToGateway> traced -> {
+        shared.observers().trace().received(traced);
+        receive(traced.envelope());
+      }
+      default -> {}
     }
     outbox.release();
   }

@@ -114,22 +114,22 @@ public final class HostedRole<M extends Message> implements Hosted<M> {
     }
 
     void handle(RoleInput<M> input) {
-      if (input instanceof Envelope<M> envelope) {
-        receiveUntraced(envelope, Bytes.EMPTY);
-      } else if (input instanceof Sealed<M> sealed && name == RoleName.ELECTOR) {
-        receiveUntraced(sealed.envelope(), sealed.seal());
-      } else if (input instanceof ControlMessage.Traced<M> traced) {
-        observers.trace().received(traced);
-        receive(traced.envelope());
-      } else if (input instanceof ControlMessage.Tick) {
-        role.tick(now(), outbox);
-        release();
-      } else if (input instanceof ControlMessage.Flush) {
-        flush();
-      } else if (input instanceof ControlMessage.Synced<M> synced) {
-        synced(synced);
-      } else if (input instanceof ControlMessage.Crash<M> crash) {
-        throw new CrashedOnPurpose(crash.why());
+      switch (input) {
+        case Envelope<M> envelope -> receiveUntraced(envelope, Bytes.EMPTY);
+        case Sealed<M> sealed when name == RoleName.ELECTOR ->
+            receiveUntraced(sealed.envelope(), sealed.seal());
+        case ControlMessage.Traced<M> traced -> {
+          observers.trace().received(traced);
+          receive(traced.envelope());
+        }
+        case ControlMessage.Tick<?> _ -> {
+          role.tick(now(), outbox);
+          release();
+        }
+        case ControlMessage.Flush<?> _ -> flush();
+        case ControlMessage.Synced<M> synced -> synced(synced);
+        case ControlMessage.Crash<M> crash -> throw new CrashedOnPurpose(crash.why());
+        default -> {}
       }
     }
 

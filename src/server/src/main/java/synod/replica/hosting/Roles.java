@@ -19,16 +19,13 @@ public record Roles(
 
   /** Delivers the envelope of a message, traced or not, to the role that the message is for. */
   public void deliver(Message message, RoleInput<?> input) {
-    if (message instanceof Message.ToAcceptor) {
-      acceptor.tell(typed(input));
-    } else if (message instanceof Message.ToLearner) {
-      learner.tell(typed(input));
-    } else if (message instanceof Message.ToProposer) {
-      proposer.tell(typed(input));
-    } else if (message instanceof Message.ToGateway) {
-      gateway.tell(typed(input));
-    } else if (message instanceof Message.ToElector) {
-      elector.tell(typed(input));
+    switch (message) {
+      case Message.ToAcceptor _ -> acceptor.tell(typed(input));
+      case Message.ToLearner _ -> learner.tell(typed(input));
+      case Message.ToProposer _ -> proposer.tell(typed(input));
+      case Message.ToGateway _ -> gateway.tell(typed(input));
+      case Message.ToElector _ -> elector.tell(typed(input));
+      default -> {}
     }
   }
 

@@ -60,7 +60,7 @@ record MemberArguments(
   }
 
   static boolean endsWithDryRun(List<Bytes> arguments) {
-    return arguments.get(arguments.size() - 1).utf8().equalsIgnoreCase(DRY_RUN);
+    return arguments.getLast().utf8().equalsIgnoreCase(DRY_RUN);
   }
 
   static MemberArguments parse(List<String> arguments) {

@@ -108,7 +108,7 @@ public final class ConfiguredPassword implements AutoCloseable {
   }
 
   private void retry(Runnable then) {
-    var unused = events.loop().after(RETRY, () -> attempt(() -> {}));
+    var _ = events.loop().after(RETRY, () -> attempt(() -> {}));
     then.run();
   }
 

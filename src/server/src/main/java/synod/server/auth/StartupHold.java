@@ -131,7 +131,7 @@ public final class StartupHold implements Hold {
       confirm(beganAt);
     } else {
       end(OLD_LEVEL, beganAt);
-      var unused = events.loop().after(TAKEOVER_RETRY, this::tryAgain);
+      var _ = events.loop().after(TAKEOVER_RETRY, this::tryAgain);
     }
   }
 

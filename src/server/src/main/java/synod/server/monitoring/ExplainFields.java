@@ -177,31 +177,36 @@ final class ExplainFields {
   }
 
   private void leadership(Event event) {
-    if (event instanceof Event.Elected e) {
-      put("elected.round", e.round());
-      put("elected.winner", e.winner());
-      put("elected.why", ReasonText.of(e));
-    } else if (event instanceof Event.RingClosed e) {
-      put("closed.round", e.round());
-      put("closed.path", ReplicaId.join(" ", e.path()));
-    } else if (event instanceof Event.Recovered e) {
-      put("recovered.ballot", e.ballot());
-      put("recovered.by", ReplicaId.join(" ", e.acceptors()));
-      put("recovered.from", e.from());
-      put("recovered.adopted", e.adopted());
-      put("recovered.gaps", e.gaps());
-    } else if (event instanceof Event.Led e) {
-      put("led.ballot", e.ballot());
-    } else if (event instanceof Event.StoodDown e) {
-      put("stooddown.ballot", e.ballot());
-    } else if (event instanceof Event.TakeoverEnded e) {
-      put("takeover.leads", e.reason() == Event.TakeoverEnded.Reason.LEADS ? "yes" : "no");
-    } else if (event instanceof Event.Nominated e) {
-      put("nominated.ballot", e.ballot());
-      slowness("nominated", e.why());
-    } else if (event instanceof Event.StaysSlow e) {
-      put("staysslow.ballot", e.ballot());
-      slowness("staysslow", e.why());
+    switch (event) {
+      case Event.Elected e -> {
+        put("elected.round", e.round());
+        put("elected.winner", e.winner());
+        put("elected.why", ReasonText.of(e));
+      }
+      case Event.RingClosed e -> {
+        put("closed.round", e.round());
+        put("closed.path", ReplicaId.join(" ", e.path()));
+      }
+      case Event.Recovered e -> {
+        put("recovered.ballot", e.ballot());
+        put("recovered.by", ReplicaId.join(" ", e.acceptors()));
+        put("recovered.from", e.from());
+        put("recovered.adopted", e.adopted());
+        put("recovered.gaps", e.gaps());
+      }
+      case Event.Led e -> put("led.ballot", e.ballot());
+      case Event.StoodDown e -> put("stooddown.ballot", e.ballot());
+      case Event.TakeoverEnded e ->
+          put("takeover.leads", e.reason() == Event.TakeoverEnded.Reason.LEADS ? "yes" : "no");
+      case Event.Nominated e -> {
+        put("nominated.ballot", e.ballot());
+        slowness("nominated", e.why());
+      }
+      case Event.StaysSlow e -> {
+        put("staysslow.ballot", e.ballot());
+        slowness("staysslow", e.why());
+      }
+      default -> {}
     }
   }
 

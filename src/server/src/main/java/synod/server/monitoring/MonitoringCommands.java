@@ -90,7 +90,7 @@ public final class MonitoringCommands {
     for (var event : events.entrySet()) {
       List<LatencySpikes.Spike> all = event.getValue().all();
       if (!all.isEmpty()) {
-        LatencySpikes.Spike last = all.get(all.size() - 1);
+        LatencySpikes.Spike last = all.getLast();
         latest.add(
             Reply.array(
                 Reply.text(event.getKey()),

@@ -41,7 +41,7 @@ final class Lifecycle {
   }
 
   void whenClosed(Runnable action) {
-    var unused = closed.thenRun(action);
+    var _ = closed.thenRun(action);
   }
 
   // ---------------------------------------------------------------- transitions

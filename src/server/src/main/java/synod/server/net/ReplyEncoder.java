@@ -21,39 +21,33 @@ final class ReplyEncoder {
   private ReplyEncoder() {}
 
   static void write(ByteBuf out, Reply reply, int protocol) {
-    if (reply instanceof Reply.Simple simple) {
-      if (simple.text().equals("OK")) {
-        out.writeBytes(OK);
-      } else {
-        line(out, '+', simple.text());
+    switch (reply) {
+      case Reply.Simple simple -> {
+        if (simple.text().equals("OK")) {
+          out.writeBytes(OK);
+        } else {
+          line(out, '+', simple.text());
+        }
       }
-    } else if (reply instanceof Reply.Bulk bulk) {
-      string(out, bulk.bytes());
-    } else if (reply instanceof Reply.Verbatim verbatim) {
-      beginVerbatim(out, verbatim, protocol);
-      out.writeBytes(verbatim.text().array()).writeShort(CRLF);
-    } else if (reply instanceof Reply.Nil) {
-      ByteBufUtil.writeAscii(out, protocol == 3 ? "_\r\n" : "$-1\r\n");
-    } else if (reply instanceof Reply.NoArray) {
-      ByteBufUtil.writeAscii(out, protocol == 3 ? "_\r\n" : "*-1\r\n");
-    } else if (reply instanceof Reply.Int integer) {
-      line(out, ':', integer.value());
-    } else if (reply instanceof Reply.Failure failure) {
-      line(out, '-', oneLine(failure.text()));
-    } else if (reply instanceof Reply.Real real) {
-      number(out, ',', Bytes.utf8(Reals.text(real.value())), protocol);
-    } else if (reply instanceof Reply.RealText real) {
-      number(out, ',', real.digits(), protocol);
-    } else if (reply instanceof Reply.Deferred deferred) {
-      write(out, deferred.read().get(), protocol);
-    } else if (reply instanceof Reply.Bool bool) {
-      boolean value = bool.value();
-      ByteBufUtil.writeAscii(
-          out, protocol == 3 ? value ? "#t\r\n" : "#f\r\n" : value ? ":1\r\n" : ":0\r\n");
-    } else if (reply instanceof Reply.BigNumber number) {
-      number(out, '(', number.digits(), protocol);
-    } else {
-      writeAll(out, begin(out, reply, protocol), protocol);
+      case Reply.Bulk bulk -> string(out, bulk.bytes());
+      case Reply.Verbatim verbatim -> {
+        beginVerbatim(out, verbatim, protocol);
+        out.writeBytes(verbatim.text().array()).writeShort(CRLF);
+      }
+      case Reply.Nil _ -> ByteBufUtil.writeAscii(out, protocol == 3 ? "_\r\n" : "$-1\r\n");
+      case Reply.NoArray _ -> ByteBufUtil.writeAscii(out, protocol == 3 ? "_\r\n" : "*-1\r\n");
+      case Reply.Int integer -> line(out, ':', integer.value());
+      case Reply.Failure failure -> line(out, '-', oneLine(failure.text()));
+      case Reply.Real real -> number(out, ',', Bytes.utf8(Reals.text(real.value())), protocol);
+      case Reply.RealText real -> number(out, ',', real.digits(), protocol);
+      case Reply.Deferred deferred -> write(out, deferred.read().get(), protocol);
+      case Reply.Bool bool -> {
+        boolean value = bool.value();
+        ByteBufUtil.writeAscii(
+            out, protocol == 3 ? value ? "#t\r\n" : "#f\r\n" : value ? ":1\r\n" : ":0\r\n");
+      }
+      case Reply.BigNumber number -> number(out, '(', number.digits(), protocol);
+      default -> writeAll(out, begin(out, reply, protocol), protocol);
     }
   }
 

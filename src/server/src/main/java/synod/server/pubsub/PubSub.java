@@ -238,7 +238,7 @@ public final class PubSub implements StoreEvents.Listener {
 
   private void advancePassed(SlotEvents events) {
     if (!events.changes().isEmpty()) {
-      passed = events.changes().get(events.changes().size() - 1).version() + 1;
+      passed = events.changes().getLast().version() + 1;
     }
   }
 
@@ -264,7 +264,7 @@ public final class PubSub implements StoreEvents.Listener {
         concerned.addAll(clients);
       }
     }
-    long next = ofSlot.get(ofSlot.size() - 1).version() + 1;
+    long next = ofSlot.getLast().version() + 1;
     concerned.forEach(client -> client.slotEnded(next));
   }
 

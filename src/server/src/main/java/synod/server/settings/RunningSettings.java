@@ -146,7 +146,7 @@ public final class RunningSettings {
       try {
         SettingsFile.Reading file = readFile();
         loop.post(() -> {
-          var unused = take(file).thenAccept(done);
+          var _ = take(file).thenAccept(done);
         });
       } catch (BadSettings problems) {
         loop.post(() -> refused.accept(problems));

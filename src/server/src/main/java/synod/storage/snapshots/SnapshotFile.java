@@ -82,7 +82,7 @@ public record SnapshotFile(Path path, Snapshot name, boolean isCompressed) {
   public static Optional<SnapshotFile> newestIn(Path directory) {
     return DurableFiles.list(directory).stream()
         .flatMap(path -> parse(path).stream())
-        .max(Comparator.comparing(file -> file.name().slot()));
+        .max(Comparator.comparingLong(file -> file.name().slot()));
   }
 
   /**

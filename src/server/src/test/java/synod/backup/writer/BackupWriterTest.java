@@ -166,7 +166,7 @@ class BackupWriterTest {
   /** Each snapshot of the last range, with the log after it, gives the state of the replica. */
   private static void assertRestores(BackedUpReplica machine, Path directory) {
     BackupHistory history = history(directory);
-    Range last = history.ranges().get(history.ranges().size() - 1);
+    Range last = history.ranges().getLast();
     for (StoredSnapshot snapshot : history.snapshots()) {
       if (snapshot.point().slot() >= last.first().slot()) {
         Tables tables = SnapshotFile.ofBackup(snapshot.file()).load(From.CACHE, () -> false);

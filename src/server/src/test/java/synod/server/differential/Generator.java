@@ -116,7 +116,7 @@ final class Generator {
     int how = command.size() == 1 ? 0 : random.nextInt(5);
     switch (how) {
       case 0 -> command.add(oneOf(BAD_ARGUMENTS));
-      case 1 -> command.remove(command.size() - 1);
+      case 1 -> command.removeLast();
       default -> command.set(random.nextInt(1, command.size()), oneOf(BAD_ARGUMENTS));
     }
     return request.with(command);

@@ -58,7 +58,7 @@ interface RequestTemplate {
       if (token.equals("|")) {
         choices.add(new ArrayList<>());
       } else {
-        choices.get(choices.size() - 1).add(part(token, tokens));
+        choices.getLast().add(part(token, tokens));
       }
     }
     return (arguments, draw) ->

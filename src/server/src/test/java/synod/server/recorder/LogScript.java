@@ -302,7 +302,7 @@ final class LogScript {
     trial.last = last;
     trial.runAll(lines.replace("<n>", "" + number));
     List<Answer> answers = trial.log.answers();
-    Matcher numbers = NUMBERS.matcher(errorsIn(answers.get(answers.size() - 1)));
+    Matcher numbers = NUMBERS.matcher(errorsIn(answers.getLast()));
     return numbers.replaceAll("") + " in slots: " + trial.log.slots().size();
   }
 

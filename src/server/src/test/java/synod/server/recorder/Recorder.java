@@ -71,8 +71,7 @@ final class Recorder {
     for (Script script : scriptsOf(level)) {
       if (logs.stream().noneMatch(log -> log.name().equals(script.name))) {
         logs.add(script.record(level));
-        System.out.println(
-            script.name + ": " + logs.get(logs.size() - 1).slots().size() + " slots");
+        System.out.println(script.name + ": " + logs.getLast().slots().size() + " slots");
       }
     }
     RecordedLog.write(logs, file);

@@ -485,7 +485,7 @@ class LogTest extends JournalContractTest {
       log.accept(accepted);
       if (slot % 3 == 0) {
         applied.add(acceptance(slot, B2, "chosen").batch());
-        log.learn(slot, applied.get(applied.size() - 1));
+        log.learn(slot, applied.getLast());
       } else {
         applied.add(accepted.batch());
       }

@@ -152,7 +152,7 @@ final class Streams {
     }
     List<String> owners = new ArrayList<>();
     consumers.forEach((consumer, count) -> owners.add("[$" + consumer + " $" + count + "]"));
-    String ends = " $" + ids.get(0) + " $" + ids.get(ids.size() - 1);
+    String ends = " $" + ids.get(0) + " $" + ids.getLast();
     return "[" + number(ids.size()) + ends + " [" + String.join(" ", owners) + "]]";
   }
 }

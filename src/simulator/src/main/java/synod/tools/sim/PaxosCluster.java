@@ -67,14 +67,14 @@ final class PaxosCluster implements TwoPhaseComparison.Store, Observer {
   public void happened(SimulatedReplica at, Event event) {
     long now = world.timeline().now();
     int self = at.self().number();
-    if (event instanceof Event.Proposed one) {
-      proposed.putIfAbsent(one.slot(), now);
-    } else if (event instanceof Event.SlotChosen one && at.leads()) {
-      Optional.ofNullable(proposed.remove(one.slot())).ifPresent(began -> chosenAt.put(began, now));
-    } else if (event instanceof Event.Led one) {
-      log.addEvent(self, "proposer", "Led", one.slot(), "at " + one.ballot());
-    } else if (event instanceof Event.Suspected) {
-      log.addEvent(self, "elector", "Suspected", 0, event.toString());
+    switch (event) {
+      case Event.Proposed one -> proposed.putIfAbsent(one.slot(), now);
+      case Event.SlotChosen one when at.leads() ->
+          Optional.ofNullable(proposed.remove(one.slot()))
+              .ifPresent(began -> chosenAt.put(began, now));
+      case Event.Led one -> log.addEvent(self, "proposer", "Led", one.slot(), "at " + one.ballot());
+      case Event.Suspected _ -> log.addEvent(self, "elector", "Suspected", 0, event.toString());
+      default -> {}
     }
   }
 

@@ -61,7 +61,7 @@ final class Combination {
 
   /** Sums of doubles depend on their order. Redis adds the scores of smaller sets first. */
   private List<Input> bySize() {
-    return inputs.stream().sorted(Comparator.comparing(each -> each.operand().size())).toList();
+    return inputs.stream().sorted(Comparator.comparingLong(each -> each.operand().size())).toList();
   }
 
   List<Scored> union() {

@@ -16,14 +16,12 @@ final class AscendingIds<E extends Exception> implements RdbItem.Parts<E> {
 
   @Override
   public void accept(RdbItem.Part part) throws E {
-    if (part instanceof RdbItem.Entries some) {
-      some.entries().stream().map(StreamEntry::id).forEach(this::advance);
-    } else if (part instanceof RdbItem.Delivery delivery) {
-      advance(delivery.id());
-    } else if (part instanceof RdbItem.Owns owned) {
-      advance(owned.id());
-    } else {
-      last = EntryId.ZERO;
+    switch (part) {
+      case RdbItem.Entries some ->
+          some.entries().stream().map(StreamEntry::id).forEach(this::advance);
+      case RdbItem.Delivery delivery -> advance(delivery.id());
+      case RdbItem.Owns owned -> advance(owned.id());
+      default -> last = EntryId.ZERO;
     }
     parts.accept(part);
   }

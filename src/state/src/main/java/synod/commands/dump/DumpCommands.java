@@ -188,23 +188,26 @@ public final class DumpCommands {
   }
 
   private static void store(Dumped value, Database.Key key, Database database) {
-    if (value instanceof Dumped.Text text) {
-      key.set(text.value());
-    } else if (value instanceof Dumped.Fields hash) {
-      store(hash, key, database);
-    } else if (value instanceof Dumped.Members set) {
-      pay(set.names().size(), database);
-      key.members().fill(set.names());
-    } else if (value instanceof Dumped.Scores sorted) {
-      pay(sorted.scores().size(), database);
-      double[] scores = sorted.scores().values().stream().mapToDouble(score -> score).toArray();
-      key.sortedSet().fill(List.copyOf(sorted.scores().keySet()), scores, () -> {});
-    } else if (value instanceof Dumped.Items list) {
-      pay(list.items().size(), database);
-      key.items().addAll(End.LAST, list.items());
-    } else if (value instanceof DumpedStream stream) {
-      payForEach(stream.entries().size(), database);
-      new StreamDump(database, key.name()).store(stream);
+    switch (value) {
+      case Dumped.Text text -> key.set(text.value());
+      case Dumped.Fields hash -> store(hash, key, database);
+      case Dumped.Members set -> {
+        pay(set.names().size(), database);
+        key.members().fill(set.names());
+      }
+      case Dumped.Scores sorted -> {
+        pay(sorted.scores().size(), database);
+        double[] scores = sorted.scores().values().stream().mapToDouble(score -> score).toArray();
+        key.sortedSet().fill(List.copyOf(sorted.scores().keySet()), scores, () -> {});
+      }
+      case Dumped.Items list -> {
+        pay(list.items().size(), database);
+        key.items().addAll(End.LAST, list.items());
+      }
+      case DumpedStream stream -> {
+        payForEach(stream.entries().size(), database);
+        new StreamDump(database, key.name()).store(stream);
+      }
     }
   }
 

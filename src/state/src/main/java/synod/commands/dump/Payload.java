@@ -127,33 +127,36 @@ public final class Payload {
       ExpiringFields.write(hash, out);
       return close(out, ExpiringFields.VERSION);
     }
-    if (value instanceof Dumped.Text text) {
-      out.putByte(0);
-      out.putString(text.value());
-    } else if (value instanceof Dumped.Items list) {
-      putAll(1, list.items(), out);
-    } else if (value instanceof Dumped.Members set) {
-      putAll(2, set.names(), out);
-    } else if (value instanceof Dumped.Fields hash) {
-      out.putByte(4);
-      out.putLength(hash.values().size());
-      hash.values()
-          .forEach((name, field) -> {
-            out.putString(name);
-            out.putString(field);
-          });
-    } else if (value instanceof Dumped.Scores sorted) {
-      out.putByte(5);
-      out.putLength(sorted.scores().size());
-      sorted
-          .scores()
-          .forEach((member, score) -> {
-            out.putString(member);
-            out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
-          });
-    } else if (value instanceof DumpedStream stream) {
-      new StreamWriter(out, stream.hasReleased()).write(stream);
-      return close(out, stream.hasReleased() ? NEWEST_OF_REDIS : WRITTEN_FOR_STREAMS);
+    switch (value) {
+      case Dumped.Text text -> {
+        out.putByte(0);
+        out.putString(text.value());
+      }
+      case Dumped.Items list -> putAll(1, list.items(), out);
+      case Dumped.Members set -> putAll(2, set.names(), out);
+      case Dumped.Fields hash -> {
+        out.putByte(4);
+        out.putLength(hash.values().size());
+        hash.values()
+            .forEach((name, field) -> {
+              out.putString(name);
+              out.putString(field);
+            });
+      }
+      case Dumped.Scores sorted -> {
+        out.putByte(5);
+        out.putLength(sorted.scores().size());
+        sorted
+            .scores()
+            .forEach((member, score) -> {
+              out.putString(member);
+              out.putNumber(Double.doubleToLongBits(score), Long.BYTES);
+            });
+      }
+      case DumpedStream stream -> {
+        new StreamWriter(out, stream.hasReleased()).write(stream);
+        return close(out, stream.hasReleased() ? NEWEST_OF_REDIS : WRITTEN_FOR_STREAMS);
+      }
     }
     return close(out, WRITTEN);
   }

@@ -51,7 +51,7 @@ record StreamWriter(Output out, boolean hasReleased) {
         nodes.add(new ArrayList<>());
         room = NODE_BYTES;
       }
-      nodes.get(nodes.size() - 1).add(entry);
+      nodes.getLast().add(entry);
       room -= entry.replyBytes();
     }
     out.putLength(nodes.size());

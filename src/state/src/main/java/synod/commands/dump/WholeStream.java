@@ -41,26 +41,27 @@ final class WholeStream implements RdbItem.Parts<RuntimeException> {
 
   @Override
   public void accept(RdbItem.Part part) {
-    if (part instanceof RdbItem.Entries some) {
-      entries.addAll(some.entries());
-    } else if (part instanceof RdbItem.Counters counters) {
-      endEntries(counters.past());
-    } else if (part instanceof RdbItem.Group next) {
-      group = next;
-    } else if (part instanceof Delivery delivery) {
-      check(delivery.id().isAfter(EntryId.ZERO) && delivery.count() >= 0);
-      check(unowned.put(delivery.id(), delivery) == null);
-    } else if (part instanceof RdbItem.Member member) {
-      owner = member.name();
-      check(consumers.put(owner, new Consumer(owner, member.seenAt(), member.activeAt())) == null);
-    } else if (part instanceof RdbItem.Owns owned) {
-      Delivery delivery = take(owned.id());
-      budget.unpack(owner.size()); // the store keeps the name with each pending entry
-      pending.put(owned.id(), new Pending(owned.id(), owner, delivery.time(), delivery.count()));
-    } else if (part instanceof RdbItem.Released released) {
-      pending.put(released.id(), Pending.released(released.id(), take(released.id()).count()));
-    } else {
-      endGroup();
+    switch (part) {
+      case RdbItem.Entries some -> entries.addAll(some.entries());
+      case RdbItem.Counters counters -> endEntries(counters.past());
+      case RdbItem.Group next -> group = next;
+      case Delivery delivery -> {
+        check(delivery.id().isAfter(EntryId.ZERO) && delivery.count() >= 0);
+        check(unowned.put(delivery.id(), delivery) == null);
+      }
+      case RdbItem.Member member -> {
+        owner = member.name();
+        check(
+            consumers.put(owner, new Consumer(owner, member.seenAt(), member.activeAt())) == null);
+      }
+      case RdbItem.Owns owned -> {
+        Delivery delivery = take(owned.id());
+        budget.unpack(owner.size()); // the store keeps the name with each pending entry
+        pending.put(owned.id(), new Pending(owned.id(), owner, delivery.time(), delivery.count()));
+      }
+      case RdbItem.Released released ->
+          pending.put(released.id(), Pending.released(released.id(), take(released.id()).count()));
+      default -> endGroup();
     }
   }
 

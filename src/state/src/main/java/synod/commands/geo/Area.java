@@ -119,7 +119,7 @@ sealed interface Area {
     @Override
     public boolean contains(Position position) {
       boolean isInside = false;
-      Position from = vertices.get(vertices.size() - 1);
+      Position from = vertices.getLast();
       for (Position to : vertices) {
         if ((to.latitude() > position.latitude()) != (from.latitude() > position.latitude())) {
           double rise = position.latitude() - to.latitude();

@@ -124,7 +124,7 @@ final class OldStreams {
     @Override
     protected void advance(
         ConsumerGroup group, StreamRead.Reader reader, List<StreamEntry> entries) {
-      group.advanceByLag(entries.get(entries.size() - 1).id(), entries.size());
+      group.advanceByLag(entries.getLast().id(), entries.size());
       group.setActive(reader.consumer(), database.now());
     }
   }

@@ -184,7 +184,7 @@ public class StreamReadCommands {
 
   /** Notes that a consumer has got these new entries. */
   protected void advance(ConsumerGroup group, StreamRead.Reader reader, List<StreamEntry> entries) {
-    group.advance(entries.get(entries.size() - 1).id(), entries.size());
+    group.advance(entries.getLast().id(), entries.size());
     if (reader.acknowledges()) {
       group.setActive(reader.consumer(), database.now());
     }

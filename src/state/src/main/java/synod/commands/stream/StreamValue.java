@@ -154,7 +154,7 @@ public final class StreamValue {
     if (!oldest.isEmpty()) {
       oldest.forEach(id -> entries.remove(id.bytes()));
       length -= oldest.size();
-      first = firstFrom(oldest.get(oldest.size() - 1));
+      first = firstFrom(oldest.getLast());
       save();
     }
   }

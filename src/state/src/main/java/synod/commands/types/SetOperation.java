@@ -80,7 +80,7 @@ public enum SetOperation implements SetCommands.Combiner {
     Collections.sort(all);
     List<Bytes> distinct = new ArrayList<>();
     for (Bytes member : all) {
-      if (distinct.isEmpty() || !distinct.get(distinct.size() - 1).equals(member)) {
+      if (distinct.isEmpty() || !distinct.getLast().equals(member)) {
         distinct.add(member);
       }
     }
@@ -89,7 +89,7 @@ public enum SetOperation implements SetCommands.Combiner {
 
   /** Looks the members of the smallest set up in the others. */
   private static List<Bytes> intersection(List<Elements> sets, MemoryLimit limit) {
-    List<Elements> bySize = sets.stream().sorted(Comparator.comparing(Elements::size)).toList();
+    List<Elements> bySize = sets.stream().sorted(Comparator.comparingLong(Elements::size)).toList();
     List<Elements> others = bySize.subList(1, bySize.size());
     return filter(
         bySize.get(0), member -> others.stream().allMatch(set -> has(set, member)), limit);

@@ -85,7 +85,7 @@ public final class ElementCopy {
           table.put(ElementTables.key(to, name), record.getValue());
         }
       }
-      Bytes last = part.get(part.size() - 1).getKey();
+      Bytes last = part.getLast().getKey();
       part = partFrom(Bytes.of(Arrays.copyOf(last.array(), last.size() + 1)), table);
     }
   }

@@ -266,7 +266,7 @@ public final class ElementTables {
         });
     long id = ByteReader.longAt(prefix, 0);
     if (packs && !names.isEmpty()) {
-      table.cut(prefix, key(id, names.get(names.size() - 1).bytes()));
+      table.cut(prefix, key(id, names.getLast().bytes()));
     } else {
       names.stream().map(name -> key(id, name.bytes())).toList().forEach(table::delete);
     }

@@ -273,10 +273,10 @@ public final class PackedList implements Items, StoredElements.Owner {
     left.sort(Comparator.naturalOrder());
     while (!left.isEmpty()) {
       edit(
-          left.get(left.size() - 1),
+          left.getLast(),
           (items, start) -> {
-            while (!left.isEmpty() && left.get(left.size() - 1) >= start) {
-              items.remove((int) (left.remove(left.size() - 1) - start));
+            while (!left.isEmpty() && left.getLast() >= start) {
+              items.remove((int) (left.removeLast() - start));
             }
           });
     }

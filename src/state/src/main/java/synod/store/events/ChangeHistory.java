@@ -269,7 +269,7 @@ public final class ChangeHistory {
     List<KeyChange> all = page.changes();
     IntSummaryStatistics lengths =
         all.stream()
-            .filter(change -> change.version() == all.get(all.size() - 1).version())
+            .filter(change -> change.version() == all.getLast().version())
             .mapToInt(change -> change.record().longBytes())
             .summaryStatistics();
     return lengths.getSum() <= Math.max(maxBytes, lengths.getMax());

@@ -33,7 +33,7 @@ public final class SlotsOfVersions {
     }
     slots[count] = slot;
     firstVersions[count++] = changes.get(0).version();
-    lastVersion = changes.get(changes.size() - 1).version();
+    lastVersion = changes.getLast().version();
   }
 
   /** Forgets all slots, because some were skipped. */

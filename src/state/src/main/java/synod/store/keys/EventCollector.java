@@ -173,7 +173,7 @@ public final class EventCollector {
     } else {
       add(change.superseded(), key);
       drafted = mutable(drafted);
-      drafted.add(new Drafted(key, changes.size() - 1, changes.get(changes.size() - 1)));
+      drafted.add(new Drafted(key, changes.size() - 1, changes.getLast()));
     }
   }
 
@@ -334,7 +334,7 @@ public final class EventCollector {
     memory.take(undo.prices().heap().event() + size);
     events.add(event);
     if (undo.isActive()) {
-      undo.add(0, () -> events.remove(events.size() - 1));
+      undo.add(0, () -> events.removeLast());
     }
   }
 }

@@ -28,17 +28,18 @@ final class CacheCodec {
   private CacheCodec() {}
 
   static void encode(OfCaches command, ByteSink to) {
-    if (command instanceof OfCaches.Add add) {
-      to.putByte(add.policy().isPresent() ? ADD_WITH_POLICY : ADD);
-      to.varint(add.database()).bytes(add.prefix()).varint(add.maxBytes());
-      add.policy().ifPresent(policy -> to.putByte(policy.code()));
-    } else if (command instanceof OfCaches.Remove remove) {
-      to.putByte(REMOVE).varint(remove.database()).bytes(remove.prefix());
-    } else if (command instanceof OfCaches.SetPolicy change) {
-      to.putByte(POLICY).putByte(change.policy().code());
-    } else if (command instanceof OfCaches.Reads reads) {
-      to.putByte(READS)
-          .list(reads.keys(), (key, sink) -> sink.putLong(key.place()).putByte(key.steps()));
+    switch (command) {
+      case OfCaches.Add add -> {
+        to.putByte(add.policy().isPresent() ? ADD_WITH_POLICY : ADD);
+        to.varint(add.database()).bytes(add.prefix()).varint(add.maxBytes());
+        add.policy().ifPresent(policy -> to.putByte(policy.code()));
+      }
+      case OfCaches.Remove remove ->
+          to.putByte(REMOVE).varint(remove.database()).bytes(remove.prefix());
+      case OfCaches.SetPolicy change -> to.putByte(POLICY).putByte(change.policy().code());
+      case OfCaches.Reads reads ->
+          to.putByte(READS)
+              .list(reads.keys(), (key, sink) -> sink.putLong(key.place()).putByte(key.steps()));
     }
   }
 

@@ -92,51 +92,34 @@ public final class CommandCodec {
   }
 
   static int code(Command command) {
-    if (command instanceof Command.Call) {
-      return CALL;
-    } else if (command instanceof Command.Transaction) {
-      return TRANSACTION;
-    } else if (command instanceof Command.OldCall old) {
-      return old.encoded().code();
-    } else if (command instanceof Command.Announce) {
-      return ANNOUNCE;
-    } else if (command instanceof Command.Subscribers) {
-      return SUBSCRIBERS;
-    } else if (command instanceof Command.OfCaches) {
-      return CACHES;
-    } else if (command instanceof Command.OfPops) {
-      return POPS;
-    } else if (command instanceof Command.ChangeSetting) {
-      return SETTING;
-    } else if (command instanceof Command.OfClients) {
-      return CLIENTS;
-    }
-    return command instanceof Command.ChangeUser ? CHANGE_OF_USER : SESSION;
+    return switch (command) {
+      case Command.Call _ -> CALL;
+      case Command.Transaction _ -> TRANSACTION;
+      case Command.OldCall old -> old.encoded().code();
+      case Command.Announce _ -> ANNOUNCE;
+      case Command.Subscribers _ -> SUBSCRIBERS;
+      case Command.OfCaches _ -> CACHES;
+      case Command.OfPops _ -> POPS;
+      case Command.ChangeSetting _ -> SETTING;
+      case Command.OfClients _ -> CLIENTS;
+      case Command.ChangeUser _ -> CHANGE_OF_USER;
+      case SessionRequest _ -> SESSION;
+    };
   }
 
   static void encodeFields(Command command, ByteSink to) {
-    if (command instanceof Command.Call call) {
-      CallCodec.encode(call, to);
-    } else if (command instanceof Command.Transaction transaction) {
-      CallCodec.encode(transaction, to);
-    } else if (command instanceof Command.OldCall old) {
-      to.raw(old.encoded().fields());
-    } else if (command instanceof Command.ChangeUser change) {
-      CallCodec.encode(change, to);
-    } else if (command instanceof SessionRequest request) {
-      SessionRequestCodec.encode(request, to);
-    } else if (command instanceof Command.Announce announce) {
-      CallCodec.encode(announce, to);
-    } else if (command instanceof Command.Subscribers subscribers) {
-      CallCodec.encode(subscribers, to);
-    } else if (command instanceof Command.OfCaches ofCaches) {
-      CacheCodec.encode(ofCaches, to);
-    } else if (command instanceof Command.OfPops ofPops) {
-      TakeCodec.encode(ofPops, to);
-    } else if (command instanceof Command.ChangeSetting setting) {
-      to.bytes(setting.name()).bytes(setting.value());
-    } else if (command instanceof Command.OfClients ofClients) {
-      ClientsCodec.encode(ofClients, to);
+    switch (command) {
+      case Command.Call call -> CallCodec.encode(call, to);
+      case Command.Transaction transaction -> CallCodec.encode(transaction, to);
+      case Command.OldCall old -> to.raw(old.encoded().fields());
+      case Command.ChangeUser change -> CallCodec.encode(change, to);
+      case SessionRequest request -> SessionRequestCodec.encode(request, to);
+      case Command.Announce announce -> CallCodec.encode(announce, to);
+      case Command.Subscribers subscribers -> CallCodec.encode(subscribers, to);
+      case Command.OfCaches ofCaches -> CacheCodec.encode(ofCaches, to);
+      case Command.OfPops ofPops -> TakeCodec.encode(ofPops, to);
+      case Command.ChangeSetting setting -> to.bytes(setting.name()).bytes(setting.value());
+      case Command.OfClients ofClients -> ClientsCodec.encode(ofClients, to);
     }
   }
 

@@ -34,63 +34,69 @@ final class CommandText {
   }
 
   private void add(Command command) {
-    if (command instanceof Command.Call call) {
-      database(call.limits());
-      arguments(call.arguments());
-    } else if (command instanceof Command.OldCall old) {
-      arguments(old.call().arguments());
-    } else if (command instanceof Command.Transaction transaction) {
-      database(transaction.limits());
-      text.append("multi");
-      transaction.calls().forEach(this::callInTransaction);
-    } else if (command instanceof Command.ChangeUser change) {
-      // The rules contain hashes of passwords.
-      text.append(change.after().isPresent() ? "user" : "delete-user");
-      argument(shortened(change.name()));
-    } else if (command instanceof Command.ChangeSetting setting) {
-      text.append("setting");
-      argument(shortened(setting.name()));
-      argument(shortened(setting.value()));
-    } else if (command instanceof Command.OfClients.Pause pause) {
-      text.append("client pause ")
-          .append(pause.ms())
-          .append(pause.isOfWrites() ? " write" : " all");
-      text.append(pause.isEnforced() ? "" : " announced");
-    } else if (command instanceof Command.OfClients.Unpause) {
-      text.append("client unpause");
-    } else if (command instanceof Command.OfClients.Kill kill) {
-      arguments(kill.request());
-    } else if (command instanceof SessionRequest request) {
-      add(request);
-    } else if (command instanceof Command.Announce announce) {
-      text.append("replica ").append(announce.replica()).append(" holds ");
-      text.append(announce.capacity().maxMemory() >> 20).append(" MiB");
-    } else if (command instanceof Command.Subscribers report) {
-      text.append("subscribers at replica ").append(report.replica());
-      text.append(report.counts().isEmpty() ? " end" : " change");
-    } else if (command instanceof Command.OfCaches ofCaches) {
-      add(ofCaches);
-    } else if (command instanceof Command.OfPops.Take take) {
-      add(take.call());
-    } else if (command instanceof Command.OfPops.Report report) {
-      text.append("pops: ").append(report.delivered().size()).append(" delivered, ");
-      text.append(report.undelivered().size()).append(" undelivered");
+    switch (command) {
+      case Command.Call call -> {
+        database(call.limits());
+        arguments(call.arguments());
+      }
+      case Command.OldCall old -> arguments(old.call().arguments());
+      case Command.Transaction transaction -> {
+        database(transaction.limits());
+        text.append("multi");
+        transaction.calls().forEach(this::callInTransaction);
+      }
+      case Command.ChangeUser change -> {
+        // The rules contain hashes of passwords.
+        text.append(change.after().isPresent() ? "user" : "delete-user");
+        argument(shortened(change.name()));
+      }
+      case Command.ChangeSetting setting -> {
+        text.append("setting");
+        argument(shortened(setting.name()));
+        argument(shortened(setting.value()));
+      }
+      case Command.OfClients.Pause pause -> {
+        text.append("client pause ")
+            .append(pause.ms())
+            .append(pause.isOfWrites() ? " write" : " all");
+        text.append(pause.isEnforced() ? "" : " announced");
+      }
+      case Command.OfClients.Unpause _ -> text.append("client unpause");
+      case Command.OfClients.Kill kill -> arguments(kill.request());
+      case SessionRequest request -> add(request);
+      case Command.Announce announce -> {
+        text.append("replica ").append(announce.replica()).append(" holds ");
+        text.append(announce.capacity().maxMemory() >> 20).append(" MiB");
+      }
+      case Command.Subscribers report -> {
+        text.append("subscribers at replica ").append(report.replica());
+        text.append(report.counts().isEmpty() ? " end" : " change");
+      }
+      case Command.OfCaches ofCaches -> add(ofCaches);
+      case Command.OfPops.Take take -> add(take.call());
+      case Command.OfPops.Report report -> {
+        text.append("pops: ").append(report.delivered().size()).append(" delivered, ");
+        text.append(report.undelivered().size()).append(" undelivered");
+      }
     }
   }
 
   private void add(Command.OfCaches command) {
-    if (command instanceof Command.OfCaches.Add add) {
-      text.append("cache add ").append(add.database());
-      prefix(add.prefix());
-      text.append(add.maxBytes() > 0 ? " size " + add.maxBytes() : "");
-      add.policy().ifPresent(policy -> text.append(" policy ").append(policy.text()));
-    } else if (command instanceof Command.OfCaches.Remove remove) {
-      text.append("cache remove ").append(remove.database());
-      prefix(remove.prefix());
-    } else if (command instanceof Command.OfCaches.SetPolicy change) {
-      text.append("maxmemory-policy ").append(change.policy().text());
-    } else if (command instanceof Command.OfCaches.Reads reads) {
-      text.append("reads of ").append(reads.keys().size()).append(" cached keys");
+    switch (command) {
+      case Command.OfCaches.Add add -> {
+        text.append("cache add ").append(add.database());
+        prefix(add.prefix());
+        text.append(add.maxBytes() > 0 ? " size " + add.maxBytes() : "");
+        add.policy().ifPresent(policy -> text.append(" policy ").append(policy.text()));
+      }
+      case Command.OfCaches.Remove remove -> {
+        text.append("cache remove ").append(remove.database());
+        prefix(remove.prefix());
+      }
+      case Command.OfCaches.SetPolicy change ->
+          text.append("maxmemory-policy ").append(change.policy().text());
+      case Command.OfCaches.Reads reads ->
+          text.append("reads of ").append(reads.keys().size()).append(" cached keys");
     }
   }
 
@@ -118,26 +124,29 @@ final class CommandText {
   }
 
   private void add(SessionRequest request) {
-    if (request instanceof SessionRequest.Execute execute) {
-      CommandId id = execute.numbered().id();
-      text.append("session ").append(id.session()).append(" do ").append(id.number());
-      text.append(": ");
-      add(execute.numbered().command());
-    } else if (request instanceof SessionRequest.Refuse refusal) {
-      CommandId id = refusal.id();
-      text.append("session ").append(id.session()).append(" refuse ").append(id.number());
-      text.append(": ").append(UserText.inLine(refusal.reason()));
-    } else if (request instanceof SessionRequest.Resume resume) {
-      text.append("session ").append(resume.session()).append(" resume");
-    } else if (request instanceof SessionRequest.Close close) {
-      text.append("session ").append(close.session()).append(" close");
-    } else if (request instanceof SessionRequest.GetOutcome question) {
-      text.append("session ")
-          .append(question.session())
-          .append(" outcome ")
-          .append(question.number());
-    } else {
-      text.append(request instanceof SessionRequest.Open ? "session open" : "give up");
+    switch (request) {
+      case SessionRequest.Execute execute -> {
+        CommandId id = execute.numbered().id();
+        text.append("session ").append(id.session()).append(" do ").append(id.number());
+        text.append(": ");
+        add(execute.numbered().command());
+      }
+      case SessionRequest.Refuse refusal -> {
+        CommandId id = refusal.id();
+        text.append("session ").append(id.session()).append(" refuse ").append(id.number());
+        text.append(": ").append(UserText.inLine(refusal.reason()));
+      }
+      case SessionRequest.Resume resume ->
+          text.append("session ").append(resume.session()).append(" resume");
+      case SessionRequest.Close close ->
+          text.append("session ").append(close.session()).append(" close");
+      case SessionRequest.GetOutcome question ->
+          text.append("session ")
+              .append(question.session())
+              .append(" outcome ")
+              .append(question.number());
+      case SessionRequest.Open _ -> text.append("session open");
+      case SessionRequest.GiveUp _ -> text.append("give up");
     }
   }
 

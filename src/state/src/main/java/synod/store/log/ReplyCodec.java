@@ -29,48 +29,34 @@ public final class ReplyCodec {
   private ReplyCodec() {}
 
   public static void encode(Reply reply, ByteSink to) {
-    if (reply instanceof Reply.Simple status) {
-      to.putByte(1).bytes(Bytes.utf8(status.text()));
-    } else if (reply instanceof Reply.Failure error && error.refusal().isPresent()) {
-      encode(error.refusal().get(), to.putByte(17));
-    } else if (reply instanceof Reply.Failure error) {
-      to.putByte(2).bytes(Bytes.utf8(error.text()));
-    } else if (reply instanceof Reply.Int integer) {
-      to.putByte(3).putLong(integer.value());
-    } else if (reply instanceof Reply.Bulk bulk) {
-      to.putByte(4).bytes(bulk.bytes());
-    } else if (reply instanceof Reply.Nil) {
-      to.putByte(5);
-    } else if (reply instanceof Reply.NoArray) {
-      to.putByte(14);
-    } else if (reply instanceof Reply.Real real) {
-      to.putByte(10).putLong(Double.doubleToLongBits(real.value()));
-    } else if (reply instanceof Reply.RealText real) {
-      to.putByte(16).bytes(real.digits());
-    } else if (reply instanceof Reply.Bool bool) {
-      to.putByte(11).putByte(bool.value() ? 1 : 0);
-    } else if (reply instanceof Reply.BigNumber number) {
-      to.putByte(12).bytes(number.digits());
-    } else if (reply instanceof Reply.Verbatim verbatim) {
-      to.putByte(13).bytes(verbatim.format()).bytes(verbatim.text());
-    } else {
-      encodeItems(reply, to);
+    switch (reply) {
+      case Reply.Simple status -> to.putByte(1).bytes(Bytes.utf8(status.text()));
+      case Reply.Failure error when error.refusal().isPresent() ->
+          encode(error.refusal().get(), to.putByte(17));
+      case Reply.Failure error -> to.putByte(2).bytes(Bytes.utf8(error.text()));
+      case Reply.Int integer -> to.putByte(3).putLong(integer.value());
+      case Reply.Bulk bulk -> to.putByte(4).bytes(bulk.bytes());
+      case Reply.Nil _ -> to.putByte(5);
+      case Reply.NoArray _ -> to.putByte(14);
+      case Reply.Real real -> to.putByte(10).putLong(Double.doubleToLongBits(real.value()));
+      case Reply.RealText real -> to.putByte(16).bytes(real.digits());
+      case Reply.Bool bool -> to.putByte(11).putByte(bool.value() ? 1 : 0);
+      case Reply.BigNumber number -> to.putByte(12).bytes(number.digits());
+      case Reply.Verbatim verbatim ->
+          to.putByte(13).bytes(verbatim.format()).bytes(verbatim.text());
+      default -> encodeItems(reply, to);
     }
   }
 
   private static void encodeItems(Reply reply, ByteSink to) {
-    if (reply instanceof Reply.Array array) {
-      to.putByte(6).list(array.items(), ReplyCodec::encode);
-    } else if (reply instanceof Reply.Pairs pairs) {
-      to.putByte(7).list(pairs.flat(), ReplyCodec::encode);
-    } else if (reply instanceof Reply.Members members) {
-      to.putByte(8).list(members.items(), ReplyCodec::encode);
-    } else if (reply instanceof Reply.Tuples tuples) {
-      to.putByte(9).list(tuples.flat(), ReplyCodec::encode);
-    } else if (reply instanceof Reply.ByKey values) {
-      to.putByte(15).list(values.flat(), ReplyCodec::encode);
-    } else {
-      throw new IllegalArgumentException("not a reply of a command in the log: " + reply);
+    switch (reply) {
+      case Reply.Array array -> to.putByte(6).list(array.items(), ReplyCodec::encode);
+      case Reply.Pairs pairs -> to.putByte(7).list(pairs.flat(), ReplyCodec::encode);
+      case Reply.Members members -> to.putByte(8).list(members.items(), ReplyCodec::encode);
+      case Reply.Tuples tuples -> to.putByte(9).list(tuples.flat(), ReplyCodec::encode);
+      case Reply.ByKey values -> to.putByte(15).list(values.flat(), ReplyCodec::encode);
+      default ->
+          throw new IllegalArgumentException("not a reply of a command in the log: " + reply);
     }
   }
 

@@ -45,26 +45,25 @@ final class SessionRequestCodec {
     if (caller.isKnown()) {
       to.putByte(OF_USER).putLong(caller.user()).putByte(SCOPES.indexOf(caller.scope()));
     }
-    if (request instanceof SessionRequest.Open open) {
-      encode(open.limits(), to.putByte(OPEN));
-    } else if (request instanceof SessionRequest.Resume resume) {
-      to.putByte(RESUME).putLong(resume.session());
-    } else if (request instanceof SessionRequest.Close close) {
-      to.putByte(CLOSE).putLong(close.session());
-    } else if (request instanceof SessionRequest.Execute execute) {
-      long hash = execute.fingerprint();
-      encodeAfter(execute.numbered().id(), to);
-      encode(
-          execute.numbered(),
-          hash == 0 ? to.putByte(EXECUTE) : to.putByte(EXECUTE_HASHED).putLong(hash));
-    } else if (request instanceof SessionRequest.GetOutcome question) {
-      to.putByte(GET_OUTCOME).putLong(question.session()).varint(question.number());
-    } else if (request instanceof SessionRequest.GiveUp giveUp) {
-      encode(giveUp.limits(), to.putByte(GIVE_UP));
-    } else if (request instanceof SessionRequest.Refuse refusal) {
-      encodeAfter(refusal.id(), to);
-      refusal.id().encode(to.putByte(REFUSE));
-      to.putLong(refusal.fingerprint()).bytes(Bytes.utf8(refusal.reason()));
+    switch (request) {
+      case SessionRequest.Open open -> encode(open.limits(), to.putByte(OPEN));
+      case SessionRequest.Resume resume -> to.putByte(RESUME).putLong(resume.session());
+      case SessionRequest.Close close -> to.putByte(CLOSE).putLong(close.session());
+      case SessionRequest.Execute execute -> {
+        long hash = execute.fingerprint();
+        encodeAfter(execute.numbered().id(), to);
+        encode(
+            execute.numbered(),
+            hash == 0 ? to.putByte(EXECUTE) : to.putByte(EXECUTE_HASHED).putLong(hash));
+      }
+      case SessionRequest.GetOutcome question ->
+          to.putByte(GET_OUTCOME).putLong(question.session()).varint(question.number());
+      case SessionRequest.GiveUp giveUp -> encode(giveUp.limits(), to.putByte(GIVE_UP));
+      case SessionRequest.Refuse refusal -> {
+        encodeAfter(refusal.id(), to);
+        refusal.id().encode(to.putByte(REFUSE));
+        to.putLong(refusal.fingerprint()).bytes(Bytes.utf8(refusal.reason()));
+      }
     }
   }
 

@@ -531,6 +531,7 @@ final class LeafNode implements BPlusTree.Node {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // the page may be changed in place
   private void move(int record, int by, byte[] to) {
     int from = start(record);
     int end = start(count);

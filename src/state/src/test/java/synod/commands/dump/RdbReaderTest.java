@@ -67,7 +67,7 @@ final class RdbReaderTest {
   private static List<Object> read(RdbReader.Source source) {
     RdbReader reader = new RdbReader(source, MAX_ELEMENT);
     List<Object> all = new ArrayList<>();
-    while (all.isEmpty() || !(all.get(all.size() - 1) instanceof RdbItem.End)) {
+    while (all.isEmpty() || !(all.getLast() instanceof RdbItem.End)) {
       RdbItem item = reader.next();
       all.add(item);
       if (item instanceof RdbItem.Key) {
@@ -279,7 +279,7 @@ final class RdbReaderTest {
       }
       try {
         List<Object> items = read(damaged);
-        boolean isUnchecked = items.get(items.size() - 1).equals(new RdbItem.End(false));
+        boolean isUnchecked = items.getLast().equals(new RdbItem.End(false));
         assertTrue(isUnchecked || Arrays.equals(file, damaged), () -> Arrays.toString(damaged));
       } catch (RdbError noticed) {
         found.add(noticed.kind());

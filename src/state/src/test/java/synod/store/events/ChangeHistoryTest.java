@@ -101,7 +101,7 @@ class ChangeHistoryTest {
     assertEquals(
         expected, heard.stream().map(ChangeHistoryTest::text).collect(Collectors.joining()));
     assertEquals("", from(state.machine().changes().next()));
-    assertEquals("flushdb ; ", from(heard.get(heard.size() - 1).version()));
+    assertEquals("flushdb ; ", from(heard.getLast().version()));
   }
 
   @Test

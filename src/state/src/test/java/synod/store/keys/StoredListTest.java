@@ -49,7 +49,7 @@ class StoredListTest {
         call((isFirst ? "lpush" : "rpush") + " list " + item);
       }
       case 2 -> assertEquals(model.remove(0), call("lpop list"));
-      case 3 -> assertEquals(model.remove(model.size() - 1), call("rpop list"));
+      case 3 -> assertEquals(model.removeLast(), call("rpop list"));
       case 4 -> assertEquals("1", call("lrem list 0 " + model.remove(at)));
       case 5, 6 -> {
         String item = newItem();

@@ -117,7 +117,7 @@ class TakesTest {
 
     withhold(1);
 
-    assertEquals("lpush", events.get(events.size() - 1).notifications().get(0).event());
+    assertEquals("lpush", events.getLast().notifications().get(0).event());
     assertEquals(new Reply.Int(2000), state.call("pttl jobs"));
   }
 

@@ -176,7 +176,7 @@ final class MutableStore {
         for (RecordComponentElement price : type.getRecordComponents()) {
           constants.add(type.toString().substring("synod.".length()) + "." + price.getSimpleName());
           insertAfter(
-              tree.getMembers().get(tree.getMembers().size() - 1),
+              tree.getMembers().getLast(),
               "public %1$s %2$s() { return (%1$s) %3$s.of(%4$s, %2$s); }"
                   .formatted(
                       price.asType(), price.getSimpleName(), MUTATION, constants.size() - 1));

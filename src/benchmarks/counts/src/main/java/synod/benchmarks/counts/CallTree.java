@@ -53,7 +53,7 @@ final class CallTree {
     boolean counts =
         name.startsWith("synod.") ? !name.startsWith("synod.tools.") : isCalledByProduct;
     if (counts) {
-      Branch own = path.get(path.size() - 1).callees.computeIfAbsent(name, Branch::new);
+      Branch own = path.getLast().callees.computeIfAbsent(name, Branch::new);
       own.entries += node.calls;
       path.add(own);
       for (Branch branch : path) {
@@ -66,7 +66,7 @@ final class CallTree {
       add(callee, path, counts);
     }
     if (counts) {
-      path.remove(path.size() - 1);
+      path.removeLast();
     }
   }
 

@@ -76,6 +76,6 @@ final class SimulatedCluster {
         || replies.stream().anyMatch(Reply.Failure.class::isInstance)) {
       throw new IllegalStateException(requests.get(0) + " has failed: " + replies);
     }
-    return replies.get(replies.size() - 1);
+    return replies.getLast();
   }
 }

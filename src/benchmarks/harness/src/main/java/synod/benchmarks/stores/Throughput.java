@@ -49,7 +49,7 @@ final class Throughput {
   /** The rate of the last store, divided by the best rate among the stores at these positions. */
   private record Comparison(String title, List<Integer> others) {
     double ratio(List<Double> rates) {
-      return rates.get(rates.size() - 1) / Figures.of(others, rates::get).max();
+      return rates.getLast() / Figures.of(others, rates::get).max();
     }
   }
 
@@ -63,7 +63,7 @@ final class Throughput {
       stores.add(startAndWarmUp(contender, workloads));
     }
     List<String> columns = new ArrayList<>(Contender.names(contenders));
-    String last = columns.get(columns.size() - 1);
+    String last = columns.getLast();
     for (Comparison comparison : comparisons()) {
       columns.add(last + " to " + comparison.title());
       columns.add("in single rounds");

@@ -70,7 +70,7 @@ record Family(String name, List<Integer> sizes, List<List<String>> fill, List<Ro
         } else if (!line.isBlank() && !line.startsWith("#")) {
           Row row =
               new Row(columns[0], commands(columns[1]), options(columns[2]), commands(columns[3]));
-          families.get(families.size() - 1).rows().add(row);
+          families.getLast().rows().add(row);
         }
       }
     }

@@ -122,7 +122,7 @@ final class OverloadBenchmark implements Benchmark {
         table.row(
             "" + load,
             List.of(
-                shares.get(shares.size() - 1),
+                shares.getLast(),
                 clients.answersInTime(rose + (fell - rose) / 2, fell) / capacity,
                 clients.medianMs(began, rose),
                 clients.medianMs(fell + RECOVERY.toNanos(), ended)));

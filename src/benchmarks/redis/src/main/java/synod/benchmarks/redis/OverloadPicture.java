@@ -1,5 +1,6 @@
 package synod.benchmarks.redis;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class OverloadPicture {
   }
 
   private void axes(List<Double> loads) {
-    double right = x(loads.get(loads.size() - 1));
+    double right = x(loads.getLast());
     for (double share : List.of(0.0, 0.25, 0.5, 0.75, 1.0)) {
       add("<path d='M%d %.0fH%.0f' class='grid'/>", LEFT, y(share), right);
       add("<text x='%d' y='%.0f' text-anchor='end'>%.2f</text>", LEFT - 8, y(share) + 4, share);
@@ -81,6 +82,7 @@ final class OverloadPicture {
     return BOTTOM - share * PIXELS_PER_SHARE;
   }
 
+  @FormatMethod
   private void add(String element, Object... values) {
     svg.append(String.format(Locale.ROOT, element, values)).append('\n');
   }

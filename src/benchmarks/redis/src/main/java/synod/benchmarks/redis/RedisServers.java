@@ -30,7 +30,7 @@ public final class RedisServers implements Servers {
       Path data = Files.createDirectory(directory.resolve("data-" + id));
       command.addAll(List.of("--bind", network.host(id), "--port", ports.get(id).toString()));
       command.addAll(List.of("--dir", data.toString(), "--save", ""));
-      if (network != Placement.LOOPBACK) {
+      if (!network.equals(Placement.LOOPBACK)) {
         command.addAll(List.of("--protected-mode", "no"));
       }
       if (id > 0) {

@@ -66,7 +66,7 @@ public sealed class SynodStore implements Store, Servers {
     this.ports = workspace.newPorts(layout.replicas());
     this.directory = workspace.newDirectory("synod");
     List<String> settings = new ArrayList<>(members(workspace));
-    settings.add("insecure = " + (network != Placement.LOOPBACK));
+    settings.add("insecure = " + !network.equals(Placement.LOOPBACK));
     Path file = Files.write(directory.resolve("synod.conf"), settings);
     if (layout.tls()) {
       Path certificates = directory.resolve("certificates");

@@ -209,11 +209,11 @@ public final class ClusterStatus {
     List<String> lines = new ArrayList<>();
     up.values().stream()
         .filter(replica -> replica.number("maxmemory") > 0)
-        .min(Comparator.comparing(one -> one.number("maxmemory") - one.number("memory")))
+        .min(Comparator.comparingLong(one -> one.number("maxmemory") - one.number("memory")))
         .ifPresent(one -> lines.add(memoryLine(one)));
     up.values().stream()
         .filter(replica -> replica.has("sessions"))
-        .max(Comparator.comparing(one -> one.number("applied")))
+        .max(Comparator.comparingLong(one -> one.number("applied")))
         .ifPresent(one -> lines.add("sessions: " + one.text("sessions")));
     up.values().stream()
         .filter(replica -> replica.has("progress"))

@@ -142,7 +142,7 @@ public final class MemberCommands {
 
   /** First tells what the change does, then makes it. */
   private void change(String command, List<String> arguments) throws ConsoleCommand.Failed {
-    boolean isDryRun = arguments.get(arguments.size() - 1).equalsIgnoreCase(DRY_RUN);
+    boolean isDryRun = arguments.getLast().equalsIgnoreCase(DRY_RUN);
     List<String> request = new ArrayList<>(List.of("SYNOD", command));
     request.addAll(isDryRun ? arguments.subList(0, arguments.size() - 1) : arguments);
     EpochChange change = new EpochChange(client, screen, request);

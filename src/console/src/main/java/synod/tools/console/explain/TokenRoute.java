@@ -44,7 +44,7 @@ final class TokenRoute {
     for (int i = 1; i < path.size(); i++) {
       steps.add(hop(path.subList(0, i), path.get(i), ring));
     }
-    if (path.get(path.size() - 1) == closer) {
+    if (path.getLast() == closer) {
       steps.add("replica " + closer + " found no replica that took it, and closed the ring");
     } else {
       steps.add(hop(path, closer, ring));
@@ -54,7 +54,7 @@ final class TokenRoute {
   }
 
   private static String hop(List<Integer> visited, int to, List<Integer> ring) {
-    int from = visited.get(visited.size() - 1);
+    int from = visited.getLast();
     List<Integer> ahead = new ArrayList<>(ring);
     Collections.rotate(ahead, -ring.indexOf(from));
     List<Integer> skipped =

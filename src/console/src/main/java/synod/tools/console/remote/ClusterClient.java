@@ -259,8 +259,7 @@ public final class ClusterClient {
         }
         if (!repeatable) {
           throw new ConsoleCommand.Failed(
-              errors.get(errors.size() - 1)
-                  + ". The outcome is unknown: it may have been done; look with get");
+              errors.getLast() + ". The outcome is unknown: it may have been done; look with get");
         }
       }
     }

@@ -54,25 +54,26 @@ final class Json {
   }
 
   private static void write(JsonGenerator json, Object value) throws IOException {
-    if (value instanceof Map<?, ?> map) {
-      json.writeStartObject();
-      for (Map.Entry<?, ?> member : map.entrySet()) {
-        json.writeFieldName(String.valueOf(member.getKey()));
-        write(json, member.getValue());
+    switch (value) {
+      case Map<?, ?> map -> {
+        json.writeStartObject();
+        for (Map.Entry<?, ?> member : map.entrySet()) {
+          json.writeFieldName(String.valueOf(member.getKey()));
+          write(json, member.getValue());
+        }
+        json.writeEndObject();
       }
-      json.writeEndObject();
-    } else if (value instanceof List<?> list) {
-      json.writeStartArray();
-      for (Object element : list) {
-        write(json, element);
+      case List<?> list -> {
+        json.writeStartArray();
+        for (Object element : list) {
+          write(json, element);
+        }
+        json.writeEndArray();
       }
-      json.writeEndArray();
-    } else if (value instanceof Optional<?> optional && optional.isPresent()) {
-      write(json, optional.get());
-    } else if (value instanceof Optional<?>) {
-      json.writeNull();
-    } else {
-      json.writeObject(value instanceof Number || value instanceof Boolean ? value : "" + value);
+      case Optional<?> optional when optional.isPresent() -> write(json, optional.get());
+      case Optional<?> _ -> json.writeNull();
+      case Number _, Boolean _ -> json.writeObject(value);
+      default -> json.writeString(value.toString());
     }
   }
 

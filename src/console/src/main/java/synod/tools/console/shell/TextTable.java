@@ -44,7 +44,7 @@ public final class TextTable {
   /** Adds a row whose last cell is a key or another name. {@code raw}: as in {@link RawText}. */
   public void add(List<String> start, String raw) {
     add(Stream.concat(start.stream(), Stream.of(RawText.display(raw))).toList());
-    values.get(values.size() - 1).set(start.size(), Optional.of(RawText.jsonValue(raw)));
+    values.getLast().set(start.size(), Optional.of(RawText.jsonValue(raw)));
   }
 
   // ---------------------------------------------------------------- as text

@@ -75,7 +75,7 @@ final class Connector {
 
   private RespConnection openAt(Address replica) throws IOException {
     List<Address> candidates = client.candidates();
-    boolean isLast = replica.equals(candidates.get(candidates.size() - 1));
+    boolean isLast = replica.equals(candidates.getLast());
     int timeoutMs = isLast ? RespConnection.COMMAND_TIMEOUT_MS : PING_TIMEOUT_MS;
     RespConnection connection = new RespConnection(replica, pushes);
     try {

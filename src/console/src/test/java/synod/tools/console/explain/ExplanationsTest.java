@@ -272,7 +272,7 @@ class ExplanationsTest {
     List<String> passing =
         LeaderExplanation.lines(THREE, List.of(one, follower(2, "1 2 3"), three));
 
-    assertTrue(stuck.get(stuck.size() - 1).startsWith(advice), stuck::toString);
+    assertTrue(stuck.getLast().startsWith(advice), stuck::toString);
     assertTrue(passing.stream().noneMatch(line -> line.startsWith(advice)), passing::toString);
   }
 
@@ -287,7 +287,7 @@ class ExplanationsTest {
             List.of(1, 2, 3, 4, 5), List.of(one, two, follower(3, "1 2 3 4"), learner));
 
     assertTrue(story.get(1).contains("none: 1 of 3 replicas"), story::toString);
-    assertTrue(story.get(story.size() - 1).contains("restore a backup"), story::toString);
+    assertTrue(story.getLast().contains("restore a backup"), story::toString);
   }
 
   /** With quorums of 4 and 2, two replicas keep their leader, but three cannot elect another. */

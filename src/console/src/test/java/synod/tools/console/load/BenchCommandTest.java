@@ -52,7 +52,7 @@ final class BenchCommandTest extends ConsoleFixture {
       String table = output().replaceAll("[0-9.]+", "N").replaceAll(" +", " ");
       assertTrue(table.contains("disk N N a synced write in target"), this::output);
       assertTrue(table.contains("put, N clients N N N N N "), this::output);
-      assertEquals("DEL", replica.requests().get(replica.requests().size() - 1).get(0));
+      assertEquals("DEL", replica.requests().getLast().get(0));
     }
   }
 

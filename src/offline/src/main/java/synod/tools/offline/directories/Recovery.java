@@ -325,7 +325,7 @@ public final class Recovery {
     return survivors.stream()
         .max(
             Comparator.comparing((Survivor survivor) -> !survivor.identity().owner().joins())
-                .thenComparing(Survivor::lastSlot))
+                .thenComparingLong(Survivor::lastSlot))
         .map(survivor -> withAddresses(Epoch.of(survivor.identity().members())));
   }
 

@@ -123,7 +123,7 @@ record Survivor(
   }
 
   StateSummary state() {
-    return states.get(states.size() - 1);
+    return states.getLast();
   }
 
   /** Empty if the directory has not reached the slot, or has passed it long ago. */

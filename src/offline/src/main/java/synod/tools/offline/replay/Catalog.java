@@ -144,7 +144,8 @@ public final class Catalog {
       throw ambiguous("has backups of the clusters " + String.join(" and ", clusters()));
     }
     List<Life> lives = lives();
-    Life newest = lives.stream().max(Comparator.comparing(life -> life.end().slot())).orElseThrow();
+    Life newest =
+        lives.stream().max(Comparator.comparingLong(life -> life.end().slot())).orElseThrow();
     boolean isOneStore = lives.stream().allMatch(life -> life.leadsTo(newest));
     if (target instanceof RestoreTarget.Newest && isOneStore) {
       requireNoneLost(newest);

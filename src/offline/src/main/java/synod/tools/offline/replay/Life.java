@@ -19,10 +19,11 @@ record Life(Span first, Span last, Instant began) {
   /** Within a history the slots decide, since a clock may have been set back. */
   static Life of(List<Span> spans) {
     List<Span> inOrder =
-        spans.stream().sorted(Comparator.comparing(span -> span.range().last().slot())).toList();
+        spans.stream()
+            .sorted(Comparator.comparingLong(span -> span.range().last().slot()))
+            .toList();
     Span first = inOrder.get(0);
-    return new Life(
-        first, inOrder.get(inOrder.size() - 1), first.history().timeAfter(first.range().first()));
+    return new Life(first, inOrder.getLast(), first.history().timeAfter(first.range().first()));
   }
 
   BackupHistory history() {

@@ -188,8 +188,7 @@ class RisingTokensTest {
   /** Each adds to the newest backup, as in a row of restores. Its tokens are the highest then. */
   private void restoreAsTheOldVersionsDid() throws Exception {
     store =
-        SnapshotFile.ofBackup(backups.get(backups.size() - 1).file())
-            .load(DurableFiles.From.CACHE, () -> false);
+        SnapshotFile.ofBackup(backups.getLast().file()).load(DurableFiles.From.CACHE, () -> false);
     StateSummary saved = StateSummary.read(store);
     long ms = now - RestoreOffset.START_OF_2026;
     long since = now - Math.max(saved.timeOfDay(), RestoreOffset.START_OF_2026);
@@ -222,7 +221,7 @@ class RisingTokensTest {
     story.add("restore until slot " + saved.slot());
     Catalog catalog = Catalog.of(saved.history(), new Times(ZoneOffset.UTC));
     PastRestore past = new PastRestore(catalog, new RestoreTarget.Slot(saved.slot()), story::add);
-    long newest = backups.get(backups.size() - 1).slot();
+    long newest = backups.getLast().slot();
     choose(
         newest,
         saved,

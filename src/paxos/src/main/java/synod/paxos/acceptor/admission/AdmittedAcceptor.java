@@ -113,14 +113,12 @@ public final class AdmittedAcceptor implements Role<Message.ToAcceptor> {
   private void listen(Envelope<Message.ToAcceptor> envelope, Outbox out) {
     Message.ToAcceptor message = envelope.message();
     acceptor.listen(envelope, out);
-    if (message instanceof Message.Prepare) {
-      early = Optional.of(envelope);
-    } else if (message instanceof Message.Accept accept) {
-      withdraw(accept.ballot(), out);
-    } else if (message instanceof Message.Confirm confirm) {
-      withdraw(confirm.ballot(), out);
-    } else if (message instanceof Message.AskVotes ask) {
-      withdraw(ask.ballot(), out);
+    switch (message) {
+      case Message.Prepare _ -> early = Optional.of(envelope);
+      case Message.Accept accept -> withdraw(accept.ballot(), out);
+      case Message.Confirm confirm -> withdraw(confirm.ballot(), out);
+      case Message.AskVotes ask -> withdraw(ask.ballot(), out);
+      default -> {}
     }
   }
 

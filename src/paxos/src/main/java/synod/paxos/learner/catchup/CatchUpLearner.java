@@ -82,34 +82,26 @@ public final class CatchUpLearner implements Role<Message.ToLearner> {
     learner.receive(envelope, out);
     ReplicaId from = envelope.from();
     Message.ToLearner message = envelope.message();
-    if (message instanceof Message.Accepted vote) {
-      tracker.accepted(from, vote);
-    } else if (message instanceof Message.Fetch fetch) {
-      sender.fetch(from, fetch.from(), out);
-    } else if (message instanceof Message.PageRead page) {
-      sender.send(page, out);
-    } else if (message instanceof Message.Gap gap) {
-      sender.gap(from, gap, out);
-    } else if (message instanceof Message.FetchSnapshot fetch) {
-      sender.fetchSnapshot(from, fetch, out);
-    } else {
-      catchUp(from, message, out);
+    switch (message) {
+      case Message.Accepted vote -> tracker.accepted(from, vote);
+      case Message.Fetch fetch -> sender.fetch(from, fetch.from(), out);
+      case Message.PageRead page -> sender.send(page, out);
+      case Message.Gap gap -> sender.gap(from, gap, out);
+      case Message.FetchSnapshot fetch -> sender.fetchSnapshot(from, fetch, out);
+      default -> catchUp(from, message, out);
     }
   }
 
   private void catchUp(ReplicaId from, Message.ToLearner message, Outbox out) {
-    if (message instanceof Message.Learned page) {
-      fetcher.learned(from, page, out);
-    } else if (message instanceof Message.Recalled) {
-      fetcher.recalled(out);
-    } else if (message instanceof Message.GapAsked asked) {
-      fetcher.answer(asked, out);
-    } else if (message instanceof Message.SnapshotOffer offer) {
-      transfer.offered(from, offer, out);
-    } else if (message instanceof Message.SnapshotPiece piece) {
-      transfer.piece(from, piece, out);
-    } else if (message instanceof Message.FetchFrom ahead && !transfer.isInProgress()) {
-      fetcher.fetchFromLaterEpoch(ahead.peer(), out);
+    switch (message) {
+      case Message.Learned page -> fetcher.learned(from, page, out);
+      case Message.Recalled _ -> fetcher.recalled(out);
+      case Message.GapAsked asked -> fetcher.answer(asked, out);
+      case Message.SnapshotOffer offer -> transfer.offered(from, offer, out);
+      case Message.SnapshotPiece piece -> transfer.piece(from, piece, out);
+      case Message.FetchFrom ahead when !transfer.isInProgress() ->
+          fetcher.fetchFromLaterEpoch(ahead.peer(), out);
+      default -> {}
     }
   }
 

@@ -388,6 +388,6 @@ class CatchUpLearnerTest {
     assertEquals(
         List.of(new Event.Applied(1, 0), new Event.FellBehind(1, far), new Event.Applied(2, 1)),
         events.subList(0, 3));
-    assertEquals(new Event.CaughtUp(far), events.get(events.size() - 1));
+    assertEquals(new Event.CaughtUp(far), events.getLast());
   }
 }

@@ -58,7 +58,7 @@ class LogTransferTest {
   }
 
   private static Message.AskGap questionIn(List<Message> messages) {
-    return assertInstanceOf(Message.AskGap.class, messages.get(messages.size() - 1));
+    return assertInstanceOf(Message.AskGap.class, messages.getLast());
   }
 
   private void run(int ticks) {

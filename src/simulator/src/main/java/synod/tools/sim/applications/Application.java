@@ -119,7 +119,7 @@ final class Application {
     switch (upTo(isWorking ? 16 : 1)) {
       case 1 -> block(upTo(oneIn(4) ? 2 * timeToLive.toMillis() : 100));
       case 2, 3 -> {
-        var unused = timed(client.get(StoreHistory.DATA)).handle((value, failure) -> true).join();
+        var _ = timed(client.get(StoreHistory.DATA)).handle((value, failure) -> true).join();
       }
       case 4 -> throw new Mistake();
       default -> {}
@@ -129,8 +129,7 @@ final class Application {
   // ---------------------------------------------------------------- checks
 
   /** Works also inside a callback, whose exceptions the client would catch. */
-  // The label must be in the format.
-  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"})
+  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"}) // label first
   void check(boolean holds, String invariant, Supplier<String> text) {
     if (!holds) {
       try {

@@ -94,7 +94,7 @@ public final class Applications implements AutoCloseable {
       if (request.contains("WAIT")) {
         queued.add(request.get(request.indexOf("LOCK") + 2));
       } else if (request.contains("UNLOCK")) {
-        queued.remove(request.get(request.size() - 1));
+        queued.remove(request.getLast());
       } else if (request.contains("RENEW") && renewalsToRefuse-- > 0) {
         return Optional.of("BUSY try again");
       }
@@ -197,8 +197,7 @@ public final class Applications implements AutoCloseable {
   }
 
   /** Each goal must hold at some moment. */
-  // The label must be in the format.
-  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"})
+  @SuppressWarnings({"FormatStringAnnotation", "FormatStringShouldUsePlaceholders"}) // label first
   private void reach(List<Goal> goals) {
     List<Goal> open = new ArrayList<>(goals);
     boolean areReached =

@@ -117,39 +117,43 @@ public final class Invariants implements Observer {
   public void sent(SimulatedReplica from, Envelope<?> envelope, long number) {
     voters.sent(from, envelope, number);
     Message message = envelope.message();
-    if (message instanceof Message.Prepare prepare) {
-      checkOnDisk(from.disk().holdsBallot(prepare.ballot()), envelope);
-      checkMaker(from, prepare.ballot());
-    } else if (message instanceof Message.Accept accept) {
-      checkMaker(from, accept.ballot());
-      checkProposal(accept, from.state().applied());
-    } else if (message instanceof Message.Promise promise) {
-      voters.answers(from, envelope);
-      checkOnDisk(from.disk().holdsPromise(promise.ballot()), envelope);
-      checkNothingLeftOut(from, promise);
-      checkPromise(from.self(), promise.ballot());
-    } else if (message instanceof Message.Confirmed) {
-      voters.answers(from, envelope);
-    } else if (message instanceof Message.Accepted accepted) {
-      voters.answers(from, envelope);
-      checkOnDisk(from.disk().holdsPromise(accepted.ballot()), envelope);
-      checkOnDisk(from.disk().holdsAcceptance(accepted.slot(), accepted.ballot()), envelope);
-      voters.accepted(from, accepted.slot());
-      checkPromise(from.self(), accepted.ballot());
-    } else if (message instanceof Message.SlotChosen one) {
-      checkChosen(one);
-    } else if (message instanceof Message.Chosen prefix) {
-      checkChosenPrefix(prefix.chosen());
-    } else if (message instanceof Message.Learned learned) {
-      checkLearned(from, learned);
-    } else if (message instanceof Message.ReadIndex) {
-      boolean leads = lastLed.getOrDefault(from.self(), 0) == from.proposerIncarnation();
-      Invariant.check(leads, "I10: %s serves reads before its own no-op is chosen", from.self());
-    } else if (message instanceof Message.Read read) {
-      long highest = chosen.isEmpty() ? 0 : chosen.lastKey();
-      boolean mayUseLease = hadLeases && !answers.isEmpty();
-      chosenAtRead.put(
-          new ReadId(from.self(), read.id()), mayUseLease ? answers.lastKey() : highest);
+    switch (message) {
+      case Message.Prepare prepare -> {
+        checkOnDisk(from.disk().holdsBallot(prepare.ballot()), envelope);
+        checkMaker(from, prepare.ballot());
+      }
+      case Message.Accept accept -> {
+        checkMaker(from, accept.ballot());
+        checkProposal(accept, from.state().applied());
+      }
+      case Message.Promise promise -> {
+        voters.answers(from, envelope);
+        checkOnDisk(from.disk().holdsPromise(promise.ballot()), envelope);
+        checkNothingLeftOut(from, promise);
+        checkPromise(from.self(), promise.ballot());
+      }
+      case Message.Confirmed _ -> voters.answers(from, envelope);
+      case Message.Accepted accepted -> {
+        voters.answers(from, envelope);
+        checkOnDisk(from.disk().holdsPromise(accepted.ballot()), envelope);
+        checkOnDisk(from.disk().holdsAcceptance(accepted.slot(), accepted.ballot()), envelope);
+        voters.accepted(from, accepted.slot());
+        checkPromise(from.self(), accepted.ballot());
+      }
+      case Message.SlotChosen one -> checkChosen(one);
+      case Message.Chosen prefix -> checkChosenPrefix(prefix.chosen());
+      case Message.Learned learned -> checkLearned(from, learned);
+      case Message.ReadIndex _ -> {
+        boolean leads = lastLed.getOrDefault(from.self(), 0) == from.proposerIncarnation();
+        Invariant.check(leads, "I10: %s serves reads before its own no-op is chosen", from.self());
+      }
+      case Message.Read read -> {
+        long highest = chosen.isEmpty() ? 0 : chosen.lastKey();
+        boolean mayUseLease = hadLeases && !answers.isEmpty();
+        chosenAtRead.put(
+            new ReadId(from.self(), read.id()), mayUseLease ? answers.lastKey() : highest);
+      }
+      default -> {}
     }
   }
 

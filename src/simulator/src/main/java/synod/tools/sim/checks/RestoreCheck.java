@@ -92,7 +92,7 @@ public final class RestoreCheck {
 
   private SimulatedReplica furthest() {
     return world.replicas().stream()
-        .max(Comparator.comparing(replica -> replica.state().applied()))
+        .max(Comparator.comparingLong(replica -> replica.state().applied()))
         .orElseThrow();
   }
 

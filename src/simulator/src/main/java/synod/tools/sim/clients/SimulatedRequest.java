@@ -194,17 +194,15 @@ record SimulatedRequest(
   }
 
   private static String text(Reply reply) {
-    if (reply instanceof Reply.Int integer) {
-      return ":" + integer.value();
-    } else if (reply instanceof Reply.Bulk bulk) {
-      return "$" + bulk.bytes().utf8();
-    } else if (reply instanceof Reply.Array array) {
-      return array.items().stream()
-          .map(SimulatedRequest::text)
-          .collect(Collectors.joining(" ", "[", "]"));
-    } else if (reply instanceof Reply.Simple status) {
-      return status.text();
-    }
-    return WaitingCommands.isNothing(reply) ? "nil" : "ERR";
+    return switch (reply) {
+      case Reply.Int integer -> ":" + integer.value();
+      case Reply.Bulk bulk -> "$" + bulk.bytes().utf8();
+      case Reply.Array array ->
+          array.items().stream()
+              .map(SimulatedRequest::text)
+              .collect(Collectors.joining(" ", "[", "]"));
+      case Reply.Simple status -> status.text();
+      default -> WaitingCommands.isNothing(reply) ? "nil" : "ERR";
+    };
   }
 }

@@ -222,7 +222,7 @@ public final class SlotOrderCheck implements Observer {
       return Optional.empty();
     }
     return switch (call.arguments().get(0).utf8()) {
-      case "eval" -> Optional.of(call.arguments().get(call.arguments().size() - 1));
+      case "eval" -> Optional.of(call.arguments().getLast());
       case "PEXPIRE" -> Optional.of(call.arguments().get(1));
       default -> Optional.empty();
     };
@@ -235,20 +235,21 @@ public final class SlotOrderCheck implements Observer {
 
   /** The keys to which the command gives a value that it has brought. */
   private static List<Bytes> keys(Command command) {
-    if (command instanceof SessionRequest.Execute once) {
-      return keys(once.numbered().command());
-    } else if (command instanceof Command.Transaction transaction) {
-      return transaction.calls().stream()
-          .filter(arguments -> arguments.get(0).equals(Bytes.utf8("set")))
-          .map(arguments -> arguments.get(1))
-          .toList();
-    } else if (command instanceof Command.Call call) {
-      Arguments arguments = new Arguments(call.arguments());
-      boolean writes =
-          List.of("set", "setnx", "getset", "append", "mset").contains(arguments.name());
-      Keys keys = arguments.name().equals("mset") ? Keys.PAIRS : Keys.FIRST;
-      return writes ? keys.of(arguments) : List.of();
-    }
-    return List.of();
+    return switch (command) {
+      case SessionRequest.Execute once -> keys(once.numbered().command());
+      case Command.Transaction transaction ->
+          transaction.calls().stream()
+              .filter(arguments -> arguments.get(0).equals(Bytes.utf8("set")))
+              .map(arguments -> arguments.get(1))
+              .toList();
+      case Command.Call call -> {
+        Arguments arguments = new Arguments(call.arguments());
+        boolean writes =
+            List.of("set", "setnx", "getset", "append", "mset").contains(arguments.name());
+        Keys keys = arguments.name().equals("mset") ? Keys.PAIRS : Keys.FIRST;
+        yield writes ? keys.of(arguments) : List.of();
+      }
+      default -> List.of();
+    };
   }
 }

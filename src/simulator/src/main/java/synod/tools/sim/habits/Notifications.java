@@ -88,7 +88,7 @@ final class Notifications {
   private static void expectInvalidation(BlockingClient client, String key) {
     List<Reply> message = Reply.itemsOf(client.reply());
     Invariant.check(
-        !message.isEmpty() && Replies.text(message.get(message.size() - 1), 0).equals(key),
+        !message.isEmpty() && Replies.text(message.getLast(), 0).equals(key),
         "I37: %s is invalidated so: %s",
         key,
         message);

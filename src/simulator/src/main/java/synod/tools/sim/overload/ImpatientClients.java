@@ -88,7 +88,7 @@ final class ImpatientClients {
 
   private RedisConnection connection() {
     if (shared.length == 0) {
-      return idle.isEmpty() ? connect.apply(opened++) : idle.remove(idle.size() - 1);
+      return idle.isEmpty() ? connect.apply(opened++) : idle.removeLast();
     }
     int index = random.nextInt(shared.length);
     RedisConnection old = shared[index];

@@ -42,7 +42,7 @@ public final class LockHolder {
         reply -> {
           Invariant.check(
               reply.equals(new Reply.Int(1)), "I46: a renewal gets %s", Replies.show(reply));
-          if (lock.equals(locks.get(locks.size() - 1))) {
+          if (lock.equals(locks.getLast())) {
             bed.world().timeline().at(Math.max(bed.now(), sentAt + RENEWAL), this::renewAll);
           }
         });

@@ -98,7 +98,7 @@ public enum Situation {
     }
     if ((this == RETURN || this == LOST_DISK) && random.nextBoolean()) {
       long thinner = Math.max(MIN_LINE, line / random.nextInt(2, 10));
-      all.get(all.size() - 1).line().set(thinner, between(delay, 25_000, random));
+      all.getLast().line().set(thinner, between(delay, 25_000, random));
     }
   }
 

@@ -117,7 +117,7 @@ public final class Testbed implements Observer {
 
   public Writers write(int at, Writers.Load load) {
     writers.add(new Writers(clients, replica(at), load));
-    return writers.get(writers.size() - 1);
+    return writers.getLast();
   }
 
   public RedisConnection connect(int at) {

@@ -55,15 +55,13 @@ public final class WorldLimits {
   }
 
   private static List<Bytes> commands(Message message) {
-    if (message instanceof Message.Submit submit) {
-      return List.of(submit.commands());
-    } else if (message instanceof Message.Accept accept) {
-      return List.of(accept.batch().commands());
-    } else if (message instanceof Message.Promise promise) {
-      return promise.accepted().stream().map(one -> one.batch().commands()).toList();
-    }
-    return message instanceof Message.Learned learned
-        ? learned.batches().stream().map(Batch::commands).toList()
-        : List.of();
+    return switch (message) {
+      case Message.Submit submit -> List.of(submit.commands());
+      case Message.Accept accept -> List.of(accept.batch().commands());
+      case Message.Promise promise ->
+          promise.accepted().stream().map(one -> one.batch().commands()).toList();
+      case Message.Learned learned -> learned.batches().stream().map(Batch::commands).toList();
+      default -> List.of();
+    };
   }
 }

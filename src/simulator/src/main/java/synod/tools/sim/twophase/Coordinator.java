@@ -71,15 +71,14 @@ public final class Coordinator {
   }
 
   public void receive(int from, CommitMessage message) {
-    if (message instanceof CommitMessage.VoteYes yes) {
-      voteYes(from, yes.number());
-    } else if (message instanceof CommitMessage.VoteNo no) {
-      abort(no.number(), new Verdict.Aborted(no.holder(), no.key()));
-    } else if (message instanceof CommitMessage.Ack ack) {
-      acknowledge(from, ack.number());
-    } else if (message instanceof CommitMessage.DecisionRequest request
-        && request.coordinator() == self) {
-      answer(from, request.number());
+    switch (message) {
+      case CommitMessage.VoteYes yes -> voteYes(from, yes.number());
+      case CommitMessage.VoteNo no ->
+          abort(no.number(), new Verdict.Aborted(no.holder(), no.key()));
+      case CommitMessage.Ack ack -> acknowledge(from, ack.number());
+      case CommitMessage.DecisionRequest request when request.coordinator() == self ->
+          answer(from, request.number());
+      default -> {}
     }
   }
 

@@ -66,16 +66,13 @@ public final class Participant {
 
   public void receive(int from, CommitMessage message) {
     long number = message.number();
-    if (message instanceof CommitMessage.VoteRequest request) {
-      vote(from, request.transaction());
-    } else if (message instanceof CommitMessage.Commit) {
-      commit(from, number);
-    } else if (message instanceof CommitMessage.Abort) {
-      abort(number);
-    } else if (message instanceof CommitMessage.DecisionRequest) {
-      answer(from, number);
-    } else if (message instanceof CommitMessage.Uncertain) {
-      isUncertain(from, number);
+    switch (message) {
+      case CommitMessage.VoteRequest request -> vote(from, request.transaction());
+      case CommitMessage.Commit _ -> commit(from, number);
+      case CommitMessage.Abort _ -> abort(number);
+      case CommitMessage.DecisionRequest _ -> answer(from, number);
+      case CommitMessage.Uncertain _ -> isUncertain(from, number);
+      default -> {}
     }
   }
 

@@ -42,7 +42,7 @@ public final class Timeline {
 
   /** Lets time pass, up to and including this moment. */
   public void run(long until) {
-    var unused = runUntil(() -> false, until);
+    var _ = runUntil(() -> false, until);
   }
 
   /** Lets time pass until no event is planned for so many microseconds. */

@@ -82,19 +82,15 @@ public final class BackupKeys implements CommandSender {
   }
 
   private static RespReply converted(Reply reply) {
-    if (reply instanceof Reply.Bulk bulk) {
-      return new RespReply.Text(RawText.fromBytes(bulk.bytes().array()));
-    } else if (reply instanceof Reply.Simple simple) {
-      return new RespReply.Text(simple.text());
-    } else if (reply instanceof Reply.Int number) {
-      return new RespReply.Whole(number.value());
-    } else if (reply instanceof Reply.Array array) {
-      return new RespReply.Items(array.items().stream().map(BackupKeys::converted).toList());
-    } else if (reply instanceof Reply.Pairs pairs) {
-      return converted(new Reply.Array(pairs.flat()));
-    } else if (reply instanceof Reply.Failure failure) {
-      return new RespReply.Failure(failure.text());
-    }
-    return new RespReply.Nil();
+    return switch (reply) {
+      case Reply.Bulk bulk -> new RespReply.Text(RawText.fromBytes(bulk.bytes().array()));
+      case Reply.Simple simple -> new RespReply.Text(simple.text());
+      case Reply.Int number -> new RespReply.Whole(number.value());
+      case Reply.Array array ->
+          new RespReply.Items(array.items().stream().map(BackupKeys::converted).toList());
+      case Reply.Pairs pairs -> converted(new Reply.Array(pairs.flat()));
+      case Reply.Failure failure -> new RespReply.Failure(failure.text());
+      default -> new RespReply.Nil();
+    };
   }
 }

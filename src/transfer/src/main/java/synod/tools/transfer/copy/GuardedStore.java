@@ -339,7 +339,7 @@ final class GuardedStore implements CommandSender {
     if (!hasTransactions) {
       return new RespReply.Items(replies);
     }
-    RespReply last = replies.get(replies.size() - 1);
+    RespReply last = replies.getLast();
     return last.isError()
         ? replies.stream().filter(RespReply::isError).findFirst().orElse(last)
         : last;

@@ -196,19 +196,20 @@ public final class RdbLoader {
     }
 
     private void take(RdbItem item) throws ConsoleCommand.Failed {
-      if (item instanceof RdbItem.Key key) {
-        take(key);
-        if (batch.size() >= BATCH_KEYS || batchBytes > SmallValues.BATCH_BYTES) {
-          flush();
-        } else if (keys % BATCH_KEYS == 0) {
-          advance();
+      switch (item) {
+        case RdbItem.Key key -> {
+          take(key);
+          if (batch.size() >= BATCH_KEYS || batchBytes > SmallValues.BATCH_BYTES) {
+            flush();
+          } else if (keys % BATCH_KEYS == 0) {
+            advance();
+          }
         }
-      } else if (item instanceof RdbItem.Library library) {
-        loadLibrary(library.code());
-      } else if (item instanceof RdbItem.Skipped skipped) {
-        notes.add("skipped: " + skipped.what());
-      } else if (item instanceof RdbItem.Aux field && aux.size() < MAX_AUX) {
-        aux.put(field.name().utf8(), field.value().utf8());
+        case RdbItem.Library library -> loadLibrary(library.code());
+        case RdbItem.Skipped skipped -> notes.add("skipped: " + skipped.what());
+        case RdbItem.Aux field when aux.size() < MAX_AUX ->
+            aux.put(field.name().utf8(), field.value().utf8());
+        default -> {}
       }
     }
 

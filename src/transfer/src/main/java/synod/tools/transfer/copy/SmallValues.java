@@ -113,7 +113,7 @@ record SmallValues(Destination to) {
     pairs.forEach(pair -> transaction.add(pair.wanted().restored()));
     transaction.add(List.of("EXEC"));
     List<RespReply> replies = store.call(transaction);
-    return replies.get(replies.size() - 1) instanceof RespReply.Items done
+    return replies.getLast() instanceof RespReply.Items done
         ? done.items()
         : store.call(transaction.subList(1, transaction.size() - 1));
   }

@@ -40,24 +40,27 @@ final class SpooledStream implements AutoCloseable {
   }
 
   void add(RdbItem.Part part) throws ConsoleCommand.Failed {
-    if (part instanceof RdbItem.Entries some) {
-      for (StreamEntry entry : some.entries()) {
-        spool.put(entry.id().ms(), entry.id().sequence(), entry.fields().size());
-        for (Bytes field : entry.fields()) {
-          spool.put(field);
+    switch (part) {
+      case RdbItem.Entries some -> {
+        for (StreamEntry entry : some.entries()) {
+          spool.put(entry.id().ms(), entry.id().sequence(), entry.fields().size());
+          for (Bytes field : entry.fields()) {
+            spool.put(field);
+          }
         }
       }
-    } else if (part instanceof RdbItem.Counters counters) {
-      past = counters.past();
-      endOfEntries = spool.size();
-    } else if (part instanceof RdbItem.Group group) {
-      groups.add(new Group(group, spool.size(), new ArrayList<>()));
-    } else if (part instanceof RdbItem.Delivery delivery) {
-      spool.put(delivery.id().ms(), delivery.id().sequence(), delivery.time(), delivery.count());
-    } else if (part instanceof RdbItem.Member member) {
-      groups.get(groups.size() - 1).members().add(new Member(member.name(), spool.size()));
-    } else if (part instanceof RdbItem.Owns owned) {
-      spool.put(owned.id().ms(), owned.id().sequence());
+      case RdbItem.Counters counters -> {
+        past = counters.past();
+        endOfEntries = spool.size();
+      }
+      case RdbItem.Group group -> groups.add(new Group(group, spool.size(), new ArrayList<>()));
+      case RdbItem.Delivery delivery ->
+          spool.put(
+              delivery.id().ms(), delivery.id().sequence(), delivery.time(), delivery.count());
+      case RdbItem.Member member ->
+          groups.getLast().members().add(new Member(member.name(), spool.size()));
+      case RdbItem.Owns owned -> spool.put(owned.id().ms(), owned.id().sequence());
+      default -> {}
     }
   }
 

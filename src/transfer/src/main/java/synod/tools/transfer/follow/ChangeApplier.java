@@ -68,7 +68,7 @@ final class ChangeApplier {
     try {
       for (Received command : server.stream().batch()) {
         batch.add(new Change(command, translatorOf(server).translate(command)));
-        prepare(batch.get(batch.size() - 1));
+        prepare(batch.getLast());
       }
     } catch (IOException e) {
       source.drop(server, e);
@@ -137,7 +137,7 @@ final class ChangeApplier {
 
   /** A step is refused whole, so its halves are tried until the refused change is alone. */
   private void write(List<Change> changes) throws ConsoleCommand.Failed {
-    StreamPosition after = changes.get(changes.size() - 1).command().after();
+    StreamPosition after = changes.getLast().command().after();
     List<Write> writes = changes.stream().flatMap(it -> it.effect().writes().stream()).toList();
     Optional<RespReply.Failure> refused = target.fence().commit(writes, after.note());
     if (refused.isEmpty()) {

@@ -186,7 +186,7 @@ final class FencedStore {
         return failure;
       }
     }
-    return replies.get(replies.size() - 1);
+    return replies.getLast();
   }
 
   /** Throws unless a smaller transaction, or another one, may succeed. */

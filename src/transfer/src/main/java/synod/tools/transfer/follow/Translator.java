@@ -106,7 +106,7 @@ record Translator(DatabaseMapping scope, Set<Integer> held, ClockShift clock, bo
 
   /** The store may have libraries of its own, so no command for all of them is passed on. */
   private Effect function(List<String> command) {
-    String last = command.get(command.size() - 1);
+    String last = command.getLast();
     return switch (command.get(1).toUpperCase(Locale.ROOT)) {
       case "LOAD" -> atHome(List.of("FUNCTION", "LOAD", "REPLACE", last), Rest.LIBRARIES);
       case "RESTORE" ->
