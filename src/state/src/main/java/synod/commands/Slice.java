@@ -24,6 +24,15 @@ public final class Slice {
     return new Slice(bytes.array(), 0, bytes.size());
   }
 
+  /** The sum of the sizes. */
+  public static int sizeOf(Slice... parts) {
+    int size = 0;
+    for (Slice part : parts) {
+      size += part.size();
+    }
+    return size;
+  }
+
   /** The whole array. It must not be changed. */
   public byte[] array() {
     return array;
@@ -44,6 +53,11 @@ public final class Slice {
   /** The same without its first bytes. */
   public Slice skip(int bytes) {
     return new Slice(array, from + bytes, to);
+  }
+
+  /** The bytes from one index of this slice to before another. */
+  public Slice part(int first, int end) {
+    return new Slice(array, from + first, from + end);
   }
 
   public boolean is(Bytes other) {

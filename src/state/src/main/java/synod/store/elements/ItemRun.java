@@ -28,14 +28,9 @@ record ItemRun(Slice bytes) {
     return item.size() > MAX_BYTES / 2;
   }
 
-  static ItemRun of(List<Bytes> items) {
-    int size = 1;
-    for (Bytes item : items) {
-      size += Pack.sizeOf(item);
-    }
-    ByteWriter to = new ByteWriter(size).putByte(items.size());
-    items.forEach(item -> Pack.write(to, item));
-    return new ItemRun(Slice.of(to.done()));
+  /** An item as a run has it. */
+  static Slice packed(Bytes item) {
+    return Slice.of(Pack.write(new ByteWriter(Pack.sizeOf(item)), item).done());
   }
 
   /** Packs as many of the first items as share a run. The first one must not be large. */
@@ -57,15 +52,20 @@ record ItemRun(Slice bytes) {
     return new ItemRun(new Slice(run, 0, size));
   }
 
-  /** Packs the items of a changed run. If they no longer fit, it halves them. */
-  static List<ItemRun> split(List<Bytes> items) {
-    long size = 1 + items.stream().mapToLong(Pack::sizeOf).sum();
-    if (items.size() <= 1 || (items.size() <= MAX_ITEMS && size <= MAX_BYTES)) {
-      return items.isEmpty() ? List.of() : List.of(of(items));
+  /** Joins the {@link #packedItems} of a changed run. If they no longer fit, it halves them. */
+  static List<ItemRun> split(List<Slice> items) {
+    if (items.isEmpty()) {
+      return List.of();
+    }
+    Slice[] all = items.toArray(new Slice[0]);
+    int size = 1 + Slice.sizeOf(all);
+    if (all.length == 1 || (all.length <= MAX_ITEMS && size <= MAX_BYTES)) {
+      return List.of(
+          new ItemRun(Slice.of(new ByteWriter(size).putByte(all.length).raw(all).done())));
     }
     List<ItemRun> runs = new ArrayList<>(split(items.subList(0, items.size() / 2)));
     runs.addAll(split(items.subList(items.size() / 2, items.size())));
-    return runs;
+    return List.copyOf(runs);
   }
 
   int count() {
@@ -101,13 +101,18 @@ record ItemRun(Slice bytes) {
     return itemAt(startOf(end == End.FIRST ? 0 : count() - 1)).bytes();
   }
 
-  /** Returns a list that the caller may change. */
-  List<Bytes> items() {
-    List<Bytes> items = new ArrayList<>(count() + 1);
-    for (int start : starts()) {
-      items.add(itemAt(start).bytes());
+  /** Returns the items without decoding them, in a list that the caller may change. */
+  List<Slice> packedItems() {
+    List<Slice> items = new ArrayList<>(count() + 1);
+    for (int at = bytes.from() + 1; at < bytes.to(); at = items.getLast().to()) {
+      items.add(new Slice(bytes.array(), at, Pack.after(bytes.array(), at)));
     }
     return items;
+  }
+
+  /** Whether it is one item that exceeds the size of a run. */
+  boolean isLong() {
+    return bytes.size() > MAX_BYTES;
   }
 
   boolean takes(Bytes item) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Database.DataType;
 import synod.commands.Database.InPlace;
+import synod.commands.Slice;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ElementsInfo;
 
@@ -50,16 +51,14 @@ final class PackedElements extends SmallElements {
   public Optional<Bytes> put(Bytes name, Bytes value) {
     int found = record.find(name);
     Optional<Bytes> last = valueAt(found);
-    int bytes = Pack.sizeOf(name) + (isHash ? Pack.sizeOf(value) : 0);
     ByteWriter to =
-        last.isPresent()
-            ? record.replace(found, record.next(found), bytes, 0)
-            : record.replace(record.end(), record.end(), bytes, 1);
-    Pack.write(to, name);
-    if (isHash) {
-      Pack.write(to, value);
+        Pack.write(new ByteWriter(Pack.sizeOf(name) + (isHash ? Pack.sizeOf(value) : 0)), name);
+    Slice element = Slice.of((isHash ? Pack.write(to, value) : to).done());
+    if (last.isPresent()) {
+      record.put(found, record.next(found), element);
+    } else {
+      record.put(record.end(), record.end(), element);
     }
-    record.save();
     return last;
   }
 

@@ -19,6 +19,7 @@ final class PackedIntegers extends SmallElements {
   /** The default of Redis and Valkey for {@code set-max-intset-entries}. */
   static final int MAX_MEMBERS = 512;
 
+  private static final ElementsInfo NO_MEMBERS = ElementsInfo.empty(DataType.SET, Form.INTEGERS);
   private static final Optional<Bytes> PRESENT = Optional.of(Bytes.EMPTY);
 
   private final ElementTables tables;
@@ -86,8 +87,8 @@ final class PackedIntegers extends SmallElements {
     }
     widenTo(Pack.widthOf(member));
     int rank = -1 - found;
-    ByteWriter to = new ByteWriter(packed.size() + width).raw(part(0, rank));
-    save(Pack.writeSigned(to, member, width).raw(part(rank, size)), size + 1);
+    Slice added = Slice.of(Pack.writeSigned(new ByteWriter(width), member, width).done());
+    save(size + 1, part(0, rank), added, part(rank, size));
     return Optional.empty();
   }
 
@@ -108,21 +109,17 @@ final class PackedIntegers extends SmallElements {
     if (rank < 0) {
       return Optional.empty();
     }
-    save(
-        new ByteWriter(packed.size() - width).raw(part(0, rank)).raw(part(rank + 1, size)),
-        size - 1);
+    save(size - 1, part(0, rank), part(rank + 1, size));
     return PRESENT;
   }
 
   private Slice part(int first, int end) {
-    return new Slice(packed.array(), packed.from() + first * width, packed.from() + end * width);
+    return packed.part(first * width, end * width);
   }
 
-  private void save(ByteWriter members, int count) {
-    packed = Slice.of(members.done());
+  private void save(int count, Slice... members) {
     size = count;
-    ElementsInfo set = ElementsInfo.empty(DataType.SET, Form.INTEGERS);
-    owner.changed(set.with(ElementsInfo.NO_ID, size).with(Form.INTEGERS, packed));
+    packed = owner.changed(NO_MEMBERS.with(ElementsInfo.NO_ID, size), members);
   }
 
   @Override

@@ -70,13 +70,16 @@ public final class PackedList implements Items, StoredElements.Owner {
         ByteWriter.varintSize(runs)
             + (runs == 0 ? 0 : ListPlaces.BYTES)
             + ByteWriter.varintSize(firstBytes);
-    ByteWriter to = new ByteWriter(header + firstBytes + last.bytes().size()).varint(runs);
+    ByteWriter to = new ByteWriter(header).varint(runs);
     if (runs > 0) {
       ofInner.list().write(to);
     }
-    Slice packed = Slice.of(to.varint(firstBytes).raw(first.bytes()).raw(last.bytes()).done());
     long id = runs == 0 ? ElementsInfo.NO_ID : ofInner.id();
-    key.changed(NO_RUNS.with(id, size).with(Form.PACKED, packed));
+    key.changed(
+        NO_RUNS.with(id, size),
+        Slice.of(to.varint(firstBytes).done()),
+        first.bytes(),
+        last.bytes());
   }
 
   @Override
@@ -130,9 +133,8 @@ public final class PackedList implements Items, StoredElements.Owner {
 
   private void append(End end, Bytes item) {
     boolean isLarge = ItemRun.isLarge(item);
-    if (runAt(end).count() > 0 && (isLarge || !runAt(end).takes(item))) {
-      inner.add(end, runAt(end).bytes().bytes());
-      setRun(end, ItemRun.EMPTY);
+    if (isLarge || !runAt(end).takes(item)) {
+      storeRunAt(end);
     }
     if (isLarge) {
       inner.add(end, ItemRun.EMPTY.with(end, item).bytes().bytes());
@@ -141,6 +143,14 @@ public final class PackedList implements Items, StoredElements.Owner {
     }
     size++;
     tables.countVisited(1);
+  }
+
+  /** Makes the run at an end an inner one. */
+  private void storeRunAt(End end) {
+    if (runAt(end).count() > 0) {
+      inner.add(end, runAt(end).bytes().bytes());
+      setRun(end, ItemRun.EMPTY);
+    }
   }
 
   @Override
@@ -254,7 +264,7 @@ public final class PackedList implements Items, StoredElements.Owner {
 
   @Override
   public void set(long index, Bytes item) {
-    edit(index, (items, start) -> items.set((int) (index - start), item));
+    edit(index, (items, start) -> items.set((int) (index - start), ItemRun.packed(item)));
     save();
   }
 
@@ -262,7 +272,8 @@ public final class PackedList implements Items, StoredElements.Owner {
   public void insert(long index, End side, Bytes item) {
     edit(
         index,
-        (items, start) -> items.add((int) (index - start) + (side == End.LAST ? 1 : 0), item));
+        (items, start) ->
+            items.add((int) (index - start) + (side == End.LAST ? 1 : 0), ItemRun.packed(item)));
     save();
   }
 
@@ -286,29 +297,38 @@ public final class PackedList implements Items, StoredElements.Owner {
   }
 
   /** Changes the items of the run that has an index. The change also gets the run's first index. */
-  private void edit(long index, ObjLongConsumer<List<Bytes>> change) {
+  private void edit(long index, ObjLongConsumer<List<Slice>> change) {
     if (index < first.count()) {
       editEnd(End.FIRST, 0, change);
     } else if (index >= size - last.count()) {
       editEnd(End.LAST, size - last.count(), change);
     } else {
       Found found = find(End.FIRST, index - first.count());
-      List<Bytes> items = new ItemRun(Slice.of(inner.get(found.place()))).items();
-      size -= items.size();
-      change.accept(items, index - found.skipped());
-      size += items.size();
-      tables.countVisited(items.size());
-      inner.replace(
-          found.place(), ItemRun.split(items).stream().map(run -> run.bytes().bytes()).toList());
+      ItemRun run = new ItemRun(Slice.of(inner.get(found.place())));
+      List<Bytes> runs = new ArrayList<>(2);
+      edited(run, index - found.skipped(), change).forEach(each -> runs.add(each.bytes().bytes()));
+      inner.replace(found.place(), runs);
     }
   }
 
-  private void editEnd(End end, long start, ObjLongConsumer<List<Bytes>> change) {
-    List<Bytes> items = runAt(end).items();
-    dropFrom(end, end, items.size());
-    change.accept(items, start);
-    for (int i = 0; i < items.size(); i++) {
-      append(end, items.get(end == End.LAST ? i : items.size() - 1 - i));
+  /** Only the outermost of the resulting runs stays at the end, unless it is a long item. */
+  private void editEnd(End end, long start, ObjLongConsumer<List<Slice>> change) {
+    List<ItemRun> runs = edited(runAt(end), start, change);
+    setRun(end, ItemRun.EMPTY);
+    for (ItemRun run : end == End.LAST ? runs : runs.reversed()) {
+      storeRunAt(end);
+      setRun(end, run);
     }
+    if (runAt(end).isLong()) {
+      storeRunAt(end);
+    }
+  }
+
+  private List<ItemRun> edited(ItemRun run, long start, ObjLongConsumer<List<Slice>> change) {
+    List<Slice> items = run.packedItems();
+    change.accept(items, start);
+    size += items.size() - run.count();
+    tables.countVisited(items.size());
+    return ItemRun.split(items);
   }
 }

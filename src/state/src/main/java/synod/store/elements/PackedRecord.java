@@ -44,12 +44,16 @@ final class PackedRecord {
       ElementTables tables, StoredElements.Owner owner, ElementsInfo before, boolean hasValues) {
     this.tables = tables;
     this.owner = owner;
-    this.before = before;
+    this.before = before.with(Form.PACKED, Slice.EMPTY);
     this.hasValues = hasValues;
-    this.array = before.packed().array();
-    this.start = before.packed().from();
-    this.end = before.packed().to();
     this.size = (int) before.size();
+    setBytes(before.packed());
+  }
+
+  private void setBytes(Slice packed) {
+    array = packed.array();
+    start = packed.from();
+    end = packed.to();
   }
 
   int size() {
@@ -150,33 +154,40 @@ final class PackedRecord {
 
   // ---------------------------------------------------------------- changes
 
-  /**
-   * Replaces the elements from one position to before another. The caller writes so many bytes into
-   * the result, and then calls {@link #save}.
-   *
-   * @param added the number of new elements, minus that of the old ones
-   */
-  ByteWriter replace(int from, int to, int bytes, int added) {
-    byte[] next = new byte[end() - (to - from) + bytes];
-    System.arraycopy(array, start, next, 0, from);
-    System.arraycopy(array, start + to, next, from + bytes, end() - to);
-    array = next;
-    start = 0;
-    end = next.length;
-    size += added;
-    recent = from;
-    missing = null;
-    return new ByteWriter(next, from);
+  /** Replaces the element from one position to before another, or inserts if they are equal. */
+  void put(int from, int to, Slice element) {
+    save(from, from == to ? 1 : 0, part(0, from), element, part(to, end()));
   }
 
-  /** Gives the key its new record. */
-  void save() {
-    owner.changed(
-        before.with(ElementsInfo.NO_ID, size).with(Form.PACKED, new Slice(array, start, end)));
+  /** Removes the element at one position, and puts another before the one at {@code place}. */
+  void move(int position, int place, Slice element) {
+    int after = next(position);
+    if (place <= position) {
+      save(place, 0, part(0, place), element, part(place, position), part(after, end()));
+    } else {
+      save(position, 0, part(0, position), part(after, place), element, part(place, end()));
+    }
   }
 
   void remove(int position, int count) {
-    replace(position, count == 1 ? next(position) : skip(position, count), 0, -count);
-    save();
+    int after = count == 1 ? next(position) : skip(position, count);
+    save(position, -count, part(0, position), part(after, end()));
+  }
+
+  private Slice part(int from, int to) {
+    return new Slice(array, start + from, start + to);
+  }
+
+  /**
+   * Gives the key its new record.
+   *
+   * @param changed the first position that differs
+   * @param added the number of new elements, minus that of the old ones
+   */
+  private void save(int changed, int added, Slice... parts) {
+    size += added;
+    setBytes(owner.changed(before.with(ElementsInfo.NO_ID, size), parts));
+    recent = changed;
+    missing = null;
   }
 }

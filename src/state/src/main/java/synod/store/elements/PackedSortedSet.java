@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Database.Names;
 import synod.commands.Database.SortedSet;
+import synod.commands.Slice;
 import synod.store.encoding.ByteWriter;
 import synod.store.tables.ElementsInfo;
 
@@ -68,14 +69,15 @@ final class PackedSortedSet implements SortedSet, Names {
 
   @Override
   public void put(Bytes member, double score) {
+    ByteWriter to = new ByteWriter(Pack.sizeOf(member) + Pack.sizeOfScore(score));
+    Slice element = Slice.of(Pack.writeScore(Pack.write(to, member), score).done());
     int found = record.find(member);
-    if (found != PackedRecord.MISSING) {
-      record.replace(found, record.next(found), 0, -1);
+    int place = placeOf(score, member).position();
+    if (found == PackedRecord.MISSING) {
+      record.put(place, place, element);
+    } else {
+      record.move(found, place, element);
     }
-    int at = placeOf(score, member).position();
-    ByteWriter to = record.replace(at, at, Pack.sizeOf(member) + Pack.sizeOfScore(score), 1);
-    Pack.writeScore(Pack.write(to, member), score);
-    record.save();
   }
 
   @Override

@@ -12,6 +12,7 @@ import synod.base.StringSorter;
 import synod.commands.Database.InPlace;
 import synod.commands.Slice;
 import synod.commands.StreamRecords;
+import synod.store.encoding.ByteWriter;
 import synod.store.tables.ElementsInfo;
 import synod.store.tables.ElementsInfo.Form;
 import synod.store.tables.NewRecords;
@@ -35,6 +36,16 @@ public final class StoredElements implements StreamRecords {
     long newId();
 
     void changed(ElementsInfo now);
+
+    /**
+     * The same for a packed form, whose bytes are these parts. Returns them joined. The owner that
+     * builds the key's record joins them there, which saves a copy.
+     */
+    default Slice changed(ElementsInfo now, Slice... parts) {
+      Slice packed = Slice.of(new ByteWriter(Slice.sizeOf(parts)).raw(parts).done());
+      changed(now.with(now.form(), packed));
+      return packed;
+    }
   }
 
   public StoredElements(ElementTables tables, Owner owner, ElementsInfo before) {

@@ -67,6 +67,12 @@ public final class StoredHash implements HashFields, StoredElements.Owner {
     key.changed(next.with(times.summary()));
   }
 
+  /** No field of a packed hash expires. */
+  @Override
+  public Slice changed(ElementsInfo next, Slice... parts) {
+    return key.changed(next, parts);
+  }
+
   // ---------------------------------------------------------------- reads
 
   private boolean hasExpiredFields() {

@@ -82,6 +82,13 @@ public final class ByteWriter implements ByteSink {
     return this;
   }
 
+  public ByteWriter raw(Slice... parts) {
+    for (Slice part : parts) {
+      raw(part);
+    }
+    return this;
+  }
+
   public Bytes done() {
     Invariant.check(at == array.length, "%s of %s bytes were written", at, array.length);
     return Bytes.of(array);

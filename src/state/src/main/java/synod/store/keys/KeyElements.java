@@ -1,6 +1,7 @@
 package synod.store.keys;
 
 import java.util.Optional;
+import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.Database.DataType;
 import synod.commands.Database.Elements;
@@ -8,6 +9,7 @@ import synod.commands.Database.Items;
 import synod.commands.Database.SortedSet;
 import synod.commands.Expiry;
 import synod.commands.HashFields;
+import synod.commands.Slice;
 import synod.commands.StreamRecords;
 import synod.store.elements.GrowingElements;
 import synod.store.elements.GrowingSortedSet;
@@ -72,15 +74,21 @@ final class KeyElements implements StoredElements.Owner {
 
   @Override
   public void changed(ElementsInfo now) {
+    changed(now, now.packed());
+  }
+
+  @Override
+  public Slice changed(ElementsInfo now, Slice... parts) {
     if (keys.isReadOnly()) {
       throw new ChangeInRead(Table.DATA);
     }
     long growth = keys.budget().growth();
-    write(now);
+    Slice packed = write(now, parts);
     if (info.form().isPacked() && now.form().isPacked() && mayHaveLostElements(now)) {
       keys.limit().excuse(Math.max(0, keys.budget().growth() - growth));
     }
     info = now;
+    return packed;
   }
 
   /** The size of a stream does not count its entries. */
@@ -90,7 +98,8 @@ final class KeyElements implements StoredElements.Owner {
         : now.size() < info.size();
   }
 
-  private void write(ElementsInfo now) {
+  /** Returns the parts as the record has them. */
+  private Slice write(ElementsInfo now, Slice... parts) {
     boolean exists = key.exists();
     if (!exists) {
       key.discardElements();
@@ -98,13 +107,14 @@ final class KeyElements implements StoredElements.Owner {
     if (now.size() == 0) {
       key.replace(KeyRecord.NONE);
       keys.events().notifications().lostLastElement(key);
-      return;
+      return Slice.EMPTY;
     }
     long version = keys.nextVersion();
-    key.replace(
-        KeyRecord.of(
-            exists
-                ? StoredValue.withElements(key.header().head(), version, now)
-                : StoredValue.encode(version, Expiry.NONE, version, now)));
+    Bytes record =
+        exists
+            ? StoredValue.withElements(key.header().head(), version, now, parts)
+            : StoredValue.encode(version, Expiry.NONE, version, now, parts);
+    key.replace(KeyRecord.of(record));
+    return Slice.of(record).skip(record.size() - Slice.sizeOf(parts));
   }
 }

@@ -582,7 +582,8 @@ final class StagedKey extends CachedRecord implements Database.Key {
   /** Stores the same elements in another form. No client can notice that as a change. */
   void changeForm(ElementsInfo now) {
     Bytes last = record.head();
-    KeyRecord next = KeyRecord.of(StoredValue.withElements(last, StoredValue.version(last), now));
+    KeyRecord next =
+        KeyRecord.of(StoredValue.withElements(last, StoredValue.version(last), now, now.packed()));
     space.changed(this, 0);
     countMemory(record, next);
     setRecord(next, null);

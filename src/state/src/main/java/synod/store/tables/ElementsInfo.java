@@ -151,19 +151,19 @@ public record ElementsInfo(
     return new ElementsInfo(type, form, id, size, list, times, Slice.EMPTY);
   }
 
-  int bytes() {
+  int bytesBeforePacked() {
     if (form.isPacked()) {
-      return 1 + ByteWriter.varintSize(id) + ByteWriter.varintSize(size) + packed.size();
+      return 1 + ByteWriter.varintSize(id) + ByteWriter.varintSize(size);
     }
     int more = type == DataType.LIST ? ListPlaces.BYTES : times.count() > 0 ? FieldTimes.BYTES : 0;
     return 1 + 2 * Long.BYTES + more;
   }
 
   @SuppressWarnings("EnumOrdinal") // both orders are a part of the format
-  ByteWriter write(ByteWriter to) {
+  ByteWriter writeUpToPacked(ByteWriter to) {
     to.putByte(type.ordinal() + (form.ordinal() << FORM_SHIFT));
     if (form.isPacked()) {
-      return to.varint(id).varint(size).raw(packed);
+      return to.varint(id).varint(size);
     }
     to.putLong(id).putLong(size);
     if (type == DataType.LIST) {

@@ -8,6 +8,7 @@ import synod.commands.CommandError;
 import synod.commands.Database.DataType;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
+import synod.commands.Slice;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.encoding.MalformedException;
@@ -137,15 +138,20 @@ public final class StoredValue {
     return encode(version, expiry, version, value);
   }
 
-  public static Bytes encode(long version, Expiry expiry, long token, ElementsInfo elements) {
+  /** Encodes a collection. {@code packed} has the parts of its {@link ElementsInfo#packed}. */
+  public static Bytes encode(
+      long version, Expiry expiry, long token, ElementsInfo elements, Slice... packed) {
+    int bytes = elements.bytesBeforePacked() + Slice.sizeOf(packed);
     return elements
-        .write(begin(version | Long.MIN_VALUE, expiry, token, 0, elements.bytes()))
+        .writeUpToPacked(begin(version | Long.MIN_VALUE, expiry, token, 0, bytes))
+        .raw(packed)
         .done();
   }
 
   /** Encodes other elements with the expiry and the token of a record. */
-  public static Bytes withElements(Bytes record, long version, ElementsInfo elements) {
-    return encode(version, expiry(record), token(record), elements);
+  public static Bytes withElements(
+      Bytes record, long version, ElementsInfo elements, Slice... packed) {
+    return encode(version, expiry(record), token(record), elements, packed);
   }
 
   private static Bytes encode(long version, Expiry expiry, long token, Bytes value) {
@@ -232,7 +238,7 @@ public final class StoredValue {
   /** Encodes a copy of a value that is not a string. Its elements have another id. */
   public static Bytes copied(Bytes record, long version, long id) {
     ElementsInfo of = elements(record).orElseThrow();
-    return encode(version, expiry(record), version, of.with(id, of.size()));
+    return encode(version, expiry(record), version, of.with(id, of.size()), of.packed());
   }
 
   private static Bytes withHeader(
