@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The parent pins Netty 4.2 and JUnit 6, and its own versions of Jackson and SLF4J. -->
+<!-- The parent pins Netty 4.2 and JUnit 6, and its own versions of Jackson and SLF4J.
+     It is the first release that the manual names, since that one pins the oldest. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -7,7 +8,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.1</version>
+    <version>4.0.0</version>
     <relativePath/>
   </parent>
   <groupId>shop</groupId>
