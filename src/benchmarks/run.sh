@@ -50,6 +50,7 @@ Options of each benchmark except all, bytes, counts, hits, jmh and scripts:
   --warm-up N   seconds of load before the first turn (not for start, young and queues)
   --rounds N    turns of each store (not for disk and queues)
   --keys N      size of the large data set of redis and disk (900000), and of scale
+  --calls N     commands that a script of overload calls (1000)
   --rtt N       round-trip time between zones in ms (10)
   --against DIRECTORY
                 also measures another built checkout, such as that of the last release

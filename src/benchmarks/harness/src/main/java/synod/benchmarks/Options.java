@@ -17,6 +17,7 @@ public final class Options {
           "--warm-up",
           "--rounds",
           "--keys",
+          "--calls",
           "--rtt",
           "--minutes",
           "--scale",
@@ -91,6 +92,11 @@ public final class Options {
   /** The size of the large data set. */
   public int keys(int byDefault) {
     return numbers.getOrDefault("--keys", byDefault);
+  }
+
+  /** The commands that one script calls. */
+  public int calls() {
+    return numbers.getOrDefault("--calls", 1000);
   }
 
   /** The round-trip time between two zones. */

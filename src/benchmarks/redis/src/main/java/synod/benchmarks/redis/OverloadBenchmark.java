@@ -23,12 +23,6 @@ import synod.benchmarks.Workspace;
 
 /** Answers in time against the offered load, for clients that time out and connect again. */
 final class OverloadBenchmark implements Benchmark {
-  private static final List<String> REQUEST =
-      List.of(
-          "EVAL",
-          "for i = 1, 1000 do redis.call('hincrby', KEYS[1], 'n', 1) end return 1",
-          "1",
-          "counter");
   private static final List<Double> LOADS = List.of(0.5, 1.0, 2.0, 4.0);
   private static final double LIGHT_LOAD = 0.5;
   private static final int PIPELINES = 50;
@@ -39,6 +33,7 @@ final class OverloadBenchmark implements Benchmark {
 
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
+    List<String> request = request(options);
     Map<String, Servers> stores = new LinkedHashMap<>();
     stores.put("Valkey", RedisServers.valkeyInMemory(workspace));
     for (Checkout checkout : workspace.checkouts()) {
@@ -48,8 +43,8 @@ final class OverloadBenchmark implements Benchmark {
     Map<String, List<Double>> curves = new LinkedHashMap<>();
     for (Map.Entry<String, Servers> store : stores.entrySet()) {
       store.getValue().start();
-      capacity(store.getValue(), options.warmUp(45));
-      double capacity = capacity(store.getValue(), SAMPLE.multipliedBy(2));
+      capacity(store.getValue(), request, options.warmUp(45));
+      double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
       for (String form : options.names("pooled")) {
         String title = store.getKey() + ", " + form;
         curves.put(title, measure(store.getValue(), title, capacity, connectionsOf(form), options));
@@ -61,6 +56,12 @@ final class OverloadBenchmark implements Benchmark {
     System.out.println("\nThe picture is " + picture);
   }
 
+  private static List<String> request(Options options) {
+    String loop =
+        "for i = 1, " + options.calls() + " do redis.call('hincrby', KEYS[1], 'n', 1) end";
+    return List.of("EVAL", loop + " return 1", "1", "counter");
+  }
+
   private static int connectionsOf(String form) {
     return switch (form) {
       case "pooled" -> 0;
@@ -70,11 +71,12 @@ final class OverloadBenchmark implements Benchmark {
   }
 
   /** The requests a second that patient clients get. Each waits for its replies. */
-  private static double capacity(Servers store, Duration time) throws Exception {
+  private static double capacity(Servers store, List<String> request, Duration time)
+      throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(PATIENT_CLIENTS);
     try {
       long began = System.nanoTime();
-      Callable<Long> client = () -> runUntil(store, began + time.toNanos());
+      Callable<Long> client = () -> runUntil(store, request, began + time.toNanos());
       long done = 0;
       for (Future<Long> each : threads.invokeAll(Collections.nCopies(PATIENT_CLIENTS, client))) {
         done += each.get();
@@ -85,12 +87,12 @@ final class OverloadBenchmark implements Benchmark {
     }
   }
 
-  private static long runUntil(Servers store, long end) throws Exception {
+  private static long runUntil(Servers store, List<String> request, long end) throws Exception {
     try (BlockingClient client = store.open(store.leader())) {
       long done = 0;
       for (; System.nanoTime() - end < 0; done += DEPTH) {
         for (int i = 0; i < DEPTH; i++) {
-          client.send(REQUEST.toArray(String[]::new));
+          client.send(request.toArray(String[]::new));
         }
         client.receive();
       }
@@ -109,7 +111,7 @@ final class OverloadBenchmark implements Benchmark {
     var server = new InetSocketAddress(Placement.LOOPBACK.host(0), store.port(store.leader()));
     List<Double> shares = new ArrayList<>();
     for (double load : LOADS) {
-      try (var clients = new ImpatientLoad(server, REQUEST, connections)) {
+      try (var clients = new ImpatientLoad(server, request(options), connections)) {
         long began = System.nanoTime();
         clients.offer(LIGHT_LOAD * capacity, SAMPLE);
         long rose = System.nanoTime();
