@@ -44,8 +44,9 @@ final class OverloadBenchmark implements Benchmark {
     for (Map.Entry<String, Servers> store : stores.entrySet()) {
       store.getValue().start();
       capacity(store.getValue(), request, options.warmUp(45));
-      double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
       for (String form : options.names("pooled")) {
+        // The earlier form may have warmed the server further.
+        double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
         String title = store.getKey() + ", " + form;
         curves.put(title, measure(store.getValue(), title, capacity, connectionsOf(form), options));
       }
