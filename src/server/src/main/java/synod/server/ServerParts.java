@@ -187,6 +187,11 @@ final class ServerParts implements AutoCloseable {
             isLasting -> {
               scheduler.serveNewestFirst(isLasting);
               replica.writeBudget().setOverloaded(isLasting);
+              if (isLasting) {
+                connections
+                    .all()
+                    .forEach(Connection::wake); // those that have left drop their requests
+              }
             });
     this.publishers = new Publishers(replica, loop);
     var reports = new BacklogReports(replica, loop, memory, publishers);

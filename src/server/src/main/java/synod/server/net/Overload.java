@@ -128,16 +128,20 @@ public final class Overload {
     firstArrivedAt += Math.min(0, client.arrivedAt - firstArrivedAt);
     firstLeftAt += Math.min(0, client.leftAt - firstLeftAt);
     lastLeftAt += Math.max(0, client.leftAt - lastLeftAt);
+    // Writes to the keys of these clients wait until now, so this must not wait for a sweep.
+    if (!isLasting && clients >= MIN_CLIENTS && hasLasted()) {
+      begin(foundAt);
+    }
+  }
+
+  private boolean hasLasted() {
+    return lastLeftAt - firstLeftAt >= LEAVING_NANOS && lastLeftAt - firstArrivedAt >= BURST_NANOS;
   }
 
   /** Ends a sweep over all connections. */
   public void sweep(long now) {
-    boolean hasLasted =
-        lastLeftAt - firstLeftAt >= LEAVING_NANOS && lastLeftAt - firstArrivedAt >= BURST_NANOS;
     if (isLasting && now - foundAt > CALM_NANOS) {
       end(now);
-    } else if (!isLasting && hasLasted && clients >= MIN_CLIENTS) {
-      begin(now);
     }
     hasBacklog &= now - foundAt <= BREAK_NANOS;
     clients = 0;
@@ -146,10 +150,9 @@ public final class Overload {
 
   private void begin(long now) {
     LOG.warn(
-        "is overloaded: {} clients have left before their requests could start. It now serves the"
+        "is overloaded: clients keep leaving before their requests can start. It now serves the"
             + " newest requests first, and drops those of clients that have left; 'costs' in the"
-            + " console shows what takes the time",
-        clients);
+            + " console shows what takes the time");
     isLasting = true;
     beganAt = now;
     dropped = 0;

@@ -43,6 +43,18 @@ final class OverloadTest {
   }
 
   @Test
+  void itBeginsWithTheClientThatCompletesTheConditionsAndNotAtTheNextSweep() {
+    leaveFor(3_500, 10, 2_000);
+    now += MILLISECONDS.toNanos(500);
+
+    Stream.generate(() -> overload.leaves(ago(2_000))).limit(2).forEach(Overload.Leaver::isQueued);
+    assertFalse(overload.isLasting());
+    overload.leaves(ago(2_000)).isQueued();
+
+    assertEquals(List.of(true), changes);
+  }
+
+  @Test
   void clientsThatCloseWithoutWaitingCountOnlyOnceTheirRequestsHaveWaitedForSeconds() {
     leaveFor(60_000, 10, 0);
     assertFalse(overload.isLasting());
