@@ -1,8 +1,13 @@
 package synod.tls;
 
+import java.security.AlgorithmConstraints;
+import java.security.AlgorithmParameters;
+import java.security.CryptoPrimitive;
+import java.security.Key;
 import java.util.Arrays;
 import java.util.Set;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /** The ciphers of all connections: keys come from ECDHE, and GCM or ChaCha20 encrypts the data. */
 public final class Ciphers {
@@ -30,11 +35,30 @@ public final class Ciphers {
         Arrays.stream(parameters.getCipherSuites())
             .filter(SUITES::contains)
             .toArray(String[]::new));
-    // A suite of TLS 1.3 does not name its key exchange.
-    parameters.setNamedGroups(
-        Arrays.stream(parameters.getNamedGroups())
-            .filter(group -> !group.startsWith("ffdhe"))
-            .toArray(String[]::new));
+    parameters.setAlgorithmConstraints(new OnlyCurves());
     return parameters;
+  }
+
+  /** A suite of TLS 1.3 does not name its key exchange, and a provider need not list its groups. */
+  private static final class OnlyCurves implements AlgorithmConstraints {
+    @Override
+    public boolean permits(
+        Set<CryptoPrimitive> uses, String algorithm, @Nullable AlgorithmParameters parameters) {
+      return !algorithm.startsWith("ffdhe");
+    }
+
+    @Override
+    public boolean permits(Set<CryptoPrimitive> uses, Key key) {
+      return true;
+    }
+
+    @Override
+    public boolean permits(
+        Set<CryptoPrimitive> uses,
+        String algorithm,
+        Key key,
+        @Nullable AlgorithmParameters parameters) {
+      return true;
+    }
   }
 }
