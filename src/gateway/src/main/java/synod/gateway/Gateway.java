@@ -278,7 +278,7 @@ public final class Gateway implements Role<Message.ToGateway> {
       case Message.DiskIs disk -> members.answered(envelope.from(), disk);
       case Message.Leader changed -> retries.leaderChanged(changed.ballot(), out);
       case Message.NotLeading refusal -> retries.notLeading(refusal, out);
-      case Message.Busy _ -> sender.leaderIsBusy();
+      case Message.Busy _ -> retries.leaderIsBusy();
     }
   }
 

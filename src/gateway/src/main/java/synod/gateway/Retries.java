@@ -14,9 +14,12 @@ import synod.paxos.ReplicaId;
  * number, together with all later ones. The state machine applies each number once and in order.
  *
  * <p>A client that has timed out may have written elsewhere since. So its commands are given up if
- * they are lost, if the leader changes, or if they are stuck in a link.
+ * they are lost, if the leader changes, or if they are stuck in a link. A refusal by a busy leader
+ * is flow control, and no loss.
  */
 final class Retries {
+  private static final long NONE = -1;
+
   private final Gateway.Parts parts;
   private final Gateway.Host host;
   private final PendingCommands commands;
@@ -24,6 +27,9 @@ final class Retries {
   private final Sender sender;
   private final Inquiry inquiry;
   private final RetryTimer timer;
+
+  /** The leader has refused commands up to this number, and they have not been sent again. */
+  private long refusedUpTo = NONE;
 
   Retries(Gateway.Parts parts, Sender sender) {
     this.parts = parts;
@@ -49,6 +55,12 @@ final class Retries {
   void sessionChanged() {
     sender.restartWindow();
     inquiry.end();
+    refusedUpTo = NONE;
+  }
+
+  void leaderIsBusy() {
+    refusedUpTo = commands.lastSent();
+    sender.leaderIsBusy();
   }
 
   /** Sends again if the applied slots show a loss or a deferral. */
@@ -97,7 +109,8 @@ final class Retries {
     timer.resetBackoff();
     if (!ballot.equals(sender.leader())) {
       sender.follow(ballot);
-      sendAgainAfterLoss(out);
+      giveUpTimedOut();
+      sendAgain(out);
     } else if (hasRetried) {
       askAgain(out);
     }
@@ -169,11 +182,14 @@ final class Retries {
   }
 
   private void sendAgainAfterLoss(Outbox out) {
-    giveUpTimedOut();
+    if (commands.answeredBelow() > refusedUpTo) {
+      giveUpTimedOut();
+    }
     sendAgain(out);
   }
 
   private void sendAgain(Outbox out) {
+    refusedUpTo = NONE;
     inquiry.end();
     timer.restart(now());
     if (commands.sendAllAgain()) {

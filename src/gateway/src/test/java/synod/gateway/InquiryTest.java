@@ -43,6 +43,33 @@ class InquiryTest extends GatewayFixture {
   }
 
   @Test
+  void aRefusalByABusyLeaderIsNoLossButALossOfTheRepeatedCommandIs() {
+    int before = host.losses;
+    receive(new Message.Busy(LEADER));
+    receipt(0);
+    assertEquals(List.of("1 submit [1]"), sent());
+    assertEquals(before, host.losses);
+
+    tick(4 * RETRY);
+    commandsAreLost();
+
+    assertEquals(before + 1, host.losses);
+  }
+
+  @Test
+  void aRefusalOfAnAnsweredCommandExplainsNoLaterLoss() {
+    int before = host.losses;
+    receive(new Message.Busy(LEADER));
+    applied(1, 1);
+    put("b");
+
+    tick(4 * RETRY);
+    commandsAreLost();
+
+    assertEquals(before + 1, host.losses);
+  }
+
+  @Test
   void sendsTheCommandAgainOnlyWhenTheNamedSlotIsAppliedWithoutIt() {
     receipt(Message.Receipt.QUEUED);
     receipt(5);

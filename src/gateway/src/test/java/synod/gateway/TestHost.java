@@ -14,6 +14,7 @@ final class TestHost implements Gateway.Host {
   OptionalLong timeUnderLease = OptionalLong.empty();
   boolean isShortOfMemory;
   boolean hasServedLevel = true;
+  int losses;
 
   /** For a replica that takes commands of any size, and announces nothing. */
   static Capacities unlimited() {
@@ -54,5 +55,7 @@ final class TestHost implements Gateway.Host {
   public void resetLink(ReplicaId peer) {}
 
   @Override
-  public void givesUpTimedOut() {}
+  public void givesUpTimedOut() {
+    losses++;
+  }
 }
