@@ -20,7 +20,7 @@ import javax.tools.ToolProvider;
 final class PatchCompiler {
   /** As in the build, so that a class that the patch leaves alone has the same bytes. */
   private static final List<String> OPTIONS =
-      List.of("-g -parameters -XDstringConcat=inline -source 17 -target 17 -proc:none".split(" "));
+      List.of("-g -parameters -XDstringConcat=inline -proc:none".split(" "));
 
   private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
 
