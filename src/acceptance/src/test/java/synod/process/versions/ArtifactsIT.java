@@ -35,7 +35,7 @@ class ArtifactsIT {
   private static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final Path PROJECTS = HOME.resolve("src/acceptance/src/test/resources");
   private static final String DEPENDENCIES =
-      "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+      "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies";
 
   /** These JVMs end before the optimizing compiler pays off. */
   private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
