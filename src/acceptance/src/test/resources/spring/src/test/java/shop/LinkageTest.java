@@ -120,6 +120,7 @@ class LinkageTest {
             .anyMatch(each -> member.equals(each.getName() + Type.getMethodDescriptor(each)))
         || Stream.of(owner.getDeclaredFields())
             .anyMatch(each -> member.equals(each.getName() + Type.getDescriptor(each.getType())))
+        || (owner.isInterface() && has(Object.class, member)) // JVMS 5.4.3.4
         || Stream.concat(Stream.ofNullable(owner.getSuperclass()), Stream.of(owner.getInterfaces()))
             .anyMatch(parent -> has(parent, member));
   }
