@@ -115,7 +115,7 @@ class FirstStepsIT {
       shell.keys(withFreePorts("./run-cluster.sh -p 7003 exec info | grep tcp_port"), "Enter");
       shell.await("the named replica", withFreePorts("tcp_port:7003\n\\[0]\\$$"));
       assertEquals("ok", typeFromReadme(shell, "mvn -q -Dconsole=\"put 'my key' 1\""));
-      type(shell, "mvn -q -Dconsole='put k ${user.name}$$'");
+      type(shell, "mvn -q -Dconsole='put k \"\\x24{user.name}$$\"'");
       assertEquals("${user.name}$$", type(console, "get k"));
       assertContains("'help' lists", type(shell, "mvn -q -Dconsole"));
       type(shell, "exit");
