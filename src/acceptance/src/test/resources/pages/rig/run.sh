@@ -18,6 +18,7 @@ copy_root() {
   mount --bind -o ro "$1" "$2/root/original"
   mkdir -p "$2/root$JAVA_HOME"
   mount --bind -o ro "$JAVA_HOME" "$2/root$JAVA_HOME"
+  ln -sfn "$JAVA_HOME/bin/java" "$2/root/usr/bin/java"
 }
 
 if [ $# = 3 ]; then
