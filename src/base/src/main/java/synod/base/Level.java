@@ -232,6 +232,9 @@ public final class Level {
   /** A small collection is one record, and lists and streams keep runs of elements. */
   public static final int PACKED_COLLECTIONS = 14;
 
+  /** Semaphores and read-write locks have queues, and a transaction can have conditions. */
+  public static final int COORDINATION = 14;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *
