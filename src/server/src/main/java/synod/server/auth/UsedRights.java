@@ -112,7 +112,7 @@ final class UsedRights {
     List<Bytes> ofPrefix = words("synod", "watch", "prefix", "");
     Usage usage = usageOf(resolve(ofPrefix));
     return allows(ofPrefix, database)
-        && (watch.kind() == Watch.Kind.PREFIX
+        && (watch.kind().isOfPrefix()
             ? change.keepsReads(watch.key(), database, usage)
             : after.rights().allowRead(database, watch.key(), usage));
   }

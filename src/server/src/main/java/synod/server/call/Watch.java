@@ -6,7 +6,7 @@ import synod.base.Bytes;
 /**
  * What one {@code SYNOD WATCH} covers. The watches of a kind are in the order of their keys.
  *
- * @param owner empty unless the kind is {@link Kind#OWNER}
+ * @param owner empty unless the kind {@linkplain Kind#hasOwner has one}
  */
 public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Watch> {
   private static final Comparator<Watch> ORDER =
@@ -16,7 +16,17 @@ public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Wat
     KEY,
     PREFIX,
     /** The changes that give a lock to one owner, or leave it free. */
-    OWNER
+    OWNER,
+    /** The changes that give any key with a prefix to one owner. */
+    OWNER_IN_PREFIX;
+
+    public boolean hasOwner() {
+      return this == OWNER || this == OWNER_IN_PREFIX;
+    }
+
+    public boolean isOfPrefix() {
+      return this == PREFIX || this == OWNER_IN_PREFIX;
+    }
   }
 
   /**
@@ -37,6 +47,10 @@ public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Wat
 
   public static Watch ofOwner(Bytes key, Bytes owner) {
     return new Watch(Kind.OWNER, key, owner);
+  }
+
+  public static Watch ofOwnerInPrefix(Bytes prefix, Bytes owner) {
+    return new Watch(Kind.OWNER_IN_PREFIX, prefix, owner);
   }
 
   @Override

@@ -56,9 +56,7 @@ final class ClientWatches {
 
   /** A client may have thousands of owners, and each may be as long as a value. */
   private static long memoryOf(Watch watch) {
-    return watch.kind() == Watch.Kind.OWNER
-        ? Topics.memoryOf(watch.key()) + watch.owner().size()
-        : 0;
+    return watch.kind().hasOwner() ? Topics.memoryOf(watch.key()) + watch.owner().size() : 0;
   }
 
   /** A watch that exists keeps its marks, and the changes that it still wants. */

@@ -45,7 +45,7 @@ public final class WatchCommands {
           .with(Trait.NOT_IN_TRANSACTION);
 
   private static final String WATCH_USAGE =
-      "SYNOD WATCH key [OWNER owner] [FROM version] | PREFIX prefix [FROM version] [MARKS]";
+      "SYNOD WATCH [PREFIX] key [OWNER owner] [FROM version] | PREFIX prefix [FROM version] MARKS";
 
   private final PubSub pubSub;
   private final StoreAccess store;
@@ -68,23 +68,26 @@ public final class WatchCommands {
         new CommandSpec(ENTRIES, this::entries));
   }
 
-  /**
-   * Whether a request begins or ends the watch of an owner. The key may be named {@code PREFIX},
-   * but {@code PREFIX OWNER MARKS} watches a prefix.
-   */
+  /** Whether a request begins or ends the watch of an owner. */
   public static boolean isOfOwner(Call call) {
-    return (call.size() == 5 || call.size() == 7)
+    return call.size() > 4
         && call.is(0, "SYNOD")
         && (call.is(1, "WATCH") || call.is(1, "UNWATCH"))
-        && call.is(3, "OWNER")
-        && !(call.is(1, "WATCH") && call.is(2, "PREFIX") && call.is(call.size() - 1, "MARKS"));
+        && watchOf(call).kind().hasOwner();
   }
 
+  /** A key may be named {@code PREFIX}, but {@code PREFIX OWNER MARKS} watches a prefix. */
   private static Watch watchOf(Call call) {
-    if (isOfOwner(call)) {
+    int size = call.size();
+    if ((size == 5 || size == 7)
+        && call.is(3, "OWNER")
+        && !(call.is(1, "WATCH") && call.is(2, "PREFIX") && call.is(size - 1, "MARKS"))) {
       return Watch.ofOwner(call.argument(2), call.argument(4));
     }
-    return call.size() > 3 && call.is(2, "PREFIX")
+    if ((size == 6 || size == 8) && call.is(2, "PREFIX") && call.is(4, "OWNER")) {
+      return Watch.ofOwnerInPrefix(call.argument(3), call.argument(5));
+    }
+    return size > 3 && call.is(2, "PREFIX")
         ? Watch.ofPrefix(call.argument(3))
         : Watch.ofKey(call.argument(2));
   }
@@ -95,6 +98,7 @@ public final class WatchCommands {
           case KEY -> 3;
           case PREFIX -> 4;
           case OWNER -> 5;
+          case OWNER_IN_PREFIX -> 6;
         };
     boolean hasMarks =
         kind == Watch.Kind.PREFIX && call.size() > first && call.is(call.size() - 1, "MARKS");

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.server.call.Watch;
+import synod.server.call.Watch.Kind;
 import synod.store.events.InterimDeletions;
 import synod.store.events.SlotEvents.KeyChange;
 
@@ -24,7 +25,10 @@ final class WatchIndex<V> {
 
   /** Whether a watch covers some changes of this key. */
   boolean concerns(Bytes key) {
-    return watches.containsKey(Watch.ofKey(key)) || hasOwners(key) || anyPrefix(key, value -> true);
+    return has(Kind.KEY, key)
+        || has(Kind.OWNER, key)
+        || anyPrefix(Kind.PREFIX, key, prefix -> has(Kind.PREFIX, prefix))
+        || hasOwnersInPrefix(key);
   }
 
   void forEachCovering(KeyChange change, InterimDeletions interim, Consumer<V> visitor) {
@@ -43,15 +47,24 @@ final class WatchIndex<V> {
       return watches.values().stream().anyMatch(test);
     }
     Bytes key = change.key();
-    if (passes(Watch.ofKey(key), test) || anyPrefix(key, test)) {
+    if (passes(Watch.ofKey(key), test)
+        || anyPrefix(Kind.PREFIX, key, prefix -> passes(Watch.ofPrefix(prefix), test))) {
       return true;
     }
-    if (!hasOwners(key)) {
-      return false;
+    if (change.isDeletion()) {
+      return has(Kind.OWNER, key) && !interim.contains(change) && anyOwner(key, test);
     }
-    return change.isDeletion()
-        ? !interim.contains(change) && anyOwner(key, test)
-        : change.value().filter(owner -> passes(Watch.ofOwner(key, owner), test)).isPresent();
+    // A long value is copied only if an owner is awaited.
+    return (has(Kind.OWNER, key) || hasOwnersInPrefix(key))
+        && change.value().filter(owner -> anyAwaiting(key, owner, test)).isPresent();
+  }
+
+  private boolean anyAwaiting(Bytes key, Bytes owner, Predicate<V> test) {
+    return passes(Watch.ofOwner(key, owner), test)
+        || anyPrefix(
+            Kind.OWNER_IN_PREFIX,
+            key,
+            prefix -> passes(Watch.ofOwnerInPrefix(prefix, owner), test));
   }
 
   private boolean passes(Watch watch, Predicate<V> test) {
@@ -59,38 +72,43 @@ final class WatchIndex<V> {
     return value != null && test.test(value);
   }
 
-  private boolean hasOwners(Bytes key) {
-    return anyOwner(key, value -> true);
+  /** Whether this key or prefix has a watch of the kind, for any owner. */
+  private boolean has(Kind kind, Bytes key) {
+    Watch first = watches.ceilingKey(new Watch(kind, key, Bytes.EMPTY));
+    return first != null && first.kind() == kind && first.key().equals(key);
+  }
+
+  private boolean hasOwnersInPrefix(Bytes key) {
+    return anyPrefix(Kind.OWNER_IN_PREFIX, key, prefix -> has(Kind.OWNER_IN_PREFIX, prefix));
   }
 
   private boolean anyOwner(Bytes key, Predicate<V> test) {
-    Map.Entry<Watch, V> next = watches.ceilingEntry(Watch.ofOwner(key, Bytes.EMPTY));
-    while (next != null && next.getKey().key().equals(key)) {
+    for (Map.Entry<Watch, V> next : watches.tailMap(Watch.ofOwner(key, Bytes.EMPTY)).entrySet()) {
+      if (next.getKey().kind() != Kind.OWNER || !next.getKey().key().equals(key)) {
+        return false;
+      }
       if (test.test(next.getValue())) {
         return true;
       }
-      next = watches.higherEntry(next.getKey());
     }
     return false;
   }
 
   /**
-   * The search relies on this: a prefix of the key is also a prefix of each name that sorts between
-   * that prefix and the key.
+   * Tests prefixes of the key, among them each one that has a watch of the kind. The search relies
+   * on this: a prefix of the key is also a prefix of each name that sorts between that prefix and
+   * the key.
    */
-  private boolean anyPrefix(Bytes key, Predicate<V> test) {
-    Map.Entry<Watch, V> next = watches.floorEntry(Watch.ofPrefix(key));
-    while (next != null && next.getKey().kind() == Watch.Kind.PREFIX) {
-      Bytes name = next.getKey().key();
-      if (!key.startsWith(name)) {
-        byte[] common = Arrays.copyOf(key.array(), Arrays.mismatch(key.array(), name.array()));
-        next = watches.floorEntry(Watch.ofPrefix(Bytes.of(common)));
-      } else if (test.test(next.getValue())) {
-        return true;
-      } else {
-        next = watches.lowerEntry(next.getKey());
+  private boolean anyPrefix(Kind kind, Bytes key, Predicate<Bytes> test) {
+    Bytes prefix = key;
+    while (!test.test(prefix)) {
+      Watch lower = watches.lowerKey(new Watch(kind, prefix, Bytes.EMPTY));
+      if (lower == null || lower.kind() != kind) {
+        return false;
       }
+      int common = Arrays.mismatch(key.array(), lower.key().array());
+      prefix = Bytes.of(Arrays.copyOf(key.array(), common));
     }
-    return false;
+    return true;
   }
 }

@@ -113,9 +113,7 @@ final class WatchStream {
     } else if (from < reached) {
       // Only a watch of an owner tolerates that the rest of a command precedes earlier changes.
       boolean keepsRest =
-          watch.kind() == Watch.Kind.OWNER
-              && !ready.isEmpty()
-              && ready.first().version() == lastSent;
+          watch.kind().hasOwner() && !ready.isEmpty() && ready.first().version() == lastSent;
       long dropped = dropFrom(keepsRest ? Math.max(from, lastSent + 1) : from);
       watches.advanceTo(Math.min(reached, dropped));
       behind = Optional.of(Place.of(from));

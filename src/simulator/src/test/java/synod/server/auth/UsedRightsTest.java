@@ -91,6 +91,8 @@ final class UsedRightsTest extends SimulatedFixture {
     "SYNOD WATCH a:1, -synod|watch, true",
     "SYNOD WATCH a:1 OWNER me, resetkeys ~a:*, false",
     "SYNOD WATCH a:1 OWNER me, resetkeys ~b:*, true",
+    "SYNOD WATCH PREFIX a: OWNER me, resetkeys ~a:*, false",
+    "SYNOD WATCH PREFIX a: OWNER me, resetkeys ~a:, true",
     "SELECT 1;SYNOD WATCH a:1;SELECT 0, db=1, false",
     "SELECT 1;SYNOD WATCH a:1;SELECT 0, db=0, true",
     "SYNOD WATCH PREFIX a:, resetkeys ~a*, false",

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.server.TestClient;
 
-/** {@code SYNOD WATCH key OWNER owner}. */
+/** {@code SYNOD WATCH [PREFIX] key OWNER owner}. */
 final class OwnerWatchTest extends WatchFixture {
   private void queue(String... owners) {
     for (String owner : owners) {
@@ -36,6 +36,57 @@ final class OwnerWatchTest extends WatchFixture {
     for (TestClient client : List.of(live, watching("k OWNER bob FROM " + start))) {
       assertReceives(client, "set k bob", "gone k", "gone k", "all-gone", "lost");
     }
+  }
+
+  @Test
+  void inAPrefixItHearsOnlyOfKeysThatAreSetToItsOwnerAlsoFromTheHistory() {
+    long start = nextVersion();
+    TestClient live = watching("PREFIX s/ OWNER bob");
+    for (String other : List.of("PREFIX s/1 OWNER cat", "PREFIX s/0 OWNER bob", "s/1 OWNER cat")) {
+      watching(other);
+    }
+    run("MSET s/1 ann s/2 bob s bob t/1 bob s/ bob");
+    run("DEL s/1 s/2");
+    run("SET s/1 bob");
+    run("FLUSHDB");
+    run("SWAPDB 0 1");
+
+    for (TestClient client : List.of(live, watching("PREFIX s/ OWNER bob FROM " + start))) {
+      assertReceives(client, "set s/2 bob", "set s/ bob", "set s/1 bob", "all-gone", "lost");
+    }
+  }
+
+  @Test
+  void theWatchesOfOwnersInAPrefixStartAtOnceAndEndAlone() {
+    TestClient client = client();
+    long before = machine.state().summary().applied();
+    StringBuilder requests = new StringBuilder();
+    for (int i = 0; i < 40; i++) {
+      requests.append("INCR n\r\nSYNOD WATCH PREFIX s/ OWNER w" + i + "\r\n");
+    }
+    client.send(requests.toString());
+    for (int i = 0; i < 80; i++) {
+      assertFalse(client.reply().startsWith("-"));
+    }
+    assertTrue(machine.state().summary().applied() - before < 10);
+
+    client.ask("SYNOD UNWATCH PREFIX s/ OWNER w1");
+    run("MSET s/1 w1 s/2 w2");
+    run("DEL s/2");
+
+    assertReceives(client, "set s/2 w2");
+  }
+
+  @Test
+  void inAPrefixItHearsOnlyOfKeysThatTheUserMayRead() {
+    run("ACL SETUSER bob on nopass +@all ~s/2");
+    TestClient client = client();
+    client.ask("AUTH bob x");
+    client.ask("SYNOD WATCH PREFIX s/ OWNER bob");
+
+    run("MSET s/1 bob s/2 bob");
+
+    assertReceives(client, "set s/2 bob");
   }
 
   @ParameterizedTest
@@ -132,7 +183,8 @@ final class OwnerWatchTest extends WatchFixture {
 
     assertReceives(ofKey, "set PREFIX bob");
     assertReceives(ofPrefix, "set OWNERS 1", "mark");
-    for (String wrong : List.of("k OWNER", "k MARKS", "k OWNER a MARKS", "PREFIX k OWNER a")) {
+    for (String wrong :
+        List.of("k OWNER", "k MARKS", "k OWNER a MARKS", "PREFIX k OWNER a MARKS")) {
       assertTrue(run("SYNOD WATCH " + wrong).startsWith("-ERR SYNOD WATCH"), wrong);
     }
   }
