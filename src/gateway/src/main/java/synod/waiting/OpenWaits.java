@@ -49,6 +49,10 @@ final class OpenWaits {
     lines.add(waiter, sources);
   }
 
+  Optional<Waiter> find(WaitingClient client) {
+    return Optional.ofNullable(all.get(client));
+  }
+
   List<Waiter> matching(Predicate<Waiter> which) {
     return all.values().stream().filter(which).toList();
   }

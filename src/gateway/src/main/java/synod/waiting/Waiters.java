@@ -97,6 +97,22 @@ public final class Waiters {
     }
   }
 
+  /**
+   * Starts a wait for an event that the host observes, and reports with {@link #release}. It can
+   * also end in all other ways in which a wait for a key can. The local state must be up to date.
+   *
+   * @param timeoutMs 0 for ever
+   */
+  public void park(WaitingClient client, long timeoutMs) {
+    enter(client, Wait.withoutKeys(timeoutMs))
+        .ifPresent(waiter -> open.beginTimeout(waiter, host.state().time()));
+  }
+
+  /** Answers a {@linkplain #park parked} client with {@code OK}, unless its wait has ended. */
+  public void release(WaitingClient client) {
+    open.find(client).ifPresent(waiter -> open.end(waiter, Reply.OK));
+  }
+
   private void tryOrConfirm(Waiter waiter) {
     attempts.offerKeysOf(waiter);
     attempts.serve();
@@ -205,7 +221,7 @@ public final class Waiters {
 
   /**
    * Returns whether the role is idle, so that the host need not pass it the events of slots. An
-   * idle role stays idle until the next call of {@link #begin}.
+   * idle role stays idle until the next call of {@link #begin} or {@link #park}.
    */
   public boolean isUnused() {
     return !isCheckPlanned;

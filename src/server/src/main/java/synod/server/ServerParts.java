@@ -73,6 +73,8 @@ import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
 import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
+import synod.server.pubsub.ChangeWaits;
+import synod.server.pubsub.ChangesCommand;
 import synod.server.pubsub.FanOut;
 import synod.server.pubsub.NotificationSetting;
 import synod.server.pubsub.PubSub;
@@ -121,6 +123,7 @@ final class ServerParts implements AutoCloseable {
   private final Shared shared;
   private final StoreEvents events;
   private final BlockedClients blocked;
+  private final ChangeWaits changeWaits;
   private final ClientLists lists;
   private final Tracking tracking;
   private final SubscriberCounts subscribers;
@@ -178,6 +181,7 @@ final class ServerParts implements AutoCloseable {
     this.blocked = new BlockedClients(replica, events, settings.orphans());
     this.store =
         new StoreAccess(replica, access, settings.limits(), reads, databases, blocked, writes);
+    this.changeWaits = new ChangeWaits(replica.changes(), store);
     this.subscribers = new SubscriberCounts(replica, replica, events);
     this.notifications = new NotificationSetting(replica);
     ClientScheduler scheduler = ClientScheduler.of(loop);
@@ -227,7 +231,8 @@ final class ServerParts implements AutoCloseable {
             replica,
             new Estimates(state),
             memory);
-    List.of(monitor, users, pause, kills, blocked, pubSub, tracking).forEach(events::add);
+    List.of(monitor, users, pause, kills, changeWaits, blocked, pubSub, tracking)
+        .forEach(events::add);
   }
 
   /** Connects the parts with the replica. From here on they belong to the event loop. */
@@ -326,6 +331,7 @@ final class ServerParts implements AutoCloseable {
             .specs());
     commands.addBelow("synod", store.specsBelow("synod"));
     commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());
+    commands.addBelow("synod", List.of(new ChangesCommand(replica, changeWaits, access).spec()));
   }
 
   private InfoText info(Replica replica, PubSub pubSub, ReplicationRole role, SaveCommands saves) {
@@ -351,6 +357,7 @@ final class ServerParts implements AutoCloseable {
     tracking.sweep(now);
     subscribers.sweep(now);
     blocked.sweep();
+    changeWaits.sweep();
     trials.sweep();
     sentinel.publishChanges();
   }

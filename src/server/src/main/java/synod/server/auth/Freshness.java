@@ -80,7 +80,11 @@ enum Freshness {
   private static boolean avoidsRoundTrip(Call call) {
     return call.size() > 3
         && call.is(0, "synod")
-        && (call.is(1, "stale") || (call.is(1, "watch") && call.is(3, "owner")));
+        && (call.is(1, "stale") || (call.is(1, "watch") && namesOwner(call)));
+  }
+
+  private static boolean namesOwner(Call watch) {
+    return watch.is(3, "owner") || (watch.size() > 5 && watch.is(4, "owner"));
   }
 
   private static Freshness ofAct(Call call, String name, boolean hasUsers) {

@@ -22,6 +22,7 @@ import synod.server.call.Guards.Guard;
  * after it has started
  *   auth.LoginQueue        other passwords are checked              it is its turn, or for 60 s
  *   waiting.Waiters        its keys are empty                       one gets data, or it times out
+ *   pubsub.ChangesCommand  its keys have not changed                one does, or it times out
  *   waiting.AttemptWindow  many blocking pops are in flight         one of them is answered
  *   scripts.WriteOrder     an earlier script was postponed          that script has its outcome
  *   scripts.FirstAttempts  it may be endless, as one in flight is   that script has returned

@@ -67,6 +67,13 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
     }
   }
 
+  /** See {@link StoreAccess#park}. */
+  Runnable park(Call call, WaitingClient client, long timeoutMs) {
+    call.whenInputEnds(() -> run(() -> role.inputEnded(client)));
+    events.post(() -> step(() -> role.park(client, timeoutMs)));
+    return () -> run(() -> role.release(client));
+  }
+
   /** {@code CLIENT UNBLOCK}: answers the call with whether that client waited. */
   public void unblock(Call call, long clientId, boolean isError) {
     run(() -> call.answer(Reply.of(role.unblock(clientId, isError))));

@@ -11,6 +11,7 @@ import synod.commands.Reply;
 import synod.commands.table.ImportCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.table.Wait;
+import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
@@ -66,7 +67,9 @@ public final class CommandList {
   static CommandList ofCall(Call request, CommandTable table) {
     CommandList list = new CommandList(request, split(DoCommand.carried(request)), table);
     for (Call command : list.all) {
-      if (Wait.of(usage(command), command.arguments(), 0).isPresent()) {
+      Usage usage = usage(command);
+      if (Wait.of(usage, command.arguments(), 0).isPresent()
+          || (usage.kind() == Kind.EXCLUSIVE && usage.isIn(Category.BLOCKING))) {
         throw refusal(command, "it may block");
       }
     }

@@ -144,6 +144,17 @@ public final class StoreAccess {
     }
   }
 
+  /**
+   * Blocks a call until the result is run, which answers it with {@code OK}. Otherwise it ends as a
+   * wait for a key does, such as with a nil array at its timeout. It is never answered at once.
+   *
+   * @param timeoutMs 0 for ever
+   */
+  public Runnable park(Call call, long timeoutMs) {
+    var client = new BlockedCall(call, access, () -> limits(call), () -> false);
+    return blocked.park(call, client, timeoutMs);
+  }
+
   private boolean isPaused() {
     StoreReader state = replica.state();
     return new ClientOrders(state::setting).pauseAt(state.time()).isPresent();

@@ -1,5 +1,6 @@
 package synod.server.pubsub;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -134,16 +135,23 @@ public final class WatchCommands {
     call.answer(new Reply.Message(List.of(Reply.text("unwatch"), new Reply.Bulk(watch.key()))));
   }
 
-  /** It shows what a watch of the prefix would show, so it needs the right to that watch. */
   private void entries(Call call) {
     Bytes prefix = call.argument(2);
-    List<Bytes> watch =
-        List.of(call.argument(0), Bytes.utf8("watch"), Bytes.utf8("prefix"), prefix);
-    Optional<Reply> denial = access.refusal(call, call.spec().orElseThrow(), watch);
+    Optional<Reply> denial = refusalToWatch(call, Watch.ofPrefix(prefix), access);
     if (denial.isPresent()) {
       call.reject(denial.get());
     } else {
       store.read(call, new PrefixEntries(prefix, WATCH));
     }
+  }
+
+  /** A request that shows what a watch of a key or prefix would show needs the right to that. */
+  static Optional<Reply> refusalToWatch(Call call, Watch watch, AccessControl access) {
+    List<Bytes> request = new ArrayList<>(List.of(call.argument(0), Bytes.utf8("watch")));
+    if (watch.kind().isOfPrefix()) {
+      request.add(Bytes.utf8("prefix"));
+    }
+    request.add(watch.key());
+    return access.refusal(call, call.spec().orElseThrow(), request);
   }
 }

@@ -41,7 +41,10 @@ final class WatchIndex<V> {
         });
   }
 
-  /** Whether a watch that covers the change has a value that passes the test. */
+  /**
+   * Whether a watch that covers the change has a value that passes the test. A change whose record
+   * is not known may concern each owner.
+   */
   boolean anyCovering(KeyChange change, InterimDeletions interim, Predicate<V> test) {
     if (change.isOfAllKeys()) {
       return watches.values().stream().anyMatch(test);
@@ -51,8 +54,13 @@ final class WatchIndex<V> {
         || anyPrefix(Kind.PREFIX, key, prefix -> passes(Watch.ofPrefix(prefix), test))) {
       return true;
     }
+    if (change.isSuperseded()) {
+      return anyOwner(Kind.OWNER, key, test)
+          || anyPrefix(
+              Kind.OWNER_IN_PREFIX, key, prefix -> anyOwner(Kind.OWNER_IN_PREFIX, prefix, test));
+    }
     if (change.isDeletion()) {
-      return has(Kind.OWNER, key) && !interim.contains(change) && anyOwner(key, test);
+      return has(Kind.OWNER, key) && !interim.contains(change) && anyOwner(Kind.OWNER, key, test);
     }
     // A long value is copied only if an owner is awaited.
     return (has(Kind.OWNER, key) || hasOwnersInPrefix(key))
@@ -82,9 +90,9 @@ final class WatchIndex<V> {
     return anyPrefix(Kind.OWNER_IN_PREFIX, key, prefix -> has(Kind.OWNER_IN_PREFIX, prefix));
   }
 
-  private boolean anyOwner(Bytes key, Predicate<V> test) {
-    for (Map.Entry<Watch, V> next : watches.tailMap(Watch.ofOwner(key, Bytes.EMPTY)).entrySet()) {
-      if (next.getKey().kind() != Kind.OWNER || !next.getKey().key().equals(key)) {
+  private boolean anyOwner(Kind kind, Bytes key, Predicate<V> test) {
+    for (Map.Entry<Watch, V> next : watches.tailMap(new Watch(kind, key, Bytes.EMPTY)).entrySet()) {
+      if (next.getKey().kind() != kind || !next.getKey().key().equals(key)) {
         return false;
       }
       if (test.test(next.getValue())) {

@@ -17,9 +17,11 @@ final class WatchMessages {
   private WatchMessages() {}
 
   static Message of(KeyChange change) {
-    long bytes = (long) change.key().size() + change.record().size();
-    return new Message(
-        reply(change), new SharedBytes(MessageQueue.OVERHEAD + bytes), change.version());
+    return new Message(reply(change), new SharedBytes(memoryOf(change)), change.version());
+  }
+
+  static long memoryOf(KeyChange change) {
+    return (long) MessageQueue.OVERHEAD + change.key().size() + change.record().size();
   }
 
   /** The watches go on, but the client has to read its keys again. */
@@ -36,24 +38,26 @@ final class WatchMessages {
     return message.reply().equals(notice(MARK, message.version() + 1));
   }
 
-  /**
-   * Messages about changes: {@code set key version value}, {@code gone key version}, or {@code
-   * all-gone version}. The value is nil unless it is a string. A swap of the database is {@code
-   * lost}.
-   */
+  /** A swap of the database is {@code lost}. */
   private static Reply reply(KeyChange change) {
-    if (change.event().equals(KeyChange.SWAPPED)) {
-      return notice(LOST, change.version() + 1);
-    }
+    return change.event().equals(KeyChange.SWAPPED)
+        ? notice(LOST, change.version() + 1)
+        : new Reply.Message(items(change));
+  }
+
+  /**
+   * {@code set key version value}, {@code gone key version}, or {@code all-gone version}. The value
+   * is nil unless it is a string.
+   */
+  static List<Reply> items(KeyChange change) {
     Reply version = new Reply.Int(change.version());
     if (change.isOfAllKeys()) {
-      return new Reply.Message(List.of(Reply.text("all-gone"), version));
+      return List.of(Reply.text("all-gone"), version);
     }
     Reply key = new Reply.Bulk(change.key());
-    return new Reply.Message(
-        change.record().isPresent()
-            ? List.of(Reply.text("set"), key, version, Reply.of(change.value()))
-            : List.of(Reply.text("gone"), key, version));
+    return change.record().isPresent()
+        ? List.of(Reply.text("set"), key, version, Reply.of(change.value()))
+        : List.of(Reply.text("gone"), key, version);
   }
 
   private static Reply notice(Reply kind, long version) {

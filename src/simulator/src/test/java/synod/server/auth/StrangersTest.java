@@ -62,6 +62,8 @@ final class StrangersTest extends SimulatedFixture {
       billing | | SYNOD WATCH billing:card | -NOPERM | watch
       billing | | SYNOD WATCH billing:card OWNER me | -NOPERM | watch
       billing | | SYNOD WATCH PREFIX billing: FROM $FROM | [watch | 4111
+      billing | | SYNOD CHANGES billing:card FROM $FROM | -NOPERM | 4111
+      billing | | SYNOD CHANGES PREFIX billing: FROM $FROM | , []] | 4111
       billing | SYNOD WATCH billing:card | SYNOD UNWATCH billing:card | [unwatch | [unwatch
       billing | | SUBSCRIBE billing:news | -NOPERM | subscribe
       billing | | PUBLISH billing:news x | -NOPERM | :0

@@ -36,6 +36,17 @@ abstract class WatchFixture extends SimulatedFixture {
     return Long.parseLong(reply.split(":", 2)[1].split("\\D", 2)[0]);
   }
 
+  /** A client in RESP2 whose request is blocked. */
+  TestClient blocked(String request) {
+    return waiting(request.split(" "));
+  }
+
+  /** The changes in a reply of {@code SYNOD CHANGES}. */
+  static String changes(String reply) {
+    assertTrue(reply.startsWith("[:"), reply);
+    return brief(reply.split(", ", 2)[1]);
+  }
+
   static String brief(String reply) {
     return reply.replaceAll("^push| :\\d+|[\\[\\],]", "");
   }

@@ -44,6 +44,21 @@ public final class Wait {
     this.timeoutMs = blocking.timeout().ms(arguments);
   }
 
+  private Wait(long timeoutMs) {
+    this.database = 0;
+    this.arguments = new Arguments(List.of());
+    this.keys = Keys.NONE;
+    this.type = DataType.STRING;
+    this.streams = Optional.empty();
+    this.blocking = new Blocking(Blocking.Timeout.BLOCK_OPTION, Optional.empty());
+    this.timeoutMs = timeoutMs;
+  }
+
+  /** The wait of a client that no element can serve. The server knows what it waits for. */
+  public static Wait withoutKeys(long timeoutMs) {
+    return new Wait(timeoutMs);
+  }
+
   /** Empty if the request gets its answer at once, which may be an error. */
   public static Optional<Wait> of(Usage usage, List<Bytes> request, int database) {
     if (usage.blocking().isEmpty() || !usage.accepts(request.size())) {

@@ -9,8 +9,10 @@ import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import synod.base.Bytes;
@@ -68,6 +70,15 @@ public final class ChangeHistory {
 
   /** The lowest version that a future change can have. */
   private long next;
+
+  /** For each slot that has left out changes: its last version, and the first incomplete one. */
+  private final NavigableMap<Long, Long> merged = new TreeMap<>();
+
+  /** The changes are counted in quarters of the limit. The last two began at these versions. */
+  private long previousQuarter;
+
+  private long currentQuarter;
+  private long bytesOfQuarter;
 
   /** A cache of encoded event names. There are only a few dozen different ones. */
   private final Map<String, Bytes> events = new LinkedHashMap<>();
@@ -152,6 +163,7 @@ public final class ChangeHistory {
   public synchronized void restart(long nextVersion) {
     forgotten += segments.size();
     segments.clear();
+    merged.clear();
     values.forgetBefore(Long.MAX_VALUE);
     bytes = 0;
     memory = 0;
@@ -166,6 +178,7 @@ public final class ChangeHistory {
     for (int i = 0; i < changes.size(); i++) {
       KeyChange change = changes.get(i);
       if (change.isSuperseded()) {
+        merged.putIfAbsent(changes.getLast().version(), change.version());
         continue;
       }
       Bytes event = events.computeIfAbsent(change.event(), Bytes::utf8);
@@ -178,6 +191,11 @@ public final class ChangeHistory {
       memory = bytes + values.bytes();
     }
     next = nextVersion;
+    if (bytesOfQuarter >= maxBytes / 4) {
+      previousQuarter = currentQuarter;
+      currentQuarter = next;
+      bytesOfQuarter = 0;
+    }
   }
 
   private void add(KeyChange change, Bytes event, int flags) {
@@ -189,6 +207,7 @@ public final class ChangeHistory {
     encode(change, event, to.putLong(change.version()).varint(flags));
     to.varint(lastTail);
     segment.end += size;
+    bytesOfQuarter += (long) size + change.record().longBytes();
     segment.lastVersion = change.version();
   }
 
@@ -211,6 +230,7 @@ public final class ChangeHistory {
   private void forgetBefore(long version) {
     knownFrom = Math.max(knownFrom, version);
     values.forgetBefore(knownFrom);
+    merged.headMap(knownFrom).clear();
   }
 
   private Segment segmentFor(int size) {
@@ -250,6 +270,23 @@ public final class ChangeHistory {
   /** Whether all changes with this version and later ones are known. */
   public synchronized boolean isKnown(long version) {
     return version >= knownFrom;
+  }
+
+  /**
+   * Whether a reader should move on from this version before it drops out. That begins when the
+   * later changes fill between a quarter and a half of the history.
+   */
+  public synchronized boolean isAging(long version) {
+    return version < previousQuarter;
+  }
+
+  /**
+   * Whether the changes before this version lead to a state that the store had. Within a slot that
+   * keeps only the last value of a key, they may be a part of a transaction.
+   */
+  public synchronized boolean isCompleteBefore(long version) {
+    Map.Entry<Long, Long> slot = merged.ceilingEntry(version);
+    return slot == null || version <= slot.getValue();
   }
 
   /**

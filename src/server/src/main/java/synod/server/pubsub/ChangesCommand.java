@@ -1,0 +1,152 @@
+package synod.server.pubsub;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import synod.base.Bytes;
+import synod.commands.CommandError;
+import synod.commands.Reply;
+import synod.commands.Versions;
+import synod.commands.usage.Category;
+import synod.commands.usage.Keys;
+import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
+import synod.commands.usage.Usage.Kind;
+import synod.replica.api.ReplicatedStore;
+import synod.server.auth.AccessControl;
+import synod.server.call.Call;
+import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
+import synod.server.call.Watch;
+import synod.server.pubsub.ChangeReader.Batch;
+import synod.store.log.Outcome;
+
+/**
+ * {@code SYNOD CHANGES}: what a watch would send, by request and reply.
+ *
+ * <p>It begins with a linearizable read. So it sees each write that was acknowledged before, and a
+ * replica that is behind catches up with the version that another one has given to the client.
+ */
+public final class ChangesCommand {
+  private static final String SYNOPSIS = "[PREFIX] key FROM version|$ [COUNT n] [BLOCK ms]";
+
+  private static final Usage USAGE =
+      new Usage(
+              "changes",
+              -5,
+              Kind.EXCLUSIVE,
+              Keys.WATCHED,
+              SYNOPSIS + ": the version to go on from, and the changes since the given one")
+          .in(Category.PUBSUB, Category.BLOCKING)
+          .with(Trait.NOT_IN_TRANSACTION, Trait.ONLY_ASKS);
+
+  private final ReplicatedStore replica;
+  private final ChangeWaits waits;
+  private final AccessControl access;
+
+  /**
+   * @param from empty for {@code $}
+   * @param timeoutMs 0 without {@code BLOCK}
+   */
+  private record Request(Watch watch, OptionalLong from, long count, long timeoutMs) {}
+
+  public ChangesCommand(ReplicatedStore replica, ChangeWaits waits, AccessControl access) {
+    this.replica = replica;
+    this.waits = waits;
+    this.access = access;
+  }
+
+  /** A subcommand of {@code SYNOD}. */
+  public CommandSpec spec() {
+    return new CommandSpec(USAGE, this::execute);
+  }
+
+  /** The options are pairs, so the number of arguments tells whether PREFIX names a key. */
+  private static Request parse(Call call) {
+    boolean isOfPrefix = call.size() % 2 == 0;
+    int at = isOfPrefix ? 4 : 3;
+    if ((isOfPrefix && !call.is(2, "PREFIX")) || !call.is(at, "FROM")) {
+      throw syntax();
+    }
+    Bytes key = call.argument(at - 1);
+    OptionalLong from =
+        call.is(at + 1, "$")
+            ? OptionalLong.empty()
+            : OptionalLong.of(Versions.parse(call.argument(at + 1)));
+    long count = Long.MAX_VALUE;
+    long timeoutMs = 0;
+    for (at += 2; at < call.size(); at += 2) {
+      if (call.is(at, "COUNT")) {
+        count = atLeast(1, call.integer(at + 1), "COUNT must be positive");
+      } else if (call.is(at, "BLOCK")) {
+        long ms = atLeast(0, call.integer(at + 1), "timeout is negative");
+        timeoutMs = ms == 0 ? ChangeWait.FOR_EVER : ms;
+      } else {
+        throw syntax();
+      }
+    }
+    return new Request(isOfPrefix ? Watch.ofPrefix(key) : Watch.ofKey(key), from, count, timeoutMs);
+  }
+
+  private static long atLeast(long least, long value, String error) {
+    if (value < least) {
+      throw CommandError.of(error);
+    }
+    return value;
+  }
+
+  private static CommandError syntax() {
+    return CommandError.of("SYNOD CHANGES " + SYNOPSIS);
+  }
+
+  private void execute(Call call) {
+    Request request = parse(call);
+    int database = call.database();
+    Predicate<Bytes> mayRead =
+        key -> call.client().has(rights -> rights.allowRead(database, key, WatchCommands.WATCH));
+    var reader = new ChangeReader(request.watch(), database, mayRead, request.count());
+    var wait = new ChangeWait(call, waits, reader, new Answer(call, request.watch(), access));
+    Consumer<Outcome.Done> begin = read -> begin(call, request, wait);
+    // Only a new slot is certain to follow each one that another replica has applied.
+    replica.read(time -> isUnknown(request), Outcomes.ifDone(call, begin));
+  }
+
+  private boolean isUnknown(Request request) {
+    return request.from().orElse(0) > waits.history().next();
+  }
+
+  /** A client with a version of an earlier store would otherwise miss all changes, and not know. */
+  private void begin(Call call, Request request, ChangeWait wait) {
+    if (isUnknown(request)) {
+      call.answer(new Reply.Failure("TOOOLD this store has never had that version: read the keys"));
+    } else {
+      wait.begin(request.from().orElseGet(waits.history()::next), request.timeoutMs());
+    }
+  }
+
+  private record Answer(Call call, Watch watch, AccessControl access)
+      implements ChangeWait.Command {
+    private static final Reply LOST =
+        new Reply.Failure("TOOOLD not all changes since that version are known: read the keys");
+
+    @Override
+    public Optional<Reply> refusal() {
+      return access.refusal(call).or(() -> WatchCommands.refusalToWatch(call, watch, access));
+    }
+
+    @Override
+    public Reply reply(Optional<Batch> found) {
+      return found.map(Answer::of).orElse(LOST);
+    }
+
+    private static Reply of(Batch batch) {
+      List<Reply> changes =
+          batch.changes().stream()
+              .<Reply>map(change -> new Reply.Array(WatchMessages.items(change)))
+              .toList();
+      return Reply.array(new Reply.Int(batch.next()), new Reply.Array(changes));
+    }
+  }
+}
