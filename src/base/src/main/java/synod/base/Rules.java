@@ -306,6 +306,11 @@ public record Rules(int level, Prices prices) {
 
   // ---------------------------------------------------------------- level 14
 
+  /** The keys of a semaphore or a read-write lock share a queue. */
+  public boolean sharesLockQueues() {
+    return level >= Level.COORDINATION;
+  }
+
   /** Neither downtime nor an absolute time shortens a lock, and downtime ends no waiter. */
   public boolean shieldsLocksFromWallClocks() {
     return level >= Level.LOCKS_IN_DOWNTIME;

@@ -38,6 +38,9 @@ public interface Database {
   /** Returns the key, whether it exists or not. */
   Key key(Bytes name);
 
+  /** Unlike {@link #key}, this keeps no copy of the record. */
+  boolean exists(Bytes name);
+
   /** Opens a string without copying it. Throws a {@link CommandError} for another type. */
   StringParts string(Bytes name);
 
@@ -335,6 +338,9 @@ public interface Database {
 
     /** An existing string is a lock from now on, until it gets another value or name. */
     void markAsLock();
+
+    /** Whether the key exists and was {@linkplain #markAsLock marked}. */
+    boolean isLock();
 
     /** The memory that an existing key takes, in bytes. */
     long memory();

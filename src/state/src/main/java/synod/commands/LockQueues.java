@@ -6,7 +6,8 @@ import synod.base.DatabaseKey;
 
 /**
  * The owners that wait for locks, in the order of their first requests. They are in no key. When a
- * command or an expiry has removed the key of a lock, the slot gives it to the first waiter.
+ * command or an expiry has removed the key of a lock, the slot gives it to the first waiter. The
+ * keys of a semaphore or a read-write lock share one queue, which {@link LockMode#queueOf} names.
  *
  * <p>{@code SWAPDB} swaps the queues along with the keys, and {@code FLUSHDB} deletes them. After
  * {@code RENAME} or {@code MOVE}, the queue stays at the old key, and its first waiter gets the
@@ -14,7 +15,7 @@ import synod.base.DatabaseKey;
  */
 public interface LockQueues {
   /** An entry of a queue. It expires as a key does, and its lock inherits that expiry. */
-  record Waiter(Bytes owner, Expiry expiry) {}
+  record Waiter(Bytes owner, Expiry expiry, LockMode mode) {}
 
   /**
    * Adds a waiter at the end, or gives its entry the new expiry. Returns its place, from 1. An
@@ -29,8 +30,8 @@ public interface LockQueues {
   boolean leave(DatabaseKey lock, Bytes owner);
 
   /**
-   * The waiter to which a lock without a key is due. It gets the lock after the present command,
-   * unless that creates the key.
+   * The first waiter of a lock that has a free key. If its mode allows, it gets that key after the
+   * present command, unless the command creates the key.
    */
   Optional<Waiter> dueOwnerOf(DatabaseKey lock);
 }

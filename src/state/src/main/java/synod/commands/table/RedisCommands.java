@@ -28,6 +28,7 @@ import synod.commands.stream.SettleCommands;
 import synod.commands.stream.StreamCommands;
 import synod.commands.stream.StreamInfoCommands;
 import synod.commands.stream.StreamReadCommands;
+import synod.commands.types.AcquireCommands;
 import synod.commands.types.DatabaseCommands;
 import synod.commands.types.ExpiryCommands;
 import synod.commands.types.HashCommands;
@@ -67,6 +68,7 @@ public final class RedisCommands {
     all.addAll(DumpCommands.ALL);
     all.addAll(StringCommands.ALL);
     all.addAll(LockCommands.ALL);
+    all.addAll(AcquireCommands.ALL);
     all.addAll(KeylessCommands.ALL);
     all.addAll(ImportCommands.ALL);
     all.addAll(MessageCommands.ALL);

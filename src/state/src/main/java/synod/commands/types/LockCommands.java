@@ -15,6 +15,7 @@ import synod.commands.CommandError;
 import synod.commands.Database;
 import synod.commands.Expiry;
 import synod.commands.Lifetime;
+import synod.commands.LockMode;
 import synod.commands.LockQueues;
 import synod.commands.LockQueues.Waiter;
 import synod.commands.Reply;
@@ -125,7 +126,10 @@ public final class LockCommands {
     List<Reply> reply = new ArrayList<>(List.of(new Reply.Bulk(holder), new Reply.Int(left)));
     if (arguments.size() > WAIT) {
       Waiter waiter =
-          new Waiter(arguments.get(3), lifetime(arguments, LOCK).expiry(Expiry.NONE, database));
+          new Waiter(
+              arguments.get(3),
+              lifetime(arguments, LOCK).expiry(Expiry.NONE, database),
+              LockMode.EXCLUSIVE);
       reply.add(new Reply.Int(database.lockQueues().join(lockOf(arguments, database), waiter)));
       reply.add(new Reply.Int(database.nextVersion()));
     }
@@ -152,13 +156,13 @@ public final class LockCommands {
     return held(key);
   }
 
-  private static Reply held(Database.Key key) {
+  static Reply held(Database.Key key) {
     key.markAsLock();
     return new Reply.Int(key.token());
   }
 
   /** A lock cannot end at a time of day: that may have passed already. */
-  private static Lifetime lifetime(Arguments arguments, String command) {
+  static Lifetime lifetime(Arguments arguments, String command) {
     boolean isInMs = arguments.is(4, "PX");
     if (!isInMs && !arguments.is(4, "EX")) {
       throw CommandError.syntax();

@@ -5,6 +5,7 @@ import java.util.List;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Decimal;
+import synod.commands.LockMode;
 
 /** The positions of the keys among the arguments of a command. */
 public enum Keys {
@@ -32,8 +33,16 @@ public enum Keys {
   OF_SORT(1, 1, 1),
   /** The first argument, and those after {@code STORE} and {@code STOREDIST}. */
   OF_GEORADIUS(1, 1, 1),
+  /** The keys from which the owner in the fourth argument gets one: see {@link LockMode}. */
+  OF_ACQUIRE(0, 0, 0),
+  OF_RELEASE(0, 0, 0),
   /** The first half of the arguments behind {@code STREAMS}. */
   STREAMS(0, 0, 0);
+
+  /** The positions of the mode in {@code SYNOD ACQUIRE} and {@code SYNOD RELEASE}. */
+  public static final int MODE_OF_ACQUIRE = 6;
+
+  public static final int MODE_OF_RELEASE = 4;
 
   private final int first;
   private final int last;
@@ -56,6 +65,8 @@ public enum Keys {
       case COUNTED_PAIRS -> between(2, 2 * counted(1, arguments).size(), 2, arguments);
       case OF_SORT -> firstAnd(targetOfSort(arguments), arguments);
       case OF_GEORADIUS -> firstAnd(targetsOfGeoradius(arguments), arguments);
+      case OF_ACQUIRE -> ofLock(MODE_OF_ACQUIRE, arguments);
+      case OF_RELEASE -> ofLock(MODE_OF_RELEASE, arguments);
       case STREAMS -> StreamRead.keys(arguments);
       default -> between(first, lastOf(arguments), step, arguments);
     };
@@ -65,6 +76,13 @@ public enum Keys {
     int end = arguments.size() - 1;
     long count = end < at ? 0 : Decimal.parse(arguments.get(at)).orElse(0);
     return between(at + 1, (int) Math.max(0, Math.min(end, count + at)), 1, arguments);
+  }
+
+  private static List<Bytes> ofLock(int modeAt, Arguments arguments) {
+    return LockMode.at(modeAt, arguments)
+        .filter(mode -> arguments.size() >= modeAt)
+        .map(mode -> mode.keys(arguments.get(2), arguments.get(3)))
+        .orElse(List.of());
   }
 
   private static List<Bytes> firstAnd(List<Bytes> others, Arguments arguments) {
@@ -112,7 +130,7 @@ public enum Keys {
 
   /** Whether the command may create a key that has no fixed position. */
   boolean haveMovableTarget() {
-    return this == COUNTED_PAIRS || this == OF_SORT || this == OF_GEORADIUS;
+    return this == COUNTED_PAIRS || this == OF_SORT || this == OF_GEORADIUS || this == OF_ACQUIRE;
   }
 
   /** 0 if there is none. */

@@ -326,6 +326,11 @@ public final class Keyspace extends CommandContext {
   }
 
   @Override
+  public boolean exists(Bytes name) {
+    return databases.current().versionOf(name) > 0;
+  }
+
+  @Override
   public StringParts string(Bytes name) {
     return databases.current().string(name);
   }

@@ -1,10 +1,15 @@
 package synod.store.keys;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.commands.LockMode;
 import synod.commands.LockQueues.Waiter;
 import synod.commands.types.LockCommands;
 import synod.store.events.SlotEvents.KeyChange;
@@ -16,7 +21,9 @@ import synod.store.locks.StoredLockQueues;
  *
  * <ol>
  *   <li>A hand-over has a version of its own, which is the token of the new owner. So a watch gets
- *       the end of the old owner and the beginning of the new one as two changes.
+ *       the end of the old owner and the beginning of the new one as two changes. Exclusive locks
+ *       that end together share that version, but two owners of a shared lock never do.
+ *   <li>Only the first waiter of a queue is served. If it cannot get a key, those behind it wait.
  *   <li>The lock gets the expiry of the waiter. That lies at least its time to live after its last
  *       request was sent (rule 13), and at most that long after the request was applied.
  *   <li>No limit refuses it: the lock takes less memory than the waiter did.
@@ -39,8 +46,11 @@ final class LockHandOver {
   /** The number of the slot's changes that have been searched for ended locks. */
   private int searched;
 
-  /** A lock without a key, and its first waiter. */
-  record Due(DatabaseKey lock, Waiter waiter) {}
+  /** For each shared queue, where the search for a free key goes on after its last hand-over. */
+  private final Map<DatabaseKey, Integer> nextIndex = new TreeMap<>();
+
+  /** The first waiter of a queue, and the free key that it gets. */
+  record Due(DatabaseKey queue, Waiter waiter, Bytes key) {}
 
   LockHandOver(Keyspace keys) {
     this.keys = keys;
@@ -89,14 +99,44 @@ final class LockHandOver {
   }
 
   /**
-   * Returns the hand-over of a lock that is free and has a waiter. There is none during an import,
-   * which alone may write to its database.
+   * Returns a hand-over that this missing key, or the queue with this name, allows. There is none
+   * during an import, which alone may write to its database.
    */
   private Optional<Due> dueAt(DatabaseKey lock) {
-    return keys.versionOf(lock.database(), lock.name()) > 0
-            || keys.side().isImporting(lock.database())
-        ? Optional.empty()
-        : queues.first(lock).map(waiter -> new Due(lock, waiter));
+    if (keys.versionOf(lock.database(), lock.name()) > 0
+        || keys.side().isImporting(lock.database())) {
+      return Optional.empty();
+    }
+    Optional<Waiter> first = queues.first(lock);
+    if (first.isEmpty()) {
+      return keys.rules().sharesLockQueues() ? dueInSharedQueue(lock) : Optional.empty();
+    }
+    return first.get().mode().isShared()
+        ? search(lock, first.get(), nextIndex.getOrDefault(lock, 0))
+        : Optional.of(new Due(lock, first.get(), lock.name()));
+  }
+
+  private Optional<Due> dueInSharedQueue(DatabaseKey free) {
+    Optional<DatabaseKey> queue =
+        LockMode.sharedQueueOf(free.name()).map(name -> new DatabaseKey(free.database(), name));
+    Optional<Waiter> first = queue.flatMap(queues::first).filter(one -> one.mode().isShared());
+    if (first.isEmpty()) {
+      return Optional.empty();
+    }
+    OptionalInt index = indexOf(free.name(), queue.orElseThrow(), first.get());
+    return index.isEmpty() ? Optional.empty() : search(queue.get(), first.get(), index.getAsInt());
+  }
+
+  private static OptionalInt indexOf(Bytes key, DatabaseKey queue, Waiter waiter) {
+    return waiter.mode().indexOf(waiter.mode().lockOf(queue.name()), key);
+  }
+
+  /** No command runs now, and the next one selects its own database. */
+  private Optional<Due> search(DatabaseKey queue, Waiter waiter, int start) {
+    LockMode mode = waiter.mode();
+    keys.databases().select(queue.database());
+    return mode.freeKey(mode.lockOf(queue.name()), waiter.owner(), start, keys)
+        .map(key -> new Due(queue, waiter, key));
   }
 
   /**
@@ -105,9 +145,15 @@ final class LockHandOver {
    */
   void giveFrom(Due first) {
     long maxWork = keys.work() + MAX_STEPS;
-    for (Optional<Due> due = Optional.of(first);
-        due.isPresent();
-        due = keys.work() < maxWork || hasMemory() ? next() : Optional.empty()) {
+    give(first);
+    while (keys.work() < maxWork || hasMemory()) {
+      Optional<Due> due = next();
+      if (due.isEmpty()) {
+        return;
+      }
+      if (due.get().waiter().mode().isShared()) {
+        keys.useVersion(keys.versions().take());
+      }
       give(due.get());
     }
   }
@@ -124,7 +170,7 @@ final class LockHandOver {
   void deferRest() {
     Stream.generate(() -> nextOf(this::nextEnded))
         .takeWhile(Optional::isPresent)
-        .forEachOrdered(due -> deferred.add(due.orElseThrow().lock()));
+        .forEachOrdered(due -> deferred.add(due.orElseThrow().queue()));
   }
 
   /** Returns the amount that the deferred locks add to the digest of the state. */
@@ -133,8 +179,11 @@ final class LockHandOver {
   }
 
   private void give(Due due) {
-    queues.leave(due.lock(), due.waiter().owner());
-    StagedKey key = keys.databases().key(due.lock().database(), due.lock().name());
+    queues.leave(due.queue(), due.waiter().owner());
+    if (due.waiter().mode().isShared()) {
+      nextIndex.put(due.queue(), indexOf(due.key(), due.queue(), due.waiter()).orElseThrow() + 1);
+    }
+    StagedKey key = keys.databases().key(due.queue().database(), due.key());
     key.set(due.waiter().owner());
     key.restore(due.waiter().expiry());
     key.markAsLock();

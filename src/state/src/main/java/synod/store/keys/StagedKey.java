@@ -446,6 +446,11 @@ final class StagedKey extends CachedRecord implements Database.Key {
   }
 
   @Override
+  public boolean isLock() {
+    return exists() && StoredValue.isLock(record.head());
+  }
+
+  @Override
   public void emit(String event) {
     if (!space.isDropped()) {
       keys.events().notifications().emit(this, event);

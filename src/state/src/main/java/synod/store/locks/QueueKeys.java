@@ -3,26 +3,33 @@ package synod.store.locks;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
+import synod.commands.Expiry;
+import synod.commands.LockMode;
+import synod.commands.LockQueues.Waiter;
 import synod.commands.Sha1;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 
 /**
- * The keys of the three records that each waiter has in {@link StoredLockQueues}.
+ * The three records that each waiter has in {@link StoredLockQueues}.
  *
  * <pre>
  *   key                                              value
  *   database, 'e', expiry, length, key, number       nothing
  *   database, 'o', length, key, SHA-1 of the owner   number
- *   database, 'q', length, key, number               expiry, its time of day, owner
+ *   database, 'q', length, key, number               [mode], expiry, its time of day, owner
  * </pre>
  *
- * <p>Database and length have 4 bytes, and the other numbers 8.
+ * <p>Database, length and mode have 4 bytes, and the other numbers 8. The mode is missing if it is
+ * exclusive. Otherwise it is negative, which no expiry is: -1 to read, -2 to write, and -2 - n for
+ * one of n permits.
  */
 final class QueueKeys {
   private static final int BY_EXPIRY = 'e';
   private static final int BY_OWNER = 'o';
   private static final int IN_ORDER = 'q';
+  private static final int READ = -1;
+  private static final int WRITE = -2;
 
   /** The bytes of the database and the letter. */
   private static final int HEAD = Integer.BYTES + 1;
@@ -62,6 +69,36 @@ final class QueueKeys {
 
   private static ByteWriter withName(ByteWriter to, DatabaseKey lock) {
     return to.putInt(lock.name().size()).raw(lock.name());
+  }
+
+  /** The value of the record 'q'. */
+  static Bytes encode(Waiter waiter) {
+    LockMode mode = waiter.mode();
+    int size = (mode.isShared() ? Integer.BYTES : 0) + 2 * Long.BYTES + waiter.owner().size();
+    ByteWriter to = new ByteWriter(size);
+    switch (mode.kind()) {
+      case EXCLUSIVE -> {}
+      case READ -> to.putInt(READ);
+      case WRITE -> to.putInt(WRITE);
+      case PERMITS -> to.putInt(WRITE - mode.permits());
+    }
+    Expiry expiry = waiter.expiry();
+    return to.putLong(expiry.at()).putLong(expiry.timeOfDay()).raw(waiter.owner()).done();
+  }
+
+  static Waiter decode(Bytes record) {
+    ByteReader from = ByteReader.of(record);
+    LockMode mode = record.array()[0] < 0 ? modeOf(from.readInt()) : LockMode.EXCLUSIVE;
+    Expiry expiry = new Expiry(from.readLong(), from.readLong());
+    return new Waiter(from.readRest(), expiry, mode);
+  }
+
+  private static LockMode modeOf(int code) {
+    return switch (code) {
+      case READ -> LockMode.READ;
+      case WRITE -> LockMode.WRITE;
+      default -> new LockMode(LockMode.Kind.PERMITS, WRITE - code);
+    };
   }
 
   static DatabaseKey lockIn(Bytes keyByExpiry) {

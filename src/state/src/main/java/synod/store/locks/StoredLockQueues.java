@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
-import synod.commands.Expiry;
 import synod.commands.Lifetime;
 import synod.commands.LockQueues;
 import synod.store.encoding.ByteReader;
@@ -81,6 +80,8 @@ public final class StoredLockQueues implements LockQueues {
   public long join(DatabaseKey lock, Waiter waiter) {
     Optional<Entry> old = find(lock, waiter.owner());
     old.ifPresent(this::remove);
+    old.filter(entry -> !isAlive(entry) || !entry.waiter().mode().equals(waiter.mode()))
+        .ifPresent(this::unblock);
     long number = old.filter(this::isAlive).map(Entry::number).orElseGet(() -> nextNumber(lock));
     add(new Entry(lock, number, waiter));
     long place = table.rank(keyInOrder(lock, number)) - table.rank(keyInOrder(lock, 0)) + 1;
@@ -106,7 +107,7 @@ public final class StoredLockQueues implements LockQueues {
       return false;
     }
     Optional<Entry> entry = find(lock, owner);
-    entry.ifPresent(this::remove);
+    entry.ifPresent(this::end);
     countWork();
     return entry.isPresent();
   }
@@ -118,7 +119,10 @@ public final class StoredLockQueues implements LockQueues {
     return first;
   }
 
-  /** The next lock for which {@link #dueOwnerOf} has found a waiter, or whose queue has moved. */
+  /**
+   * The next lock for which {@link #dueOwnerOf} has found a waiter, or whose queue has moved, or
+   * whose shared queue has lost a waiter.
+   */
   public Optional<DatabaseKey> takeDue() {
     Optional<DatabaseKey> lock = due.stream().findFirst();
     lock.ifPresent(due::remove);
@@ -132,7 +136,7 @@ public final class StoredLockQueues implements LockQueues {
     }
     Optional<Entry> first = head(lock);
     while (first.isPresent() && !isAlive(first.get())) {
-      remove(first.get());
+      end(first.get());
       first = head(lock);
     }
     countWork();
@@ -155,7 +159,7 @@ public final class StoredLockQueues implements LockQueues {
   /** Removes the waiter that has expired first. Returns false if none has expired. */
   public boolean removeOneExpired() {
     Optional<Bytes> expired = firstToExpire().filter(key -> expiryIn(key) < now);
-    expired.ifPresent(key -> remove(entryOf(key)));
+    expired.ifPresent(key -> end(entryOf(key)));
     countWork();
     return expired.isPresent();
   }
@@ -189,7 +193,8 @@ public final class StoredLockQueues implements LockQueues {
       long waiters = (rankOf(database + 1) - first) / RECORDS_OF_WAITER;
       for (long rank = first + waiters - 1; rank >= first; rank--) {
         Entry entry = entryOf(table.keyAt(rank));
-        Waiter later = new Waiter(entry.waiter().owner(), entry.waiter().expiry().plus(ms));
+        Waiter old = entry.waiter();
+        Waiter later = new Waiter(old.owner(), old.expiry().plus(ms), old.mode());
         remove(entry);
         add(new Entry(entry.lock(), entry.number(), later));
         countWork();
@@ -271,20 +276,27 @@ public final class StoredLockQueues implements LockQueues {
   }
 
   private Entry read(DatabaseKey lock, long number) {
-    ByteReader from = ByteReader.of(table.get(keyInOrder(lock, number)).orElseThrow());
-    Expiry expiry = new Expiry(from.readLong(), from.readLong());
-    return new Entry(lock, number, new Waiter(from.readRest(), expiry));
+    Bytes record = table.get(keyInOrder(lock, number)).orElseThrow();
+    return new Entry(lock, number, QueueKeys.decode(record));
   }
 
   private void add(Entry entry) {
-    Bytes owner = entry.waiter().owner();
-    Expiry expiry = entry.waiter().expiry();
-    ByteWriter record = new ByteWriter(2 * Long.BYTES + owner.size());
-    record.putLong(expiry.at()).putLong(expiry.timeOfDay()).raw(owner);
     Bytes number = new ByteWriter(Long.BYTES).putLong(entry.number()).done();
     table.put(entry.keyByExpiry(), Bytes.EMPTY);
-    table.put(keys.byOwner(entry.lock(), owner), number);
-    table.put(keyInOrder(entry.lock(), entry.number()), record.done());
+    table.put(keys.byOwner(entry.lock(), entry.waiter().owner()), number);
+    table.put(keyInOrder(entry.lock(), entry.number()), QueueKeys.encode(entry.waiter()));
+  }
+
+  private void end(Entry entry) {
+    remove(entry);
+    unblock(entry);
+  }
+
+  /** In a shared queue, a waiter may have kept those behind it from keys that are free. */
+  private void unblock(Entry former) {
+    if (former.waiter().mode().isShared()) {
+      due.add(former.lock());
+    }
   }
 
   private void remove(Entry entry) {
