@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
+import synod.commands.usage.Usage;
 
 /** The keys that a command reads and changes: those of one database. Expired keys do not exist. */
 public interface Database {
@@ -213,6 +214,18 @@ public interface Database {
    * @param readOnly whether a command that writes is an error
    */
   Reply call(List<Bytes> arguments, boolean readOnly);
+
+  /**
+   * Runs commands within the limits of one transaction, and returns the array of their replies.
+   * Throws the first error among them, which undoes the present command.
+   */
+  Reply callAll(List<List<Bytes>> commands);
+
+  /**
+   * Checks a command without running it. Throws a {@link CommandError} if it is unknown, or if the
+   * number or the length of its arguments is wrong.
+   */
+  Usage checkCall(List<Bytes> arguments);
 
   /**
    * Whether the user of the present command may run this one; empty if there is no such command.

@@ -11,6 +11,7 @@ import synod.acl.UserId;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Reply;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.server.call.Call;
@@ -197,11 +198,18 @@ public final class AccessControl {
   /** Checks a request of a user. A command without its subcommand answers an error, or its help. */
   Optional<Denial> check(User user, CommandSpec spec, List<Bytes> arguments, int database) {
     CommandSpec resolved = spec.resolve(arguments);
-    return resolved.subcommands().isPresent() || spec.has(Trait.NEEDS_NO_LOGIN, arguments)
-        ? Optional.empty()
-        : user.check(
-            new User.Request(
-                resolved.name(), resolved.usage(), new Arguments(arguments), database));
+    if (resolved.subcommands().isPresent() || spec.has(Trait.NEEDS_NO_LOGIN, arguments)) {
+      return Optional.empty();
+    }
+    Arguments request = new Arguments(arguments);
+    Optional<Denial> denial =
+        user.check(new User.Request(resolved.name(), resolved.usage(), request, database));
+    for (List<Bytes> inBranch : ConditionalCommands.inBranches(request)) {
+      if (denial.isEmpty()) {
+        denial = check(user, commands.find(inBranch.get(0)).orElseThrow(), inBranch, database);
+      }
+    }
+    return denial;
   }
 
   /** Whether a client may run a command that it has not asked for. */

@@ -5,6 +5,7 @@ import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Arguments;
 import synod.commands.Decimal;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.store.log.Command;
 import synod.store.log.Command.CallLimits;
@@ -43,7 +44,7 @@ final class NamedKeys {
 
   private static boolean include(DatabaseKey key, List<List<Bytes>> calls, CallLimits limits) {
     NamedKeys named = new NamedKeys(key, limits);
-    calls.forEach(call -> named.add(new Arguments(call)));
+    ConditionalCommands.unfold(calls).forEach(call -> named.add(new Arguments(call)));
     return named.isFound;
   }
 

@@ -42,7 +42,8 @@ final class Secrets {
     }
     return switch (commandAt(at).orElseThrow().resolve(words.from(at)).name()) {
       case "synod|do" -> ofCommand(afterNumbers(at + 2));
-      case "synod|call" -> ofList(at + 2);
+      case "synod|call" -> ofList(at + 2, at + 2);
+      case "synod|if" -> ofList(at + 2, afterThen(at + 2));
       case "command|getkeys", "command|getkeysandflags" -> ofCommand(at + 2);
       default -> NONE;
     };
@@ -70,15 +71,24 @@ final class Secrets {
     return at;
   }
 
-  /** The counts of a {@code SYNOD CALL} may be wrong, so there any word may begin a command. */
-  private int ofList(int first) {
+  private int afterThen(int first) {
+    int at = first;
+    while (at < words.size() && !words.is(at, "THEN")) {
+      at++;
+    }
+    return at + 1;
+  }
+
+  /** The counts in a list of commands may be wrong, so there any word may begin a command. */
+  private int ofList(int first, int firstCount) {
     int secret = NONE;
-    long nextCount = first;
+    long nextCount = firstCount;
     for (int at = first; at < Math.min(secret, words.size()); at++) {
-      if (at == nextCount && numberAt(at) < 1) {
+      if (at == nextCount && words.is(at, "ELSE")) {
+        nextCount++;
+      } else if (at == nextCount && numberAt(at) < 1) {
         return at + 1;
-      }
-      if (at == nextCount) {
+      } else if (at == nextCount) {
         nextCount += 1 + Math.min(numberAt(at), words.size());
         secret = Math.min(secret, at + 1 < words.size() ? ofOwnArguments(at + 1) : NONE);
       } else if (commandAt(at).isPresent() || words.is(at, "MIGRATE")) {

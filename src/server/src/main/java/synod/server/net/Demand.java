@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
@@ -74,6 +75,11 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
       Optional<CommandList> carried = CommandList.find(call, table);
       if (carried.isPresent()) {
         return ofCarried(call, carried.get());
+      }
+      List<List<Bytes>> single = DoCommand.commandsIn(call.arguments());
+      if (single.size() == 1
+          && !ConditionalCommands.inBranches(new Arguments(single.get(0))).isEmpty()) {
+        return ofWrite(single, call.request().bytes(), call.size());
       }
     }
     Order order = orderOf(call);
@@ -150,7 +156,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
   private static Demand ofWrite(List<List<Bytes>> calls, long bytes, long arguments) {
     Effort effort = Effort.TRANSACTION;
     int kind = 0;
-    for (List<Bytes> call : calls) {
+    for (List<Bytes> call : ConditionalCommands.unfold(calls)) {
       RedisCommand command = RedisCommands.find(new Arguments(call)).orElseThrow();
       boolean isScript = command.usage().has(Trait.RUNS_SCRIPT);
       boolean mayTakeLong = isScript || command.usage().has(Trait.MAY_TAKE_LONG);

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
@@ -120,7 +121,8 @@ public final class DepartedWrites implements Hold {
       return WaitReason.NONE;
     }
     List<Long> keys = new ArrayList<>();
-    UnfinishedWrites.commandsOf(call).forEach(command -> keys.addAll(keysOf(command)));
+    ConditionalCommands.unfold(UnfinishedWrites.commandsOf(call))
+        .forEach(command -> keys.addAll(keysOf(command)));
     if (keys.isEmpty()) {
       return WaitReason.NONE;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.server.call.Call;
@@ -112,7 +113,7 @@ final class UnfinishedWrites {
   }
 
   private void claim(long request, List<List<Bytes>> commands) {
-    for (List<Bytes> command : commands) {
+    for (List<Bytes> command : ConditionalCommands.unfold(commands)) {
       if (executor.mayRun(connection.client(), command)) {
         claims.add(request, command);
       }

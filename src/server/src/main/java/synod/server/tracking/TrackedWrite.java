@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.Usage;
@@ -40,7 +41,8 @@ final class TrackedWrite {
     this.earlierReadShows = earlierReadShows;
     this.call = call;
     this.command = command;
-    command.calls().forEach(arguments -> addKeys(new Arguments(arguments)));
+    ConditionalCommands.unfold(command.calls())
+        .forEach(arguments -> addKeys(new Arguments(arguments)));
     if (call.commandId().isPresent()) { // a repeat gets the first answer, however old that is
       reads.forEach(key -> changes.put(key, SEVERAL));
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import synod.acl.User;
 import synod.base.Bytes;
+import synod.commands.table.ConditionalCommands;
 import synod.commands.usage.Trait;
 import synod.gateway.Pipeline;
 import synod.server.call.Call;
@@ -227,7 +228,7 @@ final class Tracker implements ClientTracker {
     }
     Set<Bytes> read = tracksReads() ? write.reads() : Set.of();
     call.afterAnswer(() -> answered(write, read));
-    followIndirect(call, command.calls().stream());
+    followIndirect(call, ConditionalCommands.unfold(command.calls()).stream());
   }
 
   private void answered(TrackedWrite write, Set<Bytes> read) {

@@ -77,6 +77,13 @@ final class DepartedWritesTest extends SimulatedFixture {
   }
 
   @Test
+  void soDoesAWriteInABranchOfAConditionalTransaction() {
+    leaveBehind(SLOW + frames("SYNOD IF THEN 3 SET k old"));
+
+    assertWaitsAndWins("SYNOD IF THEN 3 SET k new");
+  }
+
+  @Test
   void soDoesTheScriptItself() {
     leaveBehind(frame("EVAL", WORK + "redis.call('set', KEYS[1], 'old')", "1", "k"));
 

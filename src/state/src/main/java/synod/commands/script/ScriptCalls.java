@@ -50,7 +50,7 @@ public class ScriptCalls {
     // The table has most names as strings whose hash is known.
     boolean isOneWord = ofStore.isPresent() && ofStore.get().length() == arguments.get(0).size();
     String name = isOneWord ? ofStore.get() : ServerInScripts.nameOf(arguments);
-    if (ServerInScripts.isRefused(name)) {
+    if (ServerInScripts.isRefused(name) || isConditional(ofStore, arguments)) {
       return NOT_ALLOWED;
     }
     Optional<RedisCommand> ofServer = ServerInScripts.find(name);
@@ -69,6 +69,12 @@ public class ScriptCalls {
     return ofStore.orElse(name).startsWith("synod ")
         ? database.dialect().withExactVersions(reply)
         : reply;
+  }
+
+  /** Its limits would replace the budget of the script. An older level does not know it. */
+  private boolean isConditional(Optional<String> name, Arguments arguments) {
+    return name.filter("synod if"::equals).isPresent()
+        && database.mayCall(arguments.all()).isPresent();
   }
 
   protected final Reply callStore(Arguments arguments) {

@@ -70,6 +70,7 @@ public final class RedisCommands {
     all.addAll(LockCommands.ALL);
     all.addAll(AcquireCommands.ALL);
     all.addAll(KeylessCommands.ALL);
+    all.addAll(ConditionalCommands.ALL);
     all.addAll(ImportCommands.ALL);
     all.addAll(MessageCommands.ALL);
     all.addAll(HashCommands.ALL);

@@ -37,7 +37,9 @@ public enum Keys {
   OF_ACQUIRE(0, 0, 0),
   OF_RELEASE(0, 0, 0),
   /** The first half of the arguments behind {@code STREAMS}. */
-  STREAMS(0, 0, 0);
+  STREAMS(0, 0, 0),
+  /** The keys in the comparisons of a {@link Conditional}. */
+  COMPARED(0, 0, 0);
 
   /** The positions of the mode in {@code SYNOD ACQUIRE} and {@code SYNOD RELEASE}. */
   public static final int MODE_OF_ACQUIRE = 6;
@@ -68,6 +70,7 @@ public enum Keys {
       case OF_ACQUIRE -> ofLock(MODE_OF_ACQUIRE, arguments);
       case OF_RELEASE -> ofLock(MODE_OF_RELEASE, arguments);
       case STREAMS -> StreamRead.keys(arguments);
+      case COMPARED -> Conditional.comparedKeys(arguments);
       default -> between(first, lastOf(arguments), step, arguments);
     };
   }

@@ -116,6 +116,11 @@ public record RedisCommand(
     return with(usage.with(Trait.TAKES_PAYLOAD));
   }
 
+  /** {@link Trait#CARRIES_COMMANDS}. */
+  public RedisCommand carriesCommands() {
+    return with(usage.with(Trait.CARRIES_COMMANDS));
+  }
+
   /** {@link Trait#RUNS_SCRIPT}. */
   public RedisCommand runsScript() {
     return with(usage.with(Trait.RUNS_SCRIPT));

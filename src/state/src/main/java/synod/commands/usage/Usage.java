@@ -187,7 +187,7 @@ public record Usage(
     for (int i = keys.first(); i > 0 && i <= last; i += keys.step()) {
       checkKey(arguments.get(i), maxKeyBytes);
     }
-    if (keys.haveMovableTarget()) {
+    if (keys.haveMovableTarget() || keys == Keys.COMPARED) {
       keys.of(arguments).forEach(key -> checkKey(key, maxKeyBytes));
     }
   }

@@ -14,6 +14,7 @@ import synod.commands.Reply;
 import synod.commands.legacy.ByLevel;
 import synod.commands.table.WaitingCommands;
 import synod.commands.usage.Category;
+import synod.commands.usage.Conditional;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -211,7 +212,15 @@ final class CallRights {
       return Optional.empty();
     }
     String name = usage.name().replace(' ', '|');
-    return user().check(new User.Request(name, usage, arguments, database()));
+    Optional<Denial> own = user().check(new User.Request(name, usage, arguments, database()));
+    return own.isEmpty() && usage.has(Trait.CARRIES_COMMANDS) ? denialInBranches(arguments) : own;
+  }
+
+  /** The user needs the rights for both branches, so the refusal does not depend on the data. */
+  private Optional<Denial> denialInBranches(Arguments conditional) {
+    return Conditional.commandsIn(conditional).stream()
+        .flatMap(command -> denialIfValid(new Arguments(command), keys.rules()).stream())
+        .findFirst();
   }
 
   private int database() {

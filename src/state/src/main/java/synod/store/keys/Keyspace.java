@@ -543,6 +543,16 @@ public final class Keyspace extends CommandContext {
   }
 
   @Override
+  public Reply callAll(List<List<Bytes>> commands) {
+    return Transactions.runAll(commands, true, this);
+  }
+
+  @Override
+  public Usage checkCall(List<Bytes> arguments) {
+    return NestedCalls.checkForm(new Arguments(arguments), this);
+  }
+
+  @Override
   public StoredSubscribers subscribers() {
     return side.subscribers();
   }

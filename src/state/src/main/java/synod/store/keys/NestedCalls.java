@@ -96,6 +96,19 @@ final class NestedCalls {
     if (!rights.mayGrow() && Calls.addsData(command, arguments, keys)) {
       throw RefusalCode.NO_ROOM.error();
     }
+    checkLengths(usage, arguments, keys);
+  }
+
+  /** The checks of a call that do not depend on the state. */
+  static Usage checkForm(Arguments arguments, Keyspace keys) {
+    Usage usage = Calls.find(arguments, keys).usage();
+    usage.check(arguments, keys.maxKeyBytes());
+    checkLengths(usage, arguments, keys);
+    return usage;
+  }
+
+  private static void checkLengths(Usage usage, Arguments arguments, Keyspace keys) {
+    CallLimits limits = keys.rights().limits();
     if (usage.has(Trait.TAKES_PAYLOAD) && keys.rules().takesLargeCommands()) {
       return;
     }

@@ -23,7 +23,7 @@ final class Transactions {
       return AnswerCodec.encode(Reply.NIL);
     }
     keys.begin(transaction.limits());
-    return Calls.attempt(() -> runAll(transaction.calls(), keys), keys);
+    return Calls.attempt(() -> runAll(transaction.calls(), false, keys), keys);
   }
 
   /**
@@ -38,7 +38,12 @@ final class Transactions {
     return version == watched.version();
   }
 
-  private static Reply runAll(List<List<Bytes>> calls, Keyspace keys) {
+  /**
+   * Runs calls, and returns their replies.
+   *
+   * @param failsAsWhole whether the error of a call is thrown. Otherwise it is one of the replies
+   */
+  static Reply runAll(List<List<Bytes>> calls, boolean failsAsWhole, Keyspace keys) {
     keys.rights().checkUser();
     List<Reply> replies = new ArrayList<>(calls.size());
     long bytes = 0;
@@ -59,7 +64,7 @@ final class Transactions {
       if (keys.rules().abortsWithoutRoom() && isOutOfSpace(reply, keys)) {
         throw RefusalCode.NO_ROOM.error();
       }
-      if (isOfImport && reply instanceof Reply.Failure failure) {
+      if ((failsAsWhole || isOfImport) && reply instanceof Reply.Failure failure) {
         throw CommandError.of(failure);
       }
       if (isOfImport && replies.isEmpty() && reply.equals(Reply.NIL)) {
