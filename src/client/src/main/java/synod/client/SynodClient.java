@@ -90,15 +90,39 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * Sets a key if it still has the expected version.
+   * Sets a key if it still has the expected version. As after {@link #put}, the key does not
+   * expire.
    *
    * @param version 0 if the key must not exist
    * @return the new version, or empty if the key has a different version
    */
   public CompletableFuture<Optional<Long>> compareAndSet(String key, long version, String value) {
+    return cas(key, version, value, TimeToLive.NONE);
+  }
+
+  /** Like {@link #compareAndSet(String, long, String)}, for bytes. */
+  public CompletableFuture<Optional<Long>> compareAndSet(String key, long version, byte[] value) {
+    return cas(key, version, value, TimeToLive.NONE);
+  }
+
+  /** Like {@link #compareAndSet(String, long, String)}, but sets or keeps a time to live. */
+  public CompletableFuture<Optional<Long>> compareAndSet(
+      String key, long version, String value, TimeToLive timeToLive) {
+    return cas(key, version, value, timeToLive);
+  }
+
+  /** Like {@link #compareAndSet(String, long, String, TimeToLive)}, for bytes. */
+  public CompletableFuture<Optional<Long>> compareAndSet(
+      String key, long version, byte[] value, TimeToLive timeToLive) {
+    return cas(key, version, value, timeToLive);
+  }
+
+  private CompletableFuture<Optional<Long>> cas(
+      String key, long version, Object value, TimeToLive timeToLive) {
+    List<byte[]> words = Request.words("SYNOD", "CAS", key, version, value);
+    words.addAll(timeToLive.option());
     return context.command(
-        Request.words("SYNOD", "CAS", key, version, value),
-        reply -> reply instanceof Long next ? Optional.of(next) : Optional.empty());
+        words, reply -> reply instanceof Long next ? Optional.of(next) : Optional.empty());
   }
 
   /** Adds to the decimal number in a value and returns the sum. A missing key counts as 0. */
@@ -136,6 +160,15 @@ public final class SynodClient implements AutoCloseable {
     return transaction.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
         : context.command(transaction.words(), replies -> new Reply(replies).list());
+  }
+
+  /**
+   * Tests the conditions and runs one branch, exactly once and with no other command between them.
+   * If a command of the branch fails, none takes effect, and the future fails with a {@link
+   * NotDoneException}.
+   */
+  public CompletableFuture<Conditional.Result> call(Conditional transaction) {
+    return context.command(transaction.words(), Conditional::result);
   }
 
   // ---------------------------------------------------------------- changes

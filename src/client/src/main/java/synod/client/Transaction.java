@@ -1,5 +1,6 @@
 package synod.client;
 
+import java.util.ArrayList;
 import java.util.List;
 import synod.client.core.Request;
 
@@ -8,8 +9,8 @@ import synod.client.core.Request;
  * thread-safe.
  */
 public final class Transaction {
-  private final List<byte[]> words = Request.words("SYNOD", "CALL");
-  private boolean isEmpty = true;
+  /** Each command follows the number of its words. */
+  private final List<byte[]> commands = new ArrayList<>();
 
   /** Creates an empty transaction. */
   public Transaction() {}
@@ -28,17 +29,23 @@ public final class Transaction {
             "an argument of " + command + " must be a text, a number or a byte[], not " + type);
       }
     }
-    words.addAll(Request.words(1 + arguments.length, command));
-    words.addAll(Request.words(arguments));
-    isEmpty = false;
+    commands.addAll(Request.words(1 + arguments.length, command));
+    commands.addAll(Request.words(arguments));
     return this;
   }
 
   boolean isEmpty() {
-    return isEmpty;
+    return commands.isEmpty();
   }
 
   List<byte[]> words() {
-    return List.copyOf(words);
+    return after("SYNOD", "CALL");
+  }
+
+  /** These words, and then the commands. */
+  List<byte[]> after(Object... head) {
+    List<byte[]> words = Request.words(head);
+    words.addAll(commands);
+    return words;
   }
 }
