@@ -78,6 +78,11 @@ public final class Applications implements AutoCloseable {
           new ChangeFollower(app).start();
         }
         case TRAFFIC -> new DataUser(app).startTraffic();
+        case TRANSFERS -> {
+          if (!world.settings().is(Knob.LEVEL)) { // the level before lacks SYNOD IF
+            new TransferUser(app).start();
+          }
+        }
       }
     }
 

@@ -10,7 +10,9 @@ public enum Feature {
   /** Commands and transactions, with a watch and a live map of their keys. */
   DATA,
   /** Reads follow each other so closely that the connection is never idle for long. */
-  TRAFFIC;
+  TRAFFIC,
+  /** Conditional transactions move amounts between keys. */
+  TRANSFERS;
 
   /** Its part of {@link synod.tools.sim.script.Knob#FEATURES}. */
   @SuppressWarnings("EnumOrdinal") // a new feature goes to the end

@@ -128,6 +128,8 @@
  *   <li>L10: an observer of an election converges to the leader. Checked at the end.
  *   <li>L11: a live map is a state that the store had, never goes back, and converges. Checked with
  *       L1, at each call of its listener, and at the end.
+ *   <li>L12: a conditional transaction runs one whole branch, and its reply names that branch. No
+ *       write follows a failed condition. Checked at each outcome, and for each state of the keys.
  *   <li>W1: no job stays in a replica's state while a worker there asks for it. Checked at each
  *       tick, in runs with {@code waiters}.
  *   <li>W2: each job reaches a worker or stays in its queue; it comes again only if the log has not

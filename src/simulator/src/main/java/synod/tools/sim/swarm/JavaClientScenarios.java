@@ -92,6 +92,17 @@ final class JavaClientScenarios {
     return draft.until(4_000);
   }
 
+  /** Every third seed has the faults of an ordinary run: lost messages, disks and members. */
+  static Script transfers(long seed) {
+    Script script = seed % 3 == 0 ? addTo(Swarm.drawPlain(seed)) : faults(seed);
+    WorldSettings settings = script.settings();
+    return script.with(
+        settings
+            .with(Knob.FEATURES, Feature.TRANSFERS.bit())
+            .with(Knob.LEVEL, 0)
+            .with(Knob.MIXED, 0));
+  }
+
   /** One fault at a time for each machine: a wall clock that is set back would hide a sleep. */
   private static void disturbMachines(Draft draft, long end) {
     for (int app = 1; app <= 2; app++) {

@@ -78,6 +78,8 @@ public enum Scenario {
    * A Java client is cut off while keys and leaders change, and the replicas forget the changes.
    */
   JAVA_GAPS(JavaClientScenarios::gaps),
+  /** Conditional transactions compete for a few keys, under the faults of {@link #JAVA_FAULTS}. */
+  JAVA_TRANSFERS(JavaClientScenarios::transfers),
 
   /** The leader's disk hangs. */
   HUNG_LEADER(LeaderScenarios::hungLeader),
