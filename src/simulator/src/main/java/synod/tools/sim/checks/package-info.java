@@ -82,8 +82,9 @@
  *   <li>I38: a command that was sent between {@code MULTI} and {@code EXEC} never runs alone.
  *       Checked at each reply to a transaction.
  *   <li>I39: a subscriber gets each message once and in order, and a client with a cache each
- *       invalidation, or it is disconnected. Checked at each message, and at the end, in worlds
- *       with {@code listeners}.
+ *       invalidation, or it is disconnected. {@code SYNOD CHANGES} returns each change once, in
+ *       whole commands, and is woken by it. Checked at each message, and at the end, in worlds with
+ *       {@code listeners}.
  *   <li>I40: a replica that is cut off closes the connections of its clients. Checked in some
  *       worlds with {@code habits}.
  *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;

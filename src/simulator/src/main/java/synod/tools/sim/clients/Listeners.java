@@ -10,7 +10,7 @@ import synod.tools.sim.net.RedisConnection;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.World;
 
-/** The clients of a world that get messages without asking, and the writers that cause these. */
+/** The clients of a world that wait for messages or changes, and the writers that cause these. */
 public final class Listeners {
   private static final long SETTLED_WITHIN = 5_000_000;
 
@@ -37,6 +37,7 @@ public final class Listeners {
       all.add(new Subscribers(network, each, random.split()));
       all.add(new TrackingClients(network, each, random.split()));
       all.add(new SentinelClients(network, random.split()));
+      all.add(new Followers(network, each, random.split()));
     }
   }
 
