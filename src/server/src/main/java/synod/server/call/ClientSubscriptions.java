@@ -43,6 +43,9 @@ public interface ClientSubscriptions {
 
   List<Watch> watches();
 
+  /** Whether the watches may have changes that the client has not been sent yet. */
+  boolean hasUnsentChanges();
+
   /** The database of all watches. */
   int watchedDatabase();
 

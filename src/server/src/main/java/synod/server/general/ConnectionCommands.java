@@ -13,6 +13,8 @@ import synod.server.tracking.Tracking;
 
 /** The commands about the connection itself, such as {@code PING}. */
 public final class ConnectionCommands {
+  private static final Reply PONG = new Reply.Simple("PONG");
+
   private final AccessControl access;
   private final Tracking tracking;
 
@@ -49,10 +51,21 @@ public final class ConnectionCommands {
       return;
     }
     switch (call.size()) {
-      case 1 -> call.answer(new Reply.Simple("PONG"));
+      case 1 -> call.answer(call.connection().isSubscriber() ? pongAfterChanges(call) : PONG);
       case 2 -> echo(call);
       default -> call.answer(Reply.error("wrong number of arguments for 'ping' command"));
     }
+  }
+
+  /**
+   * A client that watches keys takes the reply as proof that it has all earlier changes. They wait
+   * while the memory for messages is full, and a reply that waited too would hold up all others.
+   */
+  private static Reply pongAfterChanges(Call call) {
+    return new Reply.Deferred(() ->
+        call.connection().subscriptions().hasUnsentChanges()
+            ? new Reply.Failure("BUSY some changes of the watched keys are not sent yet")
+            : PONG);
   }
 
   private static void echo(Call call) {

@@ -268,6 +268,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   }
 
   @Override
+  public boolean hasUnsentChanges() {
+    return watches.hasUnsent();
+  }
+
+  @Override
   public int watchedDatabase() {
     return watches.database();
   }

@@ -247,6 +247,10 @@ final class WatchStream {
     return !ready.isEmpty() && !awaitsConfirmation(ready.first());
   }
 
+  boolean hasUnsent() {
+    return count() > 0 && (!ready.isEmpty() || behind.isPresent());
+  }
+
   private boolean awaitsConfirmation(Message message) {
     return !unconfirmed.isEmpty()
         && (message.version() == WatchMessages.NO_VERSION

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import synod.heap.Account;
 import synod.server.TestClient;
 
 /** {@code SYNOD ENTRIES} and {@code SYNOD WATCH PREFIX ... MARKS}. */
@@ -17,6 +18,21 @@ final class PrefixCopyTest extends WatchFixture {
 
   private static String entries(String reply) {
     return brief(reply).replaceFirst("^:\\d+ ?", "");
+  }
+
+  @Test
+  void aPingIsAnsweredAfterTheEarlierChangesOrWithBusy() {
+    long start = nextVersion();
+    run("SET p1 a");
+    long size = replica.accounts().capacity(Account.MESSAGES);
+    onLoop(() -> replica.accounts().add(Account.MESSAGES, size));
+    TestClient client = watching("PREFIX p FROM " + start + " MARKS");
+
+    assertEquals("-BUSY some changes of the watched keys are not sent yet", client.ask("PING"));
+
+    onLoop(() -> replica.accounts().add(Account.MESSAGES, -size));
+    client.call("PING");
+    assertReceives(client, "set p1 a", "mark", "+PONG");
   }
 
   @Test
