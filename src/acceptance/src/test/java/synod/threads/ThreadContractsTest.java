@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
@@ -148,6 +149,52 @@ final class ThreadContractsTest {
           assertEquals(-4, client.increment(key, 1).thenApply(sum -> -sum).join());
           assertTrue(permit.acquire().join().release().join());
         });
+  }
+
+  @ParameterizedTest
+  @MethodSource("callers")
+  void eachWaitForAnEntryOrABarrierEnds(Caller caller) throws Exception {
+    run(
+        caller,
+        () -> {
+          String key = newName();
+          try (var entry = client.ephemeral(key, "a", HOUR).get()) {
+            entry.set("b").join();
+            assertEquals("b", client.get(key).join().orElseThrow().text());
+          }
+
+          var barrier = client.barrier(key);
+          barrier.set().join();
+          assertFalse(barrier.await(Duration.ofMillis(5)).get());
+          var wait = barrier.await();
+          barrier.remove();
+          wait.get(1, TimeUnit.HOURS);
+
+          var one = client.doubleBarrier(key, 2, HOUR);
+          var other = client.doubleBarrier(key, 2, HOUR);
+          var left = other.enter().thenCompose(entered -> other.leave());
+          one.enter().join();
+          assertTrue(one.leave(HOUR).get());
+          left.join();
+        });
+  }
+
+  @Test
+  void theListenersOfTheConnectionAndOfAMapMayWaitForTheClient() throws Exception {
+    String key = newName();
+    CountDownLatch calls = new CountDownLatch(2);
+    Consumer<Boolean> listener =
+        isGood -> {
+          if (isGood && client.increment(key, 1).join() > 0) {
+            calls.countDown();
+          }
+        };
+
+    try (var _ = client.watchConnection(listener);
+        var map = client.liveMap(key).join()) {
+      map.onCurrentChange(listener);
+      calls.await();
+    }
   }
 
   @ParameterizedTest

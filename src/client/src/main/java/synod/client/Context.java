@@ -145,6 +145,7 @@ final class Context {
   }
 
   private void shutDown() {
+    host.post(core -> core.recipes().close());
     Candidate.close(candidates(), this);
     // A thread inside a FencedLock cannot be told to stop, so its lock is never released for it.
     holds.values().forEach(hold -> hold.lock().abandon());

@@ -25,13 +25,14 @@ import synod.client.host.Mailbox;
  * <p>The copy is always a state that the store had at some moment, so it never shows a part of a
  * transaction. It goes back in time only if the store is restored. It can lag behind the store,
  * also behind this client's own writes. During an outage it keeps its last state, and afterwards it
- * catches up by itself.
+ * catches up by itself. {@link #isCurrent} tells whether it has.
  */
 public final class LiveMap implements AutoCloseable {
   /** Guards the entries and observers. Callers take it, so no step may: see {@link Updates}. */
   private final Object guard = new Object();
 
   private final Context context;
+  private final TimedFlag isCurrent;
   private final SortedMap<String, Value> entries = new TreeMap<>();
   private final List<Observer> observers = new ArrayList<>();
 
@@ -43,12 +44,15 @@ public final class LiveMap implements AutoCloseable {
 
   private LiveMap(Context context) {
     this.context = context;
+    this.isCurrent = new TimedFlag(context);
   }
 
   static CompletableFuture<LiveMap> open(Context context, String prefix) {
     LiveMap map = new LiveMap(context);
     Updates updates = map.new Updates();
-    context.host.post(core -> map.mirror = Optional.of(core.mirror(prefix, updates)));
+    context.host.post(core ->
+        map.mirror =
+            Optional.of(core.mirror(prefix, updates).reportingFreshness(updates::currentUntil)));
     return updates.opened;
   }
 
@@ -81,7 +85,25 @@ public final class LiveMap implements AutoCloseable {
     }
   }
 
-  /** Stops following the store. The map keeps its last state. */
+  /**
+   * Whether the map has every change that was done more than 3 s ago. Sends nothing and never
+   * blocks. It becomes false within 3 s if the replica hangs, dies or is cut off from its quorum,
+   * and no other one takes over. It becomes true again once the map has caught up.
+   */
+  public boolean isCurrent() {
+    return isCurrent.isSet();
+  }
+
+  /**
+   * Gives the listener the value of {@link #isCurrent}, now and whenever it changes. A slow
+   * listener skips values, and always gets the latest one.
+   */
+  public void onCurrentChange(Consumer<Boolean> listener) {
+    isCurrent.add(listener);
+    isCurrent.wakeListeners();
+  }
+
+  /** Stops following the store. The map keeps its last state, and ceases to be current. */
   @Override
   public void close() {
     context.host.post(core -> mirror.ifPresent(PrefixMirror::close));
@@ -145,13 +167,20 @@ public final class LiveMap implements AutoCloseable {
     private final Mailbox mailbox = new Mailbox(context.host, context.host.workers());
     private final ClientFuture<LiveMap> opened = new ClientFuture<>(context.host);
     private boolean isLoaded;
+    private boolean isHandedOver;
 
     @Override
     public void update(boolean isComplete, List<WatchEvent.Changed> changes) {
       List<WatchEvent.Changed> copy = List.copyOf(changes);
       mailbox.execute(() -> apply(isComplete, copy));
-      if (!isLoaded) {
-        isLoaded = true;
+      isLoaded = true;
+    }
+
+    /** The first read confirms the map, so the application gets one that is current. */
+    void currentUntil(long elapsed) {
+      mailbox.execute(() -> isCurrent.setUntil(elapsed));
+      if (isLoaded && !isHandedOver) {
+        isHandedOver = true;
         mailbox.execute(() -> opened.deliver(this::handOver));
       }
     }
@@ -163,9 +192,12 @@ public final class LiveMap implements AutoCloseable {
     }
 
     @Override
-    public void failed(Outcome outcome) {
-      opened.deliver(
-          () -> opened.completeExceptionally(new CompletionException(SynodException.of(outcome))));
+    public boolean retries(Outcome failure) {
+      if (!isLoaded) {
+        var cause = new CompletionException(SynodException.of(failure));
+        opened.deliver(() -> opened.completeExceptionally(cause));
+      }
+      return isLoaded;
     }
   }
 }

@@ -1,11 +1,14 @@
 package synod.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import synod.client.core.LockTerms;
@@ -202,6 +205,15 @@ public final class SynodClient implements AutoCloseable {
     return LiveMap.open(context, Objects.requireNonNull(prefix));
   }
 
+  /**
+   * Tells the listener whether the client is {@linkplain ConnectionWatch connected}, and then each
+   * change. The first call comes with the first confirmed probe, or after 3 s without one. A slow
+   * listener skips states, and always gets the latest one.
+   */
+  public ConnectionWatch watchConnection(Consumer<Boolean> listener) {
+    return new ConnectionWatch(context, listener);
+  }
+
   // ---------------------------------------------------------------- coordination
 
   /**
@@ -241,9 +253,50 @@ public final class SynodClient implements AutoCloseable {
         context, Objects.requireNonNull(name), candidate -> terms(name, candidate, timeToLive));
   }
 
+  /** The same as {@link #ephemeral(String, byte[], Duration)}, for a text in UTF-8. */
+  public CompletableFuture<EphemeralEntry> ephemeral(
+      String key, String value, Duration timeToLive) {
+    return ephemeral(key, value.getBytes(UTF_8), timeToLive);
+  }
+
+  /**
+   * Sets a key, and keeps it until the entry or this client is closed, or the process dies.
+   *
+   * <p>The future completes when the store has the key. The client retries during an outage, and
+   * while the store is full. To give up, cancel the future.
+   *
+   * @param value at most 64 KiB
+   * @param timeToLive how long the key lasts without a renewal; at least 100 ms. The client renews
+   *     it every timeToLive / 3
+   */
+  public CompletableFuture<EphemeralEntry> ephemeral(
+      String key, byte[] value, Duration timeToLive) {
+    return EphemeralEntry.create(context, terms(key, "", timeToLive), value);
+  }
+
+  /**
+   * Returns a barrier that any client can set, remove and wait for.
+   *
+   * @param name the key that exists while the barrier is set. Nothing else may use it
+   */
+  public Barrier barrier(String name) {
+    return new Barrier(context, Objects.requireNonNull(name));
+  }
+
+  /**
+   * Returns one member of a double barrier, whose keys begin with {@code name/}.
+   *
+   * @param members how many enter and leave together, from 1 to 1,000; the same in all clients
+   * @param timeToLive how long a member counts after it has died; at least 100 ms
+   */
+  public DoubleBarrier doubleBarrier(String name, int members, Duration timeToLive) {
+    return new DoubleBarrier(context, terms(name, "", timeToLive), members);
+  }
+
   private LockTerms terms(String name, String candidate, Duration timeToLive) {
     if (timeToLive.toMillis() < 100) {
-      throw new IllegalArgumentException("a lock must last 100 ms or more, not " + timeToLive);
+      throw new IllegalArgumentException(
+          "the time to live must be 100 ms or more, not " + timeToLive);
     }
     long nanos = timeToLive.toNanos();
     return new LockTerms(
@@ -254,6 +307,7 @@ public final class SynodClient implements AutoCloseable {
    * Closes the client, in this order:
    *
    * <ol>
+   *   <li>Ephemeral entries are deleted, and waits at barriers fail.
    *   <li>Each {@link Candidate} stops its task and resigns.
    *   <li>Waiters leave their queues.
    *   <li>Each lock that is still held counts as lost, and its {@link HeldLock#onLost} tasks get a

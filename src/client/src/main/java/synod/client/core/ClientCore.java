@@ -23,6 +23,8 @@ public final class ClientCore {
   final Locks locks;
   final Link link;
   final Watches watches;
+  final Probes probes = new Probes(this);
+  final Recipes recipes = new Recipes(this);
 
   private final Environment environment;
   private Optional<Runnable> onClosed = Optional.empty();
@@ -55,6 +57,8 @@ public final class ClientCore {
   public void step(Moment now, Consumer<ClientCore> event) {
     if (timers.advanceTo(now)) {
       locks.timeHasLeapt();
+      recipes.timeHasLeapt();
+      probes.timeHasLeapt();
     }
     event.accept(this);
     timers.runDue();
@@ -109,6 +113,14 @@ public final class ClientCore {
     return locks;
   }
 
+  public Recipes recipes() {
+    return recipes;
+  }
+
+  public Probes probes() {
+    return probes;
+  }
+
   public Subscription watch(Subscription.Target target, Consumer<WatchEvent> listener) {
     return watches.subscribe(target, listener);
   }
@@ -157,6 +169,7 @@ public final class ClientCore {
       isClosed = true;
       link.close();
       watches.stopWaiting();
+      probes.close();
       renewals.close();
       timers.stopAll();
       renewals.requests.close(() -> {});
@@ -188,6 +201,7 @@ public final class ClientCore {
     public void connected() {
       watches.connected();
       renewals.firstConnected();
+      probes.sendIfFollowed();
     }
 
     @Override
@@ -212,8 +226,8 @@ public final class ClientCore {
     }
 
     @Override
-    public boolean isWatching() {
-      return !watches.isEmpty();
+    public void heartbeat() {
+      probes.heartbeat();
     }
 
     @Override

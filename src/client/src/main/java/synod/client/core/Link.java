@@ -77,8 +77,8 @@ final class Link {
 
     void pushed(Push message);
 
-    /** Whether the application relies on pushes. */
-    boolean isWatching();
+    /** Called once a second on a ready connection. It may send requests. */
+    void heartbeat();
 
     /** If not, the link makes no further attempt until {@link #resume}. */
     boolean isNeeded();
@@ -188,21 +188,14 @@ final class Link {
     }
   }
 
-  /** To a watch, a replica without a quorum looks like a store in which nothing changes. */
   private void sendHeartbeat() {
-    if (isReady && listener.isWatching()) {
-      send(Request.words("SYNOD", "READY"), this::leaveUnlessServed);
+    if (isReady) {
+      listener.heartbeat();
     }
     if (tellsMembers) {
       send(Request.words("SYNOD", "MEMBERS"), this::learnMembers);
     } else {
       send(Request.words("HELLO", 3), reply -> heartbeat.start(HEARTBEAT));
-    }
-  }
-
-  private void leaveUnlessServed(Object reply) {
-    if (reply instanceof Failure failure && failure.asksForRetry()) {
-      drop(Connection.Fault.SILENT, failure.text());
     }
   }
 

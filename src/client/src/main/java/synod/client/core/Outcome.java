@@ -1,5 +1,6 @@
 package synod.client.core;
 
+import java.util.List;
 import synod.client.core.Replies.Failure;
 
 /** The end of a request (rule 19). */
@@ -14,6 +15,18 @@ public sealed interface Outcome {
   /** Whether a wait without a deadline ends with this failure, instead of retrying. */
   default boolean isPermanent() {
     return false;
+  }
+
+  /** For a transaction: the first error of one of its commands, or else this outcome. */
+  default Outcome ofAllCommands() {
+    if (this instanceof Done(List<?> replies, _)) {
+      for (Object reply : replies) {
+        if (reply instanceof Failure failure) {
+          return new Refused(failure);
+        }
+      }
+    }
+    return this;
   }
 
   /** The request took effect no earlier than {@code sentAt}, a {@link Moment#elapsed} time. */

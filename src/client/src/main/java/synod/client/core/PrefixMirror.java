@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Follows the strings under a prefix. It reads them all, and then watches from the version of that
@@ -32,7 +33,8 @@ public final class PrefixMirror {
 
   private Optional<Subscription> subscription = Optional.empty();
   private Optional<Request> read = Optional.empty();
-  private boolean hasBegun;
+  private Optional<Freshness> freshness = Optional.empty();
+  private boolean isClosed;
 
   /** Keeps the copy. */
   public interface Listener {
@@ -44,8 +46,8 @@ public final class PrefixMirror {
      */
     void update(boolean isComplete, List<WatchEvent.Changed> changes);
 
-    /** The first read has failed, and the mirror has ended. Later reads are retried. */
-    void failed(Outcome outcome);
+    /** A read or the watch has failed. Returns whether to retry; if not, the mirror ends. */
+    boolean retries(Outcome failure);
   }
 
   PrefixMirror(ClientCore core, String prefix, Listener listener) {
@@ -56,7 +58,25 @@ public final class PrefixMirror {
     read();
   }
 
+  /**
+   * Tells the listener until when the copy counts as current: see {@link Freshness}. Each call
+   * follows the updates that it covers. Call this in the step that has created the mirror.
+   */
+  public PrefixMirror reportingFreshness(LongConsumer until) {
+    freshness = Optional.of(core.probes.add(new Freshness(core, this::isUpToDate, until)));
+    return this;
+  }
+
+  private boolean isUpToDate() {
+    return read.isEmpty()
+        && subscription.filter(Subscription::isConfirmed).isPresent()
+        && pendingFlush < version
+        && pending.values().stream().allMatch(change -> change.version() < version);
+  }
+
   public void close() {
+    isClosed = true;
+    freshness.ifPresent(Freshness::close);
     stopReading();
     subscription.ifPresent(Subscription::close);
   }
@@ -77,21 +97,23 @@ public final class PrefixMirror {
   private void answered(Outcome outcome) {
     if (outcome instanceof Outcome.Done done) {
       replace((List<?>) done.reply());
-    } else if (hasBegun) {
-      readLater(outcome);
+      freshness.ifPresent(copy -> copy.confirm(done.sentAt()));
     } else {
-      listener.failed(outcome);
+      readLater(outcome);
     }
   }
 
   private void readLater(Outcome failure) {
-    core.warnOfRetry("follow the keys under " + prefix, failure);
-    retry.start(backoff.next());
+    if (listener.retries(failure)) {
+      core.warnOfRetry("follow the keys under " + prefix, failure);
+      retry.start(backoff.next());
+    } else {
+      close();
+    }
   }
 
   private void replace(List<?> reply) {
     read = Optional.empty();
-    hasBegun = true;
     version = (Long) reply.get(0);
     List<WatchEvent.Changed> entries = new ArrayList<>();
     for (int i = 1; i < reply.size(); i += 3) {
@@ -100,7 +122,7 @@ public final class PrefixMirror {
           new WatchEvent.Changed(Replies.text(reply.get(i)), (Long) reply.get(i + 1), value));
     }
     listener.update(true, entries);
-    if (subscription.isEmpty()) {
+    if (subscription.isEmpty() && !isClosed) {
       var target = new Subscription.Target(prefix, true, version, true);
       subscription = Optional.of(core.watch(target, this::receive));
     }

@@ -40,7 +40,7 @@ final class Renewals implements Link.Listener {
     this.requests = new Requests(core.link, core.timers, settings.timeout());
   }
 
-  /** The client has got a lock, or a position in a queue. */
+  /** The client has got a lock, an ephemeral entry or a position in a queue. */
   void open() {
     if (isOpen) {
       second.link.resume();
@@ -143,12 +143,12 @@ final class Renewals implements Link.Listener {
 
   /** The renewals of a waiter already show whether the replica has a quorum. */
   @Override
-  public boolean isWatching() {
-    return false;
-  }
+  public void heartbeat() {}
 
   @Override
   public boolean isNeeded() {
-    return !core.locks.held.isEmpty() || !core.locks.claims.isEmpty();
+    return !core.locks.held.isEmpty()
+        || !core.locks.claims.isEmpty()
+        || !core.recipes.entries.isEmpty();
   }
 }

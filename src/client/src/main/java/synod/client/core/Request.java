@@ -99,6 +99,17 @@ public final class Request {
     return all;
   }
 
+  /** The words that run several commands as one transaction. */
+  @SafeVarargs
+  public static List<byte[]> transaction(List<byte[]>... commands) {
+    List<byte[]> all = words("SYNOD", "CALL");
+    for (List<byte[]> command : commands) {
+      all.addAll(words(command.size()));
+      all.addAll(command);
+    }
+    return all;
+  }
+
   boolean mayHaveEffect() {
     return kind.isNumbered && copies > 0;
   }

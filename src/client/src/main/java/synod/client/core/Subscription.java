@@ -94,6 +94,11 @@ public final class Subscription {
     wakeCaller();
   }
 
+  /** Whether the present replica sends the changes. */
+  boolean isConfirmed() {
+    return isConfirmed;
+  }
+
   boolean isClosed() {
     return isClosed;
   }

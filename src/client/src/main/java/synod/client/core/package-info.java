@@ -11,6 +11,10 @@
  *       +----- Requests, Session --------- Link -----+          Timers
  * </pre>
  *
+ * <p>{@code Recipes} holds the ephemeral entries ({@code Registration}) and the waits at barriers
+ * ({@code RemovalWait}, {@code Participant}). {@code Probes} tell each {@code Freshness} that the
+ * replica has a quorum.
+ *
  * <p>{@code Renewals} has its own requests and session, and prefers a second {@code Link}.
  *
  * <ol>
