@@ -27,6 +27,7 @@ public final class Applications implements AutoCloseable {
   private final ClientNetwork network;
   private final World world;
   private final SplittableRandom random;
+  private final RecipeHistory recipes;
   private final StoreHistory store = new StoreHistory(this::checkSoon);
 
   /** The last process of each machine. */
@@ -40,6 +41,7 @@ public final class Applications implements AutoCloseable {
   public Applications(ClientNetwork network) {
     this.network = network;
     this.world = network.world();
+    this.recipes = new RecipeHistory(world);
     this.random = new SplittableRandom(world.settings().seed() + 53).split();
   }
 
@@ -54,6 +56,7 @@ public final class Applications implements AutoCloseable {
     private final Set<String> queued = new TreeSet<>();
 
     private Optional<ElectionUser> election = Optional.empty();
+    private Optional<DoubleBarrierUser> member = Optional.empty();
     private long renewalsToRefuse;
 
     Instance() {
@@ -83,6 +86,15 @@ public final class Applications implements AutoCloseable {
             new TransferUser(app).start();
           }
         }
+        case ENTRY -> {
+          new EntryUser(app, recipes).start();
+          new EntryFollower(app, recipes).start();
+        }
+        case BARRIER -> new BarrierUser(app, recipes).start();
+        case DOUBLE_BARRIER -> {
+          member = Optional.of(new DoubleBarrierUser(app, recipes));
+          member.get().start();
+        }
       }
     }
 
@@ -96,6 +108,7 @@ public final class Applications implements AutoCloseable {
     }
 
     private Optional<String> intercept(List<String> request) {
+      member.ifPresent(user -> user.sends(request));
       if (request.contains("WAIT")) {
         queued.add(request.get(request.indexOf("LOCK") + 2));
       } else if (request.contains("UNLOCK")) {
@@ -124,6 +137,8 @@ public final class Applications implements AutoCloseable {
     if (world.settings().is(Knob.APPLICATIONS)) {
       world.addObserver(store);
       world.alive().forEach(store::processStarted);
+      world.addObserver(recipes);
+      world.alive().forEach(recipes::processStarted);
       for (int i = 0; i < world.settings().get(Knob.APPLICATIONS); i++) {
         current.add(new Instance());
       }
@@ -190,6 +205,7 @@ public final class Applications implements AutoCloseable {
     }
     alive.forEach(Application::close);
     reach(List.of(new Goal("L7: close() never returns", this::haveEnded)));
+    reach(List.of(new Goal("L13: an entry outlives its client", recipes::hasNoEntries)));
     close();
   }
 

@@ -12,7 +12,11 @@ public enum Feature {
   /** Reads follow each other so closely that the connection is never idle for long. */
   TRAFFIC,
   /** Conditional transactions move amounts between keys. */
-  TRANSFERS;
+  TRANSFERS,
+  /** Ephemeral entries, with a live map of their keys and a watch of the connection. */
+  ENTRY,
+  BARRIER,
+  DOUBLE_BARRIER;
 
   /** Its part of {@link synod.tools.sim.script.Knob#FEATURES}. */
   @SuppressWarnings("EnumOrdinal") // a new feature goes to the end

@@ -1,7 +1,7 @@
 /**
  * Applications of the Java client, each on a {@link synod.tools.sim.machine.ClientMachine}. Their
  * threads and callbacks wait, block, throw, cancel, are interrupted and close. They compare all
- * that the client tells them with the history of the store: see L1 to L11 in {@link
+ * that the client tells them with the history of the store: see L1 to L16 in {@link
  * synod.tools.sim.checks}.
  */
 @NullMarked

@@ -109,7 +109,7 @@
  *   <li>I49: a write whose client has left does not replace the newer, acknowledged write of that
  *       client. Checked in {@code writes-across-cuts} and {@code writes-behind-scripts}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
- *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L11 need a world
+ *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L16 need a world
  *       with {@code applications}.
  *   <li>L2: an owner is told of a loss once, before the store frees the lock, or within 1.2 s after
  *       a pause. Checked with L1.
@@ -131,6 +131,14 @@
  *       L1, at each call of its listener, and at the end.
  *   <li>L12: a conditional transaction runs one whole branch, and its reply names that branch. No
  *       write follows a failed condition. Checked at each outcome, and for each state of the keys.
+ *   <li>L13: an ephemeral entry always expires within its time to live, ends with its owner, and
+ *       returns with its latest value. Checked at each change, and at the end.
+ *   <li>L14: no waiter passes a barrier early, or misses a removal. Checked at each outcome, and at
+ *       the end.
+ *   <li>L15: a round of a double barrier opens only for members that have waited together, none of
+ *       them misses it, and none leaves early. Checked at each change and outcome, and at the end.
+ *   <li>L16: a live map that is current lags by at most 3 s. After the faults it is current, and
+ *       the client is connected. Checked with L1, at each call of its listener, and at the end.
  *   <li>W1: no job stays in a replica's state while a worker there asks for it. Checked at each
  *       tick, in runs with {@code waiters}.
  *   <li>W2: each job reaches a worker or stays in its queue; it comes again only if the log has not

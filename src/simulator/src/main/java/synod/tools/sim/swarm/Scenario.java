@@ -80,6 +80,10 @@ public enum Scenario {
   JAVA_GAPS(JavaClientScenarios::gaps),
   /** Conditional transactions compete for a few keys, under the faults of {@link #JAVA_FAULTS}. */
   JAVA_TRANSFERS(JavaClientScenarios::transfers),
+  /** Applications keep ephemeral entries and wait at barriers, under the faults above. */
+  JAVA_RECIPES(RecipeScenarios::faults),
+  /** One such application, or its replica, is away for several seconds. */
+  JAVA_LONG_GAPS(RecipeScenarios::longGaps),
 
   /** The leader's disk hangs. */
   HUNG_LEADER(LeaderScenarios::hungLeader),
