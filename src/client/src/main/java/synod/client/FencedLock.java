@@ -1,18 +1,18 @@
 package synod.client;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import synod.client.core.Claim;
+import synod.client.core.LockMode;
 import synod.client.core.LockTerms;
 import synod.client.host.ClientFuture;
 
 /**
  * A distributed lock that is held by one thread at a time, across all processes. It is reentrant,
  * and fair: threads get it in the order of their requests. All objects of one client with the same
- * name are the same lock.
+ * name are the same lock. The read lock of a {@link FencedReadWriteLock} admits several threads.
  *
  * <pre>{@code
  * lock.lock();
@@ -36,7 +36,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   private final Context context;
   private final LockTerms terms;
 
-  record Holder(String lock, Thread thread) {}
+  record Holder(String lock, LockMode mode, Thread thread) {}
 
   record Hold(HeldLock lock, int count) {}
 
@@ -48,12 +48,14 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   @Override
   public void lock() {
     if (!reenter()) {
-      enter(result(LockFuture.acquire(context, terms)));
+      refuseUpgrade();
+      enter(result(LockFuture.acquire(context, request())));
     }
   }
 
   @Override
   public void lockInterruptibly() throws InterruptedException {
+    refuseUpgrade();
     tryLock(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
   }
 
@@ -64,7 +66,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
    */
   @Override
   public boolean tryLock() {
-    return reenter() || enter(result(LockFuture.tryAcquire(context, List.of(terms))));
+    return reenter() || (!isUpgrade() && enter(result(LockFuture.tryAcquire(context, request()))));
   }
 
   /**
@@ -79,16 +81,19 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
     if (reenter()) {
       return true;
     }
+    if (isUpgrade()) {
+      return false;
+    }
     long left = Math.max(0, unit.toNanos(time));
     if (left < Claim.FIRST_ANSWER) {
       long begin = context.host.now().monotonic();
-      var attempt = LockFuture.tryAcquire(context, List.of(terms));
+      var attempt = LockFuture.tryAcquire(context, request());
       if (enter(within(Claim.FIRST_ANSWER, attempt).flatMap(lock -> lock))) {
         return true;
       }
       left -= context.host.now().monotonic() - begin;
     }
-    return left > 0 && enter(within(left, LockFuture.acquire(context, terms)));
+    return left > 0 && enter(within(left, LockFuture.acquire(context, request())));
   }
 
   /**
@@ -146,7 +151,33 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
   // ---------------------------------------------------------------- holds
 
   private Holder holder() {
-    return new Holder(terms.name(), Thread.currentThread());
+    return holderIn(terms.mode());
+  }
+
+  private Holder holderIn(LockMode mode) {
+    return new Holder(terms.name(), mode, Thread.currentThread());
+  }
+
+  /** A reader that has the write lock must not queue behind writers that wait for that one. */
+  private LockTerms request() {
+    Hold write = context.holds.get(holderIn(LockMode.WRITE));
+    return write != null && terms.mode().equals(LockMode.READ)
+        ? terms.in(new LockMode.Read(Optional.of(requireHeld(write).owner())))
+        : terms;
+  }
+
+  /** Such a thread would wait for itself, and all later readers would wait behind it. */
+  private boolean isUpgrade() {
+    return terms.mode().equals(LockMode.WRITE)
+        && !context.holds.containsKey(holder())
+        && context.holds.containsKey(holderIn(LockMode.READ));
+  }
+
+  private void refuseUpgrade() {
+    if (isUpgrade()) {
+      throw new IllegalMonitorStateException(
+          "this thread must release the read lock " + terms.name() + " before it can write");
+    }
   }
 
   private Hold ownHold() {

@@ -95,6 +95,10 @@ public final class HeldLock implements AutoCloseable {
     return ownership.name();
   }
 
+  String owner() {
+    return ownership.owner();
+  }
+
   /** Stops the renewals without reporting a loss. */
   void stopRenewing() {
     hasEnded = true;

@@ -1,7 +1,6 @@
 package synod.client;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import synod.client.core.LockTerms;
@@ -55,7 +54,7 @@ public final class Lock {
    * expired before the reply arrived.
    */
   public CompletableFuture<Optional<HeldLock>> tryAcquire() {
-    return LockFuture.tryAcquire(context, List.of(terms));
+    return LockFuture.tryAcquire(context, terms);
   }
 
   /**
@@ -66,7 +65,7 @@ public final class Lock {
    *     result, the request holds nothing and needs no clean-up
    */
   public CompletableFuture<Optional<HeldLock>> tryAcquire(Duration timeout) {
-    return LockFuture.within(context, timeout, (locks, listener) -> locks.acquire(terms, listener));
+    return LockFuture.within(context, terms, timeout);
   }
 
   /**

@@ -94,29 +94,20 @@ final class LockFuture<T> extends ClientFuture<T> {
         context, (locks, listener) -> locks.acquire(lock, listener), it -> it, Optional.empty());
   }
 
-  static LockFuture<HeldLock> acquireAny(Context context, String prefix, List<LockTerms> any) {
+  static LockFuture<Optional<HeldLock>> tryAcquire(Context context, LockTerms lock) {
     return new LockFuture<>(
         context,
-        (locks, listener) -> locks.acquireAny(prefix, any, listener),
-        it -> it,
-        Optional.empty());
-  }
-
-  static LockFuture<Optional<HeldLock>> tryAcquire(Context context, List<LockTerms> any) {
-    return new LockFuture<>(
-        context,
-        (locks, listener) -> locks.tryAcquireAny(any, listener),
+        (locks, listener) -> locks.tryAcquire(lock, listener),
         Optional::of,
         Optional.of(Optional.empty()));
   }
 
   /** Ends a waiting claim at a deadline. The client's thread decides between that and the grant. */
-  static LockFuture<Optional<HeldLock>> within(
-      Context context, Duration timeout, BiFunction<Locks, Claim.Listener, Claim> newClaim) {
+  static LockFuture<Optional<HeldLock>> within(Context context, LockTerms lock, Duration timeout) {
     long nanos = TimeUnit.NANOSECONDS.convert(timeout);
     return new LockFuture<>(
         context,
-        newClaim.andThen(claim -> claim.endingAfter(nanos)),
+        (locks, listener) -> locks.acquire(lock, listener).endingAfter(nanos),
         Optional::of,
         Optional.of(Optional.empty()));
   }

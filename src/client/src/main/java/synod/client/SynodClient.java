@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import synod.client.core.LockMode;
 import synod.client.core.LockTerms;
 import synod.client.core.Request;
 import synod.client.core.Subscription;
@@ -233,18 +233,27 @@ public final class SynodClient implements AutoCloseable {
   }
 
   /**
-   * A semaphore, whose permits are the locks {@code name/1}, {@code name/2} and so on.
+   * A fair semaphore, whose permits are the locks {@code name/1}, {@code name/2} and so on.
    *
    * @param permits how many owners there can be at a time; the same number in all clients
    * @param timeToLive how long a permit lasts after its owner has died
    */
   public Semaphore semaphore(String name, int permits, Duration timeToLive) {
-    return new Semaphore(
-        context,
-        Objects.requireNonNull(name) + "/",
-        IntStream.rangeClosed(1, permits)
-            .mapToObj(number -> terms(name + "/" + number, "", timeToLive))
-            .toList());
+    if (permits < 1) {
+      throw new IllegalArgumentException("a semaphore has one permit or more");
+    }
+    LockTerms terms = terms(name, "", timeToLive).in(new LockMode.Permits(permits));
+    return new Semaphore(new Lock(context, terms));
+  }
+
+  /**
+   * A fair lock for many readers or one writer.
+   *
+   * @param name its keys begin with {@code name/}
+   * @param timeToLive how long a reader or a writer keeps the lock after it has died
+   */
+  public FencedReadWriteLock readWriteLock(String name, Duration timeToLive) {
+    return new FencedReadWriteLock(context, terms(name, "", timeToLive));
   }
 
   /** An election with one leader at a time. */

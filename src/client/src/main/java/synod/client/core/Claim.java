@@ -6,33 +6,47 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Asks the store for a lock, with one request at a time.
+ * Asks the store for a lock in any {@link LockMode}, with one request at a time. A claim that waits
+ * keeps its position in the queue by repeating its request, and {@link HandOvers} tells it when the
+ * lock has come.
  *
- * <p>If a claim ends without the lock, an {@code UNLOCK} follows its last request. That removes the
- * owner from the queue, or frees the lock if it has just been granted.
+ * <ol>
+ *   <li>The lock inherits the expiry of the entry in the queue. So its time counts from the last
+ *       request that was confirmed, and not from the hand-over (rule 13).
+ *   <li>The token is the version of the first change after that request which names this owner. If
+ *       a later request may have made that change, a reply has to tell the token.
+ *   <li>If a claim ends without the lock, a release follows its last request. That removes the
+ *       owner from the queue, or frees the lock if it has just been granted.
+ * </ol>
  */
-public abstract sealed class Claim permits PollingClaim, QueuedClaim {
-  /** A lock that has expired is deleted a little later. */
-  static final long EXPIRY_MARGIN = 100 * Timers.MILLISECOND;
-
+public final class Claim {
   /** A free lock is taken even if the caller's timeout is shorter than a round trip. */
   public static final long FIRST_ANSWER = Timers.SECOND;
 
-  final ClientCore core;
-
+  private final ClientCore core;
+  private final Owner owner;
+  private final LockTerms lock;
+  private final boolean waits;
   private final Listener listener;
   private final Timers.Timer next;
   private final Timers.Timer timeout;
-  private OptionalLong deadline = OptionalLong.empty();
   private final Backoff backoff = new Backoff();
+  private OptionalLong deadline = OptionalLong.empty();
   private Optional<Request> request = Optional.empty();
-  private Optional<Subscription> subscription = Optional.empty();
+  private Optional<PermitSearch> search = Optional.empty();
 
   /** The owner in whose name the store may have a lock or an entry in a queue. */
   private Optional<Owner> inStore = Optional.empty();
 
+  /** Empty unless the last request has confirmed an entry in the queue. */
+  private Optional<Entry> entry = Optional.empty();
+
+  private boolean hasJoined;
+  private boolean hasRefreshed;
   private boolean mustAskAgain;
   private boolean isOver;
+
+  private record Entry(long sentAt, long version) {}
 
   /** Gets one call, unless the claim is given up before. */
   public interface Listener {
@@ -42,15 +56,26 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     void failed(Outcome outcome);
   }
 
-  Claim(ClientCore core, Listener listener) {
+  Claim(ClientCore core, Owner owner, boolean waits, Listener listener) {
     this.core = core;
+    this.owner = owner;
+    this.lock = owner.terms();
+    this.waits = waits;
     this.listener = listener;
     this.next = core.timers.timer(this::askAgain);
     this.timeout = core.timers.timer(this::timeOut);
   }
 
+  Owner owner() {
+    return owner;
+  }
+
+  boolean waits() {
+    return waits;
+  }
+
   /** Limits the wait of this claim. */
-  public final Claim endingAfter(long nanos) {
+  public Claim endingAfter(long nanos) {
     long bounded = Timers.bounded(nanos);
     if (!isOver) {
       deadline = OptionalLong.of(core.timers.now() + bounded);
@@ -64,67 +89,61 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     listener.ended(Optional.empty());
   }
 
-  /** Sends the next request. */
-  abstract void ask();
+  // ---------------------------------------------------------------- requests
 
   /** Something may have changed. If a request is in flight, another one follows it. */
-  final void askAgain() {
-    mustAskAgain = isAsking();
-    if (!isOver && !isAsking()) {
+  void askAgain() {
+    mustAskAgain = request.isPresent();
+    if (!isOver && request.isEmpty()) {
       next.stop();
-      ask();
+      entry = Optional.empty();
+      setInStore(Optional.of(owner));
+      Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
+      send(kind, owner.acquire(waits), this::answered);
     }
   }
 
-  final boolean isAsking() {
-    return request.isPresent();
-  }
-
-  final void send(LockTerms lock, Request.Kind kind, List<byte[]> words, Consumer<Outcome> then) {
-    request = Optional.of(lock.request(kind, words, outcome -> answered(outcome, then)));
+  void send(Request.Kind kind, List<byte[]> words, Consumer<Outcome> then) {
+    request = Optional.of(lock.request(kind, words, outcome -> ended(outcome, then)));
     core.send(request.get());
   }
 
-  private void answered(Outcome outcome, Consumer<Outcome> then) {
+  private void ended(Outcome outcome, Consumer<Outcome> then) {
     Request last = request.orElseThrow();
     request = Optional.empty();
     if (!isOver) {
       then.accept(outcome);
     } else if (last.copies > 1 || last.kind.isRenewal()) {
-      // A repeat, or a request on the other connection, may have followed the first UNLOCK.
+      // A repeat, or a request on the other connection, may have followed the first release.
       inStore.ifPresent(core.locks::undo);
     }
   }
 
-  final void setInStore(Optional<Owner> owner) {
-    inStore = owner;
+  void setInStore(Optional<Owner> some) {
+    inStore = some;
   }
 
-  // ---------------------------------------------------------------- waiting
-
-  /** Asks again after this delay at the latest. */
-  final void waitFor(long delay) {
-    backoff.reset();
-    deadline.ifPresent(end -> timeout.start(end - core.timers.now()));
-    next.start(mustAskAgain ? 0 : delay);
-  }
-
-  /** Asks again when the watch has begun, and whenever one of its keys may have become free. */
-  final void askWhenFree(Subscription.Target locks) {
-    if (subscription.isEmpty()) {
-      subscription = Optional.of(core.watch(locks, this::observe));
-    }
-  }
-
-  private void observe(WatchEvent event) {
-    if (!(event instanceof WatchEvent.Changed)) {
-      askAgain();
+  private void answered(Outcome outcome) {
+    if (outcome instanceof Outcome.Done(Object reply, long sentAt)) {
+      switch (LockReply.of(lock, reply)) {
+        case LockReply.Granted(String key, long token) -> take(key, token, sentAt);
+        case LockReply.Taken taken when waits -> waitAfter(taken, sentAt);
+        case LockReply.Taken _ -> finish(Optional.empty());
+      }
+    } else if (!hasJoined && PermitSearch.replaces(lock, outcome)) {
+      search = search.or(() -> Optional.of(new PermitSearch(core, this)));
+      search.orElseThrow().begin();
+    } else {
+      if (!waits && !(outcome instanceof Outcome.Unknown)) {
+        setInStore(Optional.empty());
+      }
+      retryOrFail(outcome);
     }
   }
 
   /** A wait without a deadline outlasts every outage, and a full store. */
-  final void retryUnlessPermanent(LockTerms lock, Outcome failure) {
-    if (failure.isPermanent()) {
+  void retryOrFail(Outcome failure) {
+    if (failure.isPermanent() || !waits) {
       fail(failure);
     } else {
       core.warnOfRetry("ask for the lock " + lock.name(), failure);
@@ -132,20 +151,61 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     }
   }
 
-  // ---------------------------------------------------------------- the end
+  // ---------------------------------------------------------------- waiting
 
-  final void finish(Optional<Ownership> lock) {
-    stop();
-    listener.ended(lock);
+  private void waitAfter(LockReply.Taken taken, long sentAt) {
+    if (taken.isForever()) {
+      core.warn("The client waits for the lock " + lock.name() + ", but that key never expires");
+    }
+    endSearch();
+    hasJoined = true;
+    entry = Optional.of(new Entry(sentAt, taken.version()));
+    core.renewals.open();
+    core.renewals.handOvers().watch(this, taken.version());
+    waitFor(sentAt + lock.interval() - core.timers.elapsed());
   }
 
-  final void fail(Outcome outcome) {
+  /** Asks again after this delay at the latest. */
+  void waitFor(long delay) {
+    backoff.reset();
+    deadline.ifPresent(end -> timeout.start(end - core.timers.now()));
+    next.start(mustAskAgain ? 0 : delay);
+  }
+
+  /** The change of this version has given a key of the lock the name of this owner. */
+  void named(String key, long version) {
+    if (entry.isEmpty()) {
+      askAgain();
+    } else if (entry.get().version() < version) {
+      take(key, version, entry.get().sentAt());
+    }
+  }
+
+  /** After an outage, little of the lock's time may be certain. Another request renews it. */
+  private void take(String key, long token, long sentAt) {
+    long remaining = sentAt + lock.certainTime() - core.timers.elapsed();
+    if (!waits || remaining > (hasRefreshed ? 0 : lock.certainTime() / 3)) {
+      finish(Optional.of(new Ownership(core, owner.holding(key), token, sentAt)));
+    } else {
+      hasRefreshed = true;
+      askAgain();
+    }
+  }
+
+  // ---------------------------------------------------------------- the end
+
+  void finish(Optional<Ownership> granted) {
+    stop();
+    listener.ended(granted);
+  }
+
+  void fail(Outcome outcome) {
     giveUp();
     listener.failed(outcome);
   }
 
   /** Does nothing once the listener has been called. */
-  public final void giveUp() {
+  public void giveUp() {
     if (!isOver) {
       stop();
       request.filter(open -> !open.mayHaveEffect()).ifPresent(core::withdraw);
@@ -153,12 +213,17 @@ public abstract sealed class Claim permits PollingClaim, QueuedClaim {
     }
   }
 
-  void stop() {
+  private void stop() {
     isOver = true;
     timeout.stop();
     next.stop();
-    subscription.ifPresent(Subscription::close);
-    subscription = Optional.empty();
+    endSearch();
     core.locks.claims.remove(this);
+    core.renewals.handOvers().remove(this);
+  }
+
+  private void endSearch() {
+    search.ifPresent(PermitSearch::end);
+    search = Optional.empty();
   }
 }

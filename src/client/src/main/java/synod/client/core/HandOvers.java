@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import synod.client.core.Replies.Failure;
 
 /**
@@ -18,6 +19,8 @@ final class HandOvers {
 
   private final Link link;
   private final Timers timers;
+
+  /** By {@link LockTerms#prefix}. */
   private final Map<String, Waiters> byLock = new LinkedHashMap<>();
 
   /**
@@ -38,22 +41,25 @@ final class HandOvers {
   }
 
   private static final class Waiter {
-    private final QueuedClaim claim;
+    private final Claim claim;
     private final long version;
     private boolean isConfirmed;
     private boolean isRemoved;
 
-    Waiter(QueuedClaim claim, long version) {
+    Waiter(Claim claim, long version) {
       this.version = version;
       this.claim = claim;
     }
 
     String lock() {
-      return claim.owner().terms().name();
+      return claim.owner().terms().prefix();
     }
 
     List<byte[]> words(String verb) {
-      return Request.words("SYNOD", verb, lock(), "OWNER", claim.owner().name());
+      Owner owner = claim.owner();
+      return owner.terms().isShared()
+          ? Request.words("SYNOD", verb, "PREFIX", lock(), "OWNER", owner.name())
+          : Request.words("SYNOD", verb, lock(), "OWNER", owner.name());
     }
   }
 
@@ -63,7 +69,7 @@ final class HandOvers {
   }
 
   /** A replica has just confirmed the entry of this claim, at this version. */
-  void watch(QueuedClaim claim, long version) {
+  void watch(Claim claim, long version) {
     Waiter waiter = new Waiter(claim, version);
     Waiters waiters = byLock.computeIfAbsent(waiter.lock(), lock -> new Waiters());
     if (waiters.byOwner.putIfAbsent(claim.owner().name(), waiter) == null && link.isReady()) {
@@ -100,8 +106,8 @@ final class HandOvers {
     }
   }
 
-  void remove(QueuedClaim claim) {
-    Waiters waiters = byLock.get(claim.owner().terms().name());
+  void remove(Claim claim) {
+    Waiters waiters = byLock.get(claim.owner().terms().prefix());
     Waiter waiter = waiters == null ? null : waiters.byOwner.remove(claim.owner().name());
     if (waiters == null || waiter == null) {
       return;
@@ -155,7 +161,12 @@ final class HandOvers {
 
   void receive(WatchEvent event) {
     if (event instanceof WatchEvent.Changed change) {
-      waitersOf(change.key()).ifPresent(waiters -> changed(waiters, change));
+      String key = change.key();
+      waitersOf(key).ifPresent(waiters -> waiters.free.stop());
+      Stream.of(key, key.substring(0, key.lastIndexOf('/') + 1))
+          .distinct()
+          .flatMap(lock -> waitersOf(lock).stream())
+          .forEach(waiters -> changed(waiters, change));
     } else if (event instanceof WatchEvent.Deleted deletion) {
       waitersOf(deletion.key()).ifPresent(waiters -> waiters.free.start(SECOND_MESSAGE));
     } else if (event instanceof WatchEvent.AllDeleted || event instanceof WatchEvent.Lost) {
@@ -167,11 +178,12 @@ final class HandOvers {
     return Optional.ofNullable(byLock.get(lock));
   }
 
+  /** Another program may copy the name of an owner into a key that is no grant. */
   private static void changed(Waiters waiters, WatchEvent.Changed change) {
-    waiters.free.stop();
     change
         .value()
         .map(owner -> waiters.byOwner.get(Replies.text(owner)))
-        .ifPresent(waiter -> waiter.claim.named(change.version()));
+        .filter(waiter -> waiter.claim.owner().terms().grants(change.key()))
+        .ifPresent(waiter -> waiter.claim.named(change.key(), change.version()));
   }
 }

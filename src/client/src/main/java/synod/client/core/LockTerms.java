@@ -4,19 +4,52 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The name and the times of a lock.
+ * The name, the mode and the times of a lock.
  *
  * @param candidate the beginning of each owner's name
  * @param interval between two renewals
  * @param clockDrift how much faster one clock may be than another
  */
 public record LockTerms(
-    String name, String candidate, long timeToLive, long interval, double clockDrift) {
+    String name,
+    LockMode mode,
+    String candidate,
+    long timeToLive,
+    long interval,
+    double clockDrift) {
   /** A busy replica must not count as a silent one. */
   private static final long MIN_SILENCE = Timers.SECOND;
 
+  /** An exclusive lock. */
+  public LockTerms(
+      String name, String candidate, long timeToLive, long interval, double clockDrift) {
+    this(name, LockMode.EXCLUSIVE, candidate, timeToLive, interval, clockDrift);
+  }
+
   public LockTerms renewedEach(long next) {
-    return new LockTerms(name, candidate, timeToLive, next, clockDrift);
+    return new LockTerms(name, mode, candidate, timeToLive, next, clockDrift);
+  }
+
+  public LockTerms in(LockMode other) {
+    return new LockTerms(name, other, candidate, timeToLive, interval, clockDrift);
+  }
+
+  /** One key of this lock, as an exclusive lock with the same times. */
+  LockTerms ofKey(String key) {
+    return new LockTerms(key, candidate, timeToLive, interval, clockDrift);
+  }
+
+  boolean isShared() {
+    return !mode.equals(LockMode.EXCLUSIVE);
+  }
+
+  /** The beginning of each key that an owner can get. */
+  String prefix() {
+    return isShared() ? name + "/" : name;
+  }
+
+  boolean grants(String key) {
+    return key.startsWith(name) && mode.grants(key.substring(name.length()));
   }
 
   /** How long the lock lasts by any clock. */
@@ -28,7 +61,7 @@ public record LockTerms(
     return timeToLive / Timers.MILLISECOND;
   }
 
-  /** The words of {@code LOCK} or {@code RENEW}. */
+  /** The words of {@code LOCK}, {@code ACQUIRE} or {@code RENEW}. */
   List<byte[]> words(String verb, String owner) {
     return Request.words("SYNOD", verb, name, owner, "PX", timeToLiveMs());
   }

@@ -2,7 +2,6 @@ package synod.client.core;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -25,17 +24,12 @@ public final class Locks {
 
   /** Waits for a lock in its queue. */
   public Claim acquire(LockTerms lock, Claim.Listener listener) {
-    return begin(new QueuedClaim(core, newOwner(lock), listener));
+    return begin(new Claim(core, newOwner(lock), true, listener));
   }
 
-  /** Waits for any one of the locks, whose names begin with the prefix. */
-  public Claim acquireAny(String prefix, List<LockTerms> locks, Claim.Listener listener) {
-    return begin(new PollingClaim(core, locks, Optional.of(prefix), listener));
-  }
-
-  /** Takes one of the locks, if one is free. */
-  public Claim tryAcquireAny(List<LockTerms> locks, Claim.Listener listener) {
-    return begin(new PollingClaim(core, locks, Optional.empty(), listener));
+  /** Takes a lock if it is free. */
+  public Claim tryAcquire(LockTerms lock, Claim.Listener listener) {
+    return begin(new Claim(core, newOwner(lock), false, listener));
   }
 
   private Claim begin(Claim claim) {

@@ -44,6 +44,11 @@ public final class Ownership {
     return owner.terms().name();
   }
 
+  /** The value of the lock's key. */
+  public String owner() {
+    return owner.name();
+  }
+
   public long token() {
     return token;
   }

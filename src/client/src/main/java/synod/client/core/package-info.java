@@ -4,10 +4,10 @@
  * API; only {@code synod.client} and the simulator use it.
  *
  * <pre>
- *   Ownership   QueuedClaim   PollingClaim      CurrentValue   PrefixMirror
- *       |         |     |       |      |             |              |
- *       |         | HandOvers   |      +--------- Watches ----------+
- *       |         |     |       |                    |
+ *   Ownership       Claim                       CurrentValue   PrefixMirror
+ *       |         |       |                          |              |
+ *       |         |   HandOvers                   Watches ----------+
+ *       |         |       |                          |
  *       +----- Requests, Session --------- Link -----+          Timers
  * </pre>
  *
