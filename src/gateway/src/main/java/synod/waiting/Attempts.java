@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -70,10 +71,12 @@ final class Attempts {
 
   /** Notes that the key may have data. The caller must call {@link #serve} before its step ends. */
   void offer(DatabaseKey key) {
-    for (WaitingLine line : lines.of(key)) {
-      line.isKnownEmpty = false;
-      offered.add(line);
-    }
+    lines.of(key).forEach(this::offer);
+  }
+
+  private void offer(WaitingLine line) {
+    line.isKnownEmpty = false;
+    offered.add(line);
   }
 
   /**
@@ -101,13 +104,34 @@ final class Attempts {
       if (line.hasIdle()) {
         long elements = supply(line);
         line.isKnownEmpty = elements == 0;
+        if (line.isKnownEmpty && line.source instanceof Wait.TimedSource source) {
+          offerWhenDue(line, source);
+        }
         lines.next(line, elements).forEach(this::attempt);
       }
     }
   }
 
   private long supply(WaitingLine line) {
-    return line.isKnownEmpty ? 0 : host.state().inspect(line.key.database(), line.source::supply);
+    if (line.isKnownEmpty) {
+      return 0;
+    }
+    long now = host.state().time();
+    return host.state().inspect(line.key.database(), keys -> line.source.supply(keys, now));
+  }
+
+  /**
+   * Checks an empty source again when time alone gives it an element. The local time of the log
+   * jumps when this replica catches up, so the timer is short.
+   */
+  private void offerWhenDue(WaitingLine line, Wait.TimedSource source) {
+    line.recheck.ifPresent(timers::cancel);
+    line.recheck = Optional.empty();
+    OptionalLong dueAt = host.state().inspect(line.key.database(), source::dueAt);
+    if (dueAt.isPresent()) {
+      long delay = Math.clamp(dueAt.getAsLong() - host.state().time(), 1, Waiters.CHECK_MS);
+      line.recheck = Optional.of(timers.after(delay, () -> offer(line)));
+    }
   }
 
   /**

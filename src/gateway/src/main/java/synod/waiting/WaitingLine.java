@@ -27,6 +27,9 @@ final class WaitingLine {
   /** The source had no elements when it was last checked, and no slot has changed its key since. */
   boolean isKnownEmpty;
 
+  /** The timer that ends {@link #isKnownEmpty} if the source gets an element by time alone. */
+  Optional<Timers.Timer> recheck = Optional.empty();
+
   boolean hasWon;
   boolean othersMissed;
 

@@ -28,6 +28,7 @@ final class OldStreams {
   static final List<Difference> ALL =
       List.of(
           below(Level.POLL_REPORTS, "synod take").runs(WaitingCommands::takeInTime),
+          below(Level.COORDINATION, "synod take").checks(OldStreams::checkHasNoClaim),
           below(Level.WHOLE_STREAM_READS, "xread", "xreadgroup")
               .runs((arguments, database) -> new PortionedRead(arguments, database).readAll()),
           below(
@@ -64,6 +65,12 @@ final class OldStreams {
     };
   }
 
+  private static void checkHasNoClaim(Arguments take, Database database) {
+    if (WaitingCommands.waitOf(take, 0).claims()) {
+      throw WaitingCommands.doesNotWait(take.get(4));
+    }
+  }
+
   private static Reply deleteConsumer(Arguments arguments, Database database) {
     ConsumerGroup group =
         GroupCommands.group(GroupCommands.existing(arguments, database), arguments);
@@ -81,7 +88,7 @@ final class OldStreams {
   private static Arguments withoutNewest(Arguments arguments) {
     return Translations.replaceEach(
         arguments,
-        arguments.size() - StreamRead.parse(arguments).ids().size(),
+        arguments.size() - StreamRead.parseWithoutClaim(arguments).ids().size(),
         at -> arguments.get(at).equals(StreamRead.NEWEST),
         Translations.UNKNOWN);
   }

@@ -17,7 +17,7 @@ class PortionedRead extends StreamReadCommands {
   private final StreamRead request;
 
   PortionedRead(Arguments arguments, Database database) {
-    this(StreamRead.parse(arguments), database);
+    this(StreamRead.parseWithoutClaim(arguments), database);
   }
 
   private PortionedRead(StreamRead request, Database database) {

@@ -36,6 +36,9 @@ public final class ConsumerGroup {
   private long pendingCount;
   private long consumerCount;
 
+  /** The greatest id that {@link #byTime} covers. A record without it means 0-0: no index. */
+  private EntryId indexed;
+
   /**
    * How far a group has read.
    *
@@ -119,6 +122,7 @@ public final class ConsumerGroup {
     this.position = new Position(EntryId.read(from), from.getLong());
     this.pendingCount = from.getLong();
     this.consumerCount = from.getLong();
+    this.indexed = from.hasRemaining() ? EntryId.read(from) : EntryId.ZERO;
     this.members = stream.membersOf(number);
     this.consumers = members.below('c');
     this.pending = members.below('p');
@@ -132,13 +136,14 @@ public final class ConsumerGroup {
   }
 
   private void save() {
-    ByteBuffer to = position.delivered().write(ByteBuffer.allocate(BYTES).putLong(number));
+    ByteBuffer to = ByteBuffer.allocate(BYTES + (hasIndex() ? EntryId.BYTES : 0));
+    position.delivered().write(to.putLong(number));
     to.putLong(position.read()).putLong(pendingCount).putLong(consumerCount);
-    stream.saveGroup(name, Bytes.of(to.array()));
+    stream.saveGroup(name, Bytes.of((hasIndex() ? indexed.write(to) : to).array()));
   }
 
   void discardMembers() {
-    members.discard(consumerCount + 2 * pendingCount);
+    members.discard(consumerCount + 2 * pendingCount + (hasIndex() ? byTime().size() : 0));
   }
 
   public StreamValue stream() {
@@ -259,6 +264,11 @@ public final class ConsumerGroup {
   public void delete(Consumer consumer, BiConsumer<Database.Elements, List<Bytes>> removal) {
     List<Bytes> ids = new ArrayList<>();
     owned(consumer).scan(Bytes.EMPTY, (id, empty) -> ids.add(id));
+    if (hasIndex()) {
+      byTime()
+          .removeAll(
+              ids.stream().map(id -> pending(EntryId.read(id)).orElseThrow()).toList(), removal);
+    }
     pending.removeAll(ids, removal);
     owned(consumer).discard(ids.size());
     consumers.remove(consumer.name());
@@ -308,6 +318,10 @@ public final class ConsumerGroup {
   public void assign(Pending entry) {
     Optional<Pending> old = pending(entry.id());
     pending.put(entry.id().bytes(), entry.encode());
+    if (isIndexed(entry.id())) {
+      old.ifPresent(byTime()::remove);
+      byTime().add(entry);
+    }
     if (old.isEmpty()) {
       if (entry.isReleased() && stream.isStoreOverfull()) {
         throw RefusalCode.NO_ROOM.error();
@@ -326,7 +340,11 @@ public final class ConsumerGroup {
   public boolean acknowledge(EntryId id) {
     Optional<Bytes> old = pending.remove(id.bytes());
     if (old.isPresent()) {
-      disown(Pending.decode(id, old.get()));
+      Pending entry = Pending.decode(id, old.get());
+      disown(entry);
+      if (isIndexed(id)) {
+        byTime().remove(entry);
+      }
       pendingCount--;
       save();
     }
@@ -360,5 +378,40 @@ public final class ConsumerGroup {
     }
     Consumer owner = put(consumer(entry.consumer()).orElseThrow().withMore(-1));
     owned(owner).remove(entry.id().bytes());
+  }
+
+  // ---------------------------------------------------------------- the index by time
+
+  public PendingByTime byTime() {
+    return new PendingByTime(members.below('t'));
+  }
+
+  /** Whether {@link #byTime} covers all pending entries. */
+  public boolean isWhollyIndexed() {
+    return pendingCount == 0 || indexed.equals(EntryId.MAX);
+  }
+
+  private boolean hasIndex() {
+    return !indexed.equals(EntryId.ZERO);
+  }
+
+  private boolean isIndexed(EntryId id) {
+    return hasIndex() && !id.isAfter(indexed);
+  }
+
+  /** Adds the next pending entries to {@link #byTime}, as many as the portion allows. */
+  void extendIndex(Portion portion) {
+    Optional<EntryId> from = indexed.next();
+    if (from.isEmpty()) {
+      return;
+    }
+    List<Pending> next = new ArrayList<>();
+    scanPending(from.get(), entry -> next.add(entry) && portion.add(0));
+    if (next.size() > MAX_PENDING_IF_OVERFULL && stream.isStoreOverfull()) {
+      throw RefusalCode.NO_ROOM.error();
+    }
+    next.forEach(byTime()::add);
+    indexed = next.isEmpty() || portion.hasRoom() ? EntryId.MAX : next.getLast().id();
+    save();
   }
 }

@@ -25,9 +25,13 @@ public record StreamEntry(EntryId id, List<Bytes> fields) {
   }
 
   public Reply reply() {
+    return new Reply.Array(List.of(id.reply(), fieldsReply()));
+  }
+
+  Reply fieldsReply() {
     List<Reply> arguments = new ArrayList<>(fields.size());
     fields.forEach(argument -> arguments.add(new Reply.Bulk(argument)));
-    return new Reply.Array(List.of(id.reply(), new Reply.Array(arguments)));
+    return new Reply.Array(arguments);
   }
 
   /** The approximate size of {@link #reply}, in bytes. */

@@ -51,7 +51,8 @@ public class StreamReadCommands {
                   -7,
                   Keys.STREAMS,
                   O_M,
-                  "GROUP group consumer [COUNT n] [BLOCK ms] [NOACK] STREAMS key ... >|id ...",
+                  "GROUP group consumer [COUNT n] [BLOCK ms] [CLAIM min-idle-ms] [NOACK] STREAMS"
+                      + " key ... >|id ...",
                   StreamReadCommands::read)
               .returningData()
               .waits(Blocking.Timeout.BLOCK_OPTION)
@@ -163,14 +164,32 @@ public class StreamReadCommands {
               + " pending ones of this consumer");
     }
     Consumer consumer = group.see(reader.consumer(), database.now());
-    return id.equals(StreamRead.UNDELIVERED)
-        ? deliver(reader, group, group.roomOf(consumer))
-        : deliverAgain(consumer, group, EntryId.parse(id));
+    if (!id.equals(StreamRead.UNDELIVERED)) {
+      return deliverAgain(consumer, group, EntryId.parse(id));
+    }
+    return reader.minIdleMs().isPresent()
+        ? claimAndDeliver(reader, group, group.roomOf(consumer))
+        : replies(deliver(reader, group, request.count(), group.roomOf(consumer)));
+  }
+
+  /** The claimed entries come first, and {@code COUNT} includes them. */
+  private List<Reply> claimAndDeliver(StreamRead.Reader reader, ConsumerGroup group, long room) {
+    long most = Math.min(request.count(), room);
+    List<Reply> all =
+        new IdleEntries(group, portion, database)
+            .claim(reader.consumer(), reader.minIdleMs().orElseThrow(), most);
+    int claimed = all.size();
+    if (claimed == 0 || (claimed < most && portion.hasRoom())) {
+      deliver(reader, group, request.count() - claimed, room - claimed)
+          .forEach(entry -> all.add(IdleEntries.reply(entry, 0, 0)));
+    }
+    return all;
   }
 
   /** Without room it still finds one entry, which the group then refuses with an error. */
-  private List<Reply> deliver(StreamRead.Reader reader, ConsumerGroup group, long room) {
-    long count = reader.acknowledges() ? Math.min(request.count(), room) : request.count();
+  private List<StreamEntry> deliver(
+      StreamRead.Reader reader, ConsumerGroup group, long wanted, long room) {
+    long count = reader.acknowledges() ? Math.min(wanted, room) : wanted;
     List<StreamEntry> entries = entriesAfter(group.stream(), group.position().delivered(), count);
     if (!entries.isEmpty()) {
       advance(group, reader, entries);
@@ -179,7 +198,7 @@ public class StreamReadCommands {
       entries.forEach(
           entry -> group.assign(new Pending(entry.id(), reader.consumer(), database.now(), 1)));
     }
-    return replies(entries);
+    return entries;
   }
 
   /** Notes that a consumer has got these new entries. */

@@ -7,10 +7,11 @@
  *   'h'                                length, first id, last id, last deleted id, entries added,
  *                                      numbers given, groups
  *   'g' name                           a group: number, last delivered id, entries read, pending
- *                                      entries, consumers
+ *                                      entries, consumers, and perhaps the last id in 't'
  *   'm' group 'c' name                 a consumer: number, seen at, active at, pending entries
  *   'm' group 'p' id                   a pending entry: delivered at, deliveries, consumer's name
  *   'm' group 'o' consumer id          empty: this consumer owns the pending entry; 0 after XNACK
+ *   'm' group 't' delivered-at id      empty: the pending entries by time, once CLAIM is used
  * </pre>
  *
  * <p>A number has 8 bytes and an id 16, the highest first, so elements have the order of their ids.

@@ -3,6 +3,7 @@ package synod.commands.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.CommandError;
@@ -103,6 +104,11 @@ public final class Wait {
     return streams.flatMap(StreamRead::reader).filter(reader -> !reader.acknowledges()).isPresent();
   }
 
+  /** Whether the client also waits until pending entries of its group have been idle for a time. */
+  public boolean claims() {
+    return streams.flatMap(StreamRead::reader).filter(it -> it.minIdleMs().isPresent()).isPresent();
+  }
+
   /** What this reply has removed. Empty unless the command {@link #removes} and found something. */
   public Optional<Popped> popped(Reply reply) {
     return reply instanceof Reply.Array removed
@@ -124,8 +130,8 @@ public final class Wait {
   }
 
   /**
-   * One source for each key. If the client {@link #onlyReads}, they depend on the state, and a
-   * wrong id or type throws a {@link CommandError}.
+   * One source for each key, or two if the client {@link #claims}. If the client {@link
+   * #onlyReads}, they depend on the state, and a wrong id or type throws a {@link CommandError}.
    */
   public List<Source> sources(Database database) {
     List<Source> sources = new ArrayList<>();
@@ -137,7 +143,10 @@ public final class Wait {
         StreamValue stream = new StreamValue(database, key);
         sources.add(new Later(key, StreamReadCommands.start(stream, id)));
       } else {
-        sources.add(new Undelivered(key, streams.get().reader().orElseThrow().group()));
+        StreamRead.Reader reader = streams.get().reader().orElseThrow();
+        Undelivered ofGroup = new Undelivered(key, reader.group());
+        sources.add(ofGroup);
+        reader.minIdleMs().ifPresent(ms -> sources.add(new Idle(ofGroup, ms)));
       }
     }
     return sources;
@@ -180,8 +189,11 @@ public final class Wait {
   public sealed interface Source {
     Bytes key();
 
-    /** About how many elements there are. It is 0 exactly if the command has to go on waiting. */
-    long supply(Database database);
+    /**
+     * About how many elements there are at this time of the log. It is 0 exactly if the command has
+     * to go on waiting.
+     */
+    long supply(Database database, long now);
 
     /** The mean memory of an element of the key, in bytes, or 0 if it has none. */
     default long bytesPerElement(Database database) {
@@ -190,10 +202,16 @@ public final class Wait {
     }
   }
 
+  /** A source that can get an element without a change of its key. */
+  public sealed interface TimedSource extends Source {
+    /** The time of the log at which the empty source gets an element; empty for never. */
+    OptionalLong dueAt(Database database);
+  }
+
   /** The items of a list, or the members of a sorted set. */
   private record Elements(Bytes key, DataType type) implements Source {
     @Override
-    public long supply(Database database) {
+    public long supply(Database database, long now) {
       Database.Key found = database.key(key);
       if (!found.type().equals(Optional.of(type))) {
         return 0;
@@ -203,7 +221,7 @@ public final class Wait {
 
     @Override
     public long bytesPerElement(Database database) {
-      long elements = supply(database);
+      long elements = supply(database, database.now());
       return elements == 0 ? 0 : database.key(key).memory() / elements;
     }
   }
@@ -211,7 +229,7 @@ public final class Wait {
   /** The entries of a stream after an id. */
   private record Later(Bytes key, EntryId id) implements Source {
     @Override
-    public long supply(Database database) {
+    public long supply(Database database, long now) {
       return stream(key, database).filter(stream -> hasAfter(stream, id)).isPresent() ? 1 : 0;
     }
   }
@@ -219,7 +237,7 @@ public final class Wait {
   /** The entries that no consumer of a group has got. If it is gone, all of them get an error. */
   private record Undelivered(Bytes key, Bytes group) implements Source {
     @Override
-    public long supply(Database database) {
+    public long supply(Database database, long now) {
       return find(database).map(Undelivered::count).orElse(Long.MAX_VALUE);
     }
 
@@ -231,6 +249,31 @@ public final class Wait {
       return hasAfter(group.stream(), group.position().delivered())
           ? Math.max(1, group.lag().orElse(group.stream().length()))
           : 0;
+    }
+  }
+
+  /** The pending entries of a group that have been idle for long enough. */
+  private record Idle(Undelivered ofGroup, long minIdleMs) implements TimedSource {
+    @Override
+    public Bytes key() {
+      return ofGroup.key();
+    }
+
+    /** Only the command itself completes the index, so an incomplete one counts as an element. */
+    @Override
+    public long supply(Database database, long now) {
+      return ofGroup
+          .find(database)
+          .map(group -> group.isWhollyIndexed() ? group.byTime().countUpTo(now - minIdleMs) : 1)
+          .orElse(0L);
+    }
+
+    @Override
+    public OptionalLong dueAt(Database database) {
+      return ofGroup.find(database).stream()
+          .flatMapToLong(group -> group.byTime().earliest().stream())
+          .map(deliveredAt -> deliveredAt + minIdleMs)
+          .findFirst();
     }
   }
 

@@ -236,8 +236,11 @@ public final class WaitingCommands {
     List<Bytes> command = take.from(4);
     return RedisCommands.find(new Arguments(command))
         .flatMap(known -> Wait.of(known.usage(), command, database))
-        .orElseThrow(
-            () -> CommandError.of("'" + Arguments.quoted(command.get(0)) + "' does not wait"));
+        .orElseThrow(() -> doesNotWait(command.get(0)));
+  }
+
+  public static CommandError doesNotWait(Bytes name) {
+    return CommandError.of("'" + Arguments.quoted(name) + "' does not wait");
   }
 
   /** The command within a take. Any other request is returned as it is. */

@@ -27,15 +27,29 @@ public record StreamRead(
   /** In place of an id: the newest entry, or else the entries that come from now on. */
   public static final Bytes NEWEST = Bytes.utf8("+");
 
-  /** A consumer of a group. Its entries are pending only if it acknowledges them. */
-  public record Reader(Bytes group, Bytes consumer, boolean acknowledges) {}
+  /**
+   * A consumer of a group. Its new entries are pending only if it acknowledges them.
+   *
+   * @param minIdleMs present if it also claims the pending entries that have been idle so long
+   */
+  public record Reader(Bytes group, Bytes consumer, boolean acknowledges, OptionalLong minIdleMs) {}
 
   public static StreamRead parse(Arguments arguments) {
+    return parse(arguments, true);
+  }
+
+  /** For a level that lacks the option {@code CLAIM}. */
+  public static StreamRead parseWithoutClaim(Arguments arguments) {
+    return parse(arguments, false);
+  }
+
+  private static StreamRead parse(Arguments arguments, boolean knowsClaim) {
     boolean isOfGroup = arguments.is(0, "XREADGROUP");
     int group = 0;
     boolean acknowledges = true;
     long count = 0;
     OptionalLong blockMs = OptionalLong.empty();
+    OptionalLong minIdleMs = OptionalLong.empty();
     int streams = indexOfStreams(arguments);
     for (int at = 1; at < streams; at = nextOption(arguments, at)) {
       if (arguments.isOption(at, "BLOCK")) {
@@ -48,6 +62,9 @@ public record StreamRead(
       } else if (arguments.is(at, "NOACK")) {
         checkIsOfGroup(isOfGroup, "NOACK");
         acknowledges = false;
+      } else if (knowsClaim && arguments.isOption(at, "CLAIM")) {
+        checkIsOfGroup(isOfGroup, "CLAIM");
+        minIdleMs = OptionalLong.of(minIdle(arguments, at + 1));
       } else {
         throw CommandError.syntax();
       }
@@ -59,7 +76,8 @@ public record StreamRead(
     List<Bytes> keys = keys(arguments);
     return new StreamRead(
         isOfGroup
-            ? Optional.of(new Reader(arguments.get(group), arguments.get(group + 1), acknowledges))
+            ? Optional.of(
+                new Reader(arguments.get(group), arguments.get(group + 1), acknowledges, minIdleMs))
             : Optional.empty(),
         count > 0 ? count : Long.MAX_VALUE,
         blockMs,
@@ -95,6 +113,15 @@ public record StreamRead(
       throw CommandError.of("timeout is negative");
     }
     return ms;
+  }
+
+  /** No entry has been idle for longer than the result, and sums with it do not overflow. */
+  private static long minIdle(Arguments arguments, int at) {
+    long ms = arguments.integer(at, "min-idle-time is not an integer or out of range");
+    if (ms < 0) {
+      throw CommandError.of("min-idle-time must be a positive integer");
+    }
+    return Math.min(ms, Long.MAX_VALUE / 2);
   }
 
   private static void checkIsOfGroup(boolean isOfGroup, String option) {

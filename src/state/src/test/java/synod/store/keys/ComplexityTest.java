@@ -176,6 +176,8 @@ class ComplexityTest {
       call("xgroup create stream all 0");
       call("xgroup createconsumer stream all idle");
       call("xreadgroup group all worker count " + size / 2 + " streams stream >");
+      call("copy stream claimed");
+      call("xreadgroup group all worker count 1 claim 100000 streams claimed >");
       call("sadd two x " + name(size / 2));
       call("mset text abc number 1");
       call("synod lock lock me px 100000");
