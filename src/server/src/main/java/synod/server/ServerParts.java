@@ -73,6 +73,7 @@ import synod.server.net.OpenFiles;
 import synod.server.net.Overload;
 import synod.server.net.Shared;
 import synod.server.pubsub.BacklogReports;
+import synod.server.pubsub.BlockingAcquire;
 import synod.server.pubsub.ChangeWaits;
 import synod.server.pubsub.ChangesCommand;
 import synod.server.pubsub.FanOut;
@@ -329,7 +330,8 @@ final class ServerParts implements AutoCloseable {
         new SessionCommands(
                 replica, access, new DoCommand(replica, access, commands, audit, numbered))
             .specs());
-    commands.addBelow("synod", store.specsBelow("synod"));
+    var turns = new BlockingAcquire(changeWaits, access);
+    commands.addBelow("synod", store.specsBelow("synod").stream().map(turns::addTo).toList());
     commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());
     commands.addBelow("synod", List.of(new ChangesCommand(replica, changeWaits, access).spec()));
   }

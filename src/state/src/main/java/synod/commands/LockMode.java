@@ -78,6 +78,11 @@ public record LockMode(Kind kind, int permits) {
 
   // ---------------------------------------------------------------- keys
 
+  /** All keys of a shared lock begin with this. */
+  public static Bytes prefixOf(Bytes lock) {
+    return join(lock, Bytes.of(new byte[] {SEPARATOR}));
+  }
+
   /** The keys from which an owner gets one. */
   public List<Bytes> keys(Bytes lock, Bytes owner) {
     return switch (kind) {

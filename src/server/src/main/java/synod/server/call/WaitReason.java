@@ -31,6 +31,7 @@ import synod.server.call.Guards.Guard;
  *   gateway.Sender         the leader cannot take it: see there     it can, or the command timeout
  *   proposer.CommandQueue  a batch gathers, or the window is full   a slot is opened
  * after its slot
+ *   pubsub.BlockingAcquire its owner is in the queue of a lock      its turn, or it times out
  *   pubsub.Publishers      its subscribers are behind               they have caught up
  * </pre>
  */

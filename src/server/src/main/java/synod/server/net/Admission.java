@@ -14,6 +14,7 @@ import synod.server.call.WaitReason;
 import synod.server.net.Demand.Effort;
 import synod.server.net.Demand.Order;
 import synod.server.net.Estimates.Estimate;
+import synod.server.pubsub.BlockingAcquire;
 import synod.server.pubsub.PubSubCommands;
 
 /**
@@ -263,7 +264,10 @@ final class Admission {
     switch (demand.order()) {
       case PIGGYBACKED_READ -> piggybackedReads += sign;
       case READ -> plainReads += sign;
-      case WRITE -> writes += sign;
+      case WRITE -> {
+        writes += sign;
+        exclusives += BlockingAcquire.blocks(ticket.call()) ? sign : 0;
+      }
       case SUBSCRIPTION -> subscriptions += sign;
       case EXCLUSIVE -> exclusives += sign;
       case LOCAL -> {}

@@ -33,8 +33,8 @@ final class ChangeWait {
   private final ChangeWaits waits;
   private final ChangeReader reader;
   private final Command command;
-  private final long beganAt;
 
+  private long beganAt;
   private long timeoutMs;
   private long from;
   private long clientVersion;
@@ -49,21 +49,21 @@ final class ChangeWait {
     Reply reply(Optional<Batch> found);
   }
 
-  /** The timeout counts from now. */
   ChangeWait(Call call, ChangeWaits waits, ChangeReader reader, Command command) {
     this.call = call;
     this.waits = waits;
     this.reader = reader;
     this.command = command;
-    this.beganAt = call.connection().loop().now();
   }
 
   /**
    * Answers the call with the changes from a version on. The local state must be up to date.
    *
+   * @param since the timeout counts from then, by the clock of the loop
    * @param ms 0 if the call does not wait
    */
-  void begin(long version, long ms) {
+  void begin(long version, long since, long ms) {
+    beganAt = since;
     clientVersion = version;
     from = version;
     timeoutMs = ms;

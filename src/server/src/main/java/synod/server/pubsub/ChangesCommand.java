@@ -108,7 +108,8 @@ public final class ChangesCommand {
         key -> call.client().has(rights -> rights.allowRead(database, key, WatchCommands.WATCH));
     var reader = new ChangeReader(request.watch(), database, mayRead, request.count());
     var wait = new ChangeWait(call, waits, reader, new Answer(call, request.watch(), access));
-    Consumer<Outcome.Done> begin = read -> begin(call, request, wait);
+    long beganAt = call.connection().loop().now();
+    Consumer<Outcome.Done> begin = read -> begin(call, request, wait, beganAt);
     // Only a new slot is certain to follow each one that another replica has applied.
     replica.read(time -> isUnknown(request), Outcomes.ifDone(call, begin));
   }
@@ -118,11 +119,11 @@ public final class ChangesCommand {
   }
 
   /** A client with a version of an earlier store would otherwise miss all changes, and not know. */
-  private void begin(Call call, Request request, ChangeWait wait) {
+  private void begin(Call call, Request request, ChangeWait wait, long beganAt) {
     if (isUnknown(request)) {
       call.answer(new Reply.Failure("TOOOLD this store has never had that version: read the keys"));
     } else {
-      wait.begin(request.from().orElseGet(waits.history()::next), request.timeoutMs());
+      wait.begin(request.from().orElseGet(waits.history()::next), beganAt, request.timeoutMs());
     }
   }
 

@@ -1,5 +1,6 @@
 /**
  * Delivers published messages and the changes of watched keys to the subscribers of this replica.
+ * Requests that block until a key changes wait in {@code ChangeWaits}.
  *
  * <p>Only the packages above it in {@link synod.server} use it.
  *

@@ -88,8 +88,8 @@
  *   <li>I40: a replica that is cut off closes the connections of its clients. Checked in some
  *       worlds with {@code habits}.
  *   <li>I41: waiters get a lock in their order, with rising tokens, and not after they have left;
- *       no lock or place ends early, whatever the wall clocks show. Checked after each slot, in
- *       worlds with {@code locks}.
+ *       no lock or place ends early, whatever the wall clocks show; a hand-over wakes a blocked
+ *       owner. Checked after each slot and reply, in worlds with {@code locks}.
  *   <li>I42: a replica that wakes from a pause grants nothing by rights that were taken meanwhile.
  *       Checked in the scenario {@code old-rights}.
  *   <li>I43: it starts no write of a client that has left. Checked in {@code late-writes}.

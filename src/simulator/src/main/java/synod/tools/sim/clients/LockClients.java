@@ -3,6 +3,7 @@ package synod.tools.sim.clients;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import synod.base.Level;
 import synod.commands.Reply;
 import synod.tools.sim.net.ClientNetwork;
 import synod.tools.sim.net.RedisConnection;
@@ -13,7 +14,8 @@ import synod.tools.sim.world.World;
 
 /**
  * Clients at all replicas that wait for one lock in its queue, as the manual describes it. Each
- * owner releases the lock, gives up, or dies. A {@link LockLedger} checks what they were promised.
+ * owner watches the lock or blocks, and then releases it, gives up, or dies. A {@link LockLedger}
+ * checks what they were promised, and a {@link WakeUpCheck} that blocked owners are told in time.
  */
 public final class LockClients {
   static final String KEY = "lock:fair";
@@ -26,6 +28,7 @@ public final class LockClients {
   private final Timeline timeline;
   private final SplittableRandom random;
   private final LockLedger ledger;
+  private final WakeUpCheck wakeUps;
   private final long end;
   private int owners;
 
@@ -36,11 +39,13 @@ public final class LockClients {
     this.timeline = world.timeline();
     this.random = new SplittableRandom(world.settings().seed() + 56).split();
     this.ledger = new LockLedger(world, end);
+    this.wakeUps = new WakeUpCheck(timeline);
     this.end = end;
   }
 
   public void start(int clients) {
     world.addObserver(ledger);
+    world.addObserver(wakeUps);
     for (int i = 0; i < clients; i++) {
       beginNextOwner();
     }
@@ -66,6 +71,7 @@ public final class LockClients {
     private final int ms;
     private final LockLedger.Claim claim;
     private Optional<RedisConnection> connection = Optional.empty();
+    private final boolean prefersToBlock = random.nextBoolean();
     private boolean isWatching;
     private boolean hasEnded;
 
@@ -101,12 +107,40 @@ public final class LockClients {
         afterPause(this::ask);
         return;
       }
+      RedisConnection at = connection.orElseThrow();
+      if (prefersToBlock && !claim.holds() && at.replica().state().level() >= Level.COORDINATION) {
+        block(at);
+        return;
+      }
       List<String> request =
           claim.holds()
               ? List.of("SYNOD", "RENEW", KEY, name, "PX", "" + ms)
               : List.of("SYNOD", "LOCK", KEY, name, "PX", "" + ms, "WAIT");
       claim.asks();
-      connection.orElseThrow().send(request, this::answered);
+      at.send(request, this::answered);
+    }
+
+    private void block(RedisConnection at) {
+      long timeoutAt = timeline.now() + 1_000L * (ms / 3);
+      var wait = new WakeUpCheck.Wait(at.replica(), name, timeline.now(), timeoutAt);
+      claim.asks();
+      at.send(
+          List.of("SYNOD", "ACQUIRE", KEY, name, "PX", "" + ms, "BLOCK", "0"),
+          reply -> unblocked(wait, reply));
+    }
+
+    private void unblocked(WakeUpCheck.Wait wait, Reply reply) {
+      List<Reply> items = Reply.itemsOf(reply);
+      if (items.size() < 3) {
+        answered(items.isEmpty() ? reply : items.getLast());
+        return;
+      }
+      world.log(() -> name + " gets " + Replies.show(reply));
+      claim.answered(reply);
+      if (claim.isKnown() && !hasEnded) {
+        wakeUps.checkInVain(wait, Long.parseLong(Replies.text(reply, 2)));
+      }
+      after(1, this::ask);
     }
 
     private void answered(Reply reply) {

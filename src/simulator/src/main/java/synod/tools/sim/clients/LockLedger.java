@@ -136,7 +136,7 @@ final class LockLedger implements Observer {
       return minUntil < time && minUntilByClock < now;
     }
 
-    private boolean isKnown() {
+    boolean isKnown() {
       return !isAsking && !hasUnknownOutcome;
     }
 
