@@ -73,6 +73,8 @@ final class StrangersTest extends SimulatedFixture {
       billing | $LOCK me PX 9000 | SYNOD UNLOCK billing:lock me | -NOPERM | :1
       billing | $LOCK me PX 9000 | $LOCK next PX 9000 WAIT | -NOPERM | , :1,
       billing | $LOCK me PX 9000; $LOCK next PX 9000 WAIT | SYNOD UNLOCK billing:lock next; SYNOD TOKEN billing:lock | -NOPERM | , me,
+      billing | | SYNOD ACQUIRE billing:s me PX 9000 PERMITS 2 BLOCK 0 | -NOPERM | [billing:s/1, :
+      billing | SYNOD ACQUIRE billing:s me PX 9000 READ | SYNOD RELEASE billing:s me READ | -NOPERM | :1
       # queues
       billing | RPUSH billing:jobs 4111; $HOLD | SYNOD HELD | [] | billing:jobs, 4111
       billing | RPUSH billing:jobs 4111 | EVAL return(redis.call('synod','take',$NEVER,1,'blpop','billing:jobs',0)) 0 | ACL failure | 4111
