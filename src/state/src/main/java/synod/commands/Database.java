@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import synod.base.Bytes;
 import synod.base.Prices;
 import synod.base.Rules;
-import synod.commands.usage.Usage;
 
 /** The keys that a command reads and changes: those of one database. Expired keys do not exist. */
 public interface Database {
@@ -225,7 +224,7 @@ public interface Database {
    * Checks a command without running it. Throws a {@link CommandError} if it is unknown, or if the
    * number or the length of its arguments is wrong.
    */
-  Usage checkCall(List<Bytes> arguments);
+  void checkCall(List<Bytes> arguments);
 
   /**
    * Whether the user of the present command may run this one; empty if there is no such command.

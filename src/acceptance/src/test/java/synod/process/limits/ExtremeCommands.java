@@ -53,6 +53,7 @@ final class ExtremeCommands {
   private static final List<List<String>> EXAMPLES =
       Stream.of(
               "xreadgroup GROUP g c# COUNT 1 STREAMS stream >",
+              "xreadgroup GROUP g c# COUNT 1 CLAIM 0 STREAMS stream >",
               "xread COUNT 1 STREAMS stream 0",
               "xclaim stream g c# 0 1-1",
               "xautoclaim stream g c# 0 0 COUNT 1",

@@ -48,6 +48,9 @@ final class StrangersTest extends SimulatedFixture {
       # keys, versions and cursors
       billing | | SYNOD VERSION billing:card | -NOPERM | 4111
       billing | | SYNOD CAS billing:card 0 x | -NOPERM | 4111
+      billing | | SYNOD VERSIONS billing:card | -NOPERM | [:
+      billing | | SYNOD IF VALUE billing:card 4111 THEN | -NOPERM | [:1, []]
+      billing | | SYNOD IF THEN 2 GET billing:card | -NOPERM | 4111
       billing | | SYNOD STALE GET billing:card | -NOPERM | 4111
       billing | | SYNOD ENTRIES billing: | [: | billing:card
       billing | | SCAN 0 | [0, []] | billing:card

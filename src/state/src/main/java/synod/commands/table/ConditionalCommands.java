@@ -101,7 +101,8 @@ public final class ConditionalCommands {
   // ---------------------------------------------------------------- branches
 
   private static void check(List<Bytes> command, Database database) {
-    Usage usage = database.checkCall(command);
+    database.checkCall(command);
+    Usage usage = RedisCommands.find(new Arguments(command)).orElseThrow().usage();
     Optional<String> obstacle = obstacle(usage, new Arguments(command));
     if (obstacle.isPresent()) {
       throw CommandError.formatted(

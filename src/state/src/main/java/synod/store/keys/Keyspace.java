@@ -548,8 +548,8 @@ public final class Keyspace extends CommandContext {
   }
 
   @Override
-  public Usage checkCall(List<Bytes> arguments) {
-    return NestedCalls.checkForm(new Arguments(arguments), this);
+  public void checkCall(List<Bytes> arguments) {
+    NestedCalls.checkForm(new Arguments(arguments), this);
   }
 
   @Override

@@ -100,11 +100,10 @@ final class NestedCalls {
   }
 
   /** The checks of a call that do not depend on the state. */
-  static Usage checkForm(Arguments arguments, Keyspace keys) {
+  static void checkForm(Arguments arguments, Keyspace keys) {
     Usage usage = Calls.find(arguments, keys).usage();
     usage.check(arguments, keys.maxKeyBytes());
     checkLengths(usage, arguments, keys);
-    return usage;
   }
 
   private static void checkLengths(Usage usage, Arguments arguments, Keyspace keys) {
