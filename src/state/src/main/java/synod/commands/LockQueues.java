@@ -1,5 +1,6 @@
 package synod.commands;
 
+import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
@@ -25,6 +26,12 @@ public interface LockQueues {
 
   /** Whether this owner has an entry that has not expired. */
   boolean isWaiting(DatabaseKey lock, Bytes owner);
+
+  /** The number of entries, with those that have expired and are still to be removed. */
+  long length(DatabaseKey lock);
+
+  /** The waiters among the first {@code count} entries. It changes nothing. */
+  List<Waiter> waiters(DatabaseKey lock, int count);
 
   /** Returns whether this owner was waiting. */
   boolean leave(DatabaseKey lock, Bytes owner);

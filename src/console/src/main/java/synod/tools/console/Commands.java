@@ -15,6 +15,7 @@ import synod.tools.console.cluster.SettingsCommands;
 import synod.tools.console.cluster.SlowDiskCommand;
 import synod.tools.console.cluster.UpgradeCommand;
 import synod.tools.console.explain.ExplainCommands;
+import synod.tools.console.keys.LocksCommand;
 import synod.tools.console.keys.PrefixCommands;
 import synod.tools.console.load.BenchCommand;
 import synod.tools.console.load.LoadCommand;
@@ -61,6 +62,7 @@ public final class Commands {
     this.transfers = transfers.of(client, screen, launcher, this::ask);
     new DataCommands(client, screen, launcher).all().forEach(this::add);
     new PrefixCommands(client, screen, this::ask).all().forEach(this::add);
+    add(new LocksCommand(client, screen).command());
     this.transfers.commands().forEach(this::add);
     new ReplicaCommands(client, screen, launcher, this.transfers::printUnfinished)
         .all()

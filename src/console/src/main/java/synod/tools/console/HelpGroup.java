@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * group has the name of a command, because {@code help NAME} explains both.
  */
 enum HelpGroup {
-  DATA("Read and write keys", "put get delete exists keys count incr expire ttl select"),
+  DATA("Read and write keys", "put get delete exists keys count incr expire ttl locks select"),
   SESSIONS("Write only once, or only if a key is unchanged", "version cas session do outcome"),
   COPIES("Copy the whole store", "snapshot backup restore import export"),
   REPLICAS(

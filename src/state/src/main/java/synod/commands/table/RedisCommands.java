@@ -36,6 +36,7 @@ import synod.commands.types.KeyCommands;
 import synod.commands.types.ListCommands;
 import synod.commands.types.ListSearchCommands;
 import synod.commands.types.LockCommands;
+import synod.commands.types.LockListing;
 import synod.commands.types.ObjectCommands;
 import synod.commands.types.PutCommands;
 import synod.commands.types.RangeCommands;
@@ -69,6 +70,7 @@ public final class RedisCommands {
     all.addAll(StringCommands.ALL);
     all.addAll(LockCommands.ALL);
     all.addAll(AcquireCommands.ALL);
+    all.addAll(LockListing.ALL);
     all.addAll(KeylessCommands.ALL);
     all.addAll(ConditionalCommands.ALL);
     all.addAll(ImportCommands.ALL);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.commands.Lifetime;
@@ -99,6 +100,24 @@ public final class StoredLockQueues implements LockQueues {
     boolean isWaiting = find(lock, owner).filter(this::isAlive).isPresent();
     countWork();
     return isWaiting;
+  }
+
+  @Override
+  public long length(DatabaseKey lock) {
+    return table.rank(keyInOrder(lock, Long.MAX_VALUE)) - table.rank(keyInOrder(lock, 0));
+  }
+
+  @Override
+  public List<Waiter> waiters(DatabaseKey lock, int count) {
+    long first = table.rank(keyInOrder(lock, 0));
+    List<Waiter> waiters =
+        LongStream.range(first, first + Math.min(count, length(lock)))
+            .mapToObj(rank -> read(lock, numberIn(table.keyAt(rank))))
+            .filter(this::isAlive)
+            .map(Entry::waiter)
+            .toList();
+    countWork();
+    return waiters;
   }
 
   @Override

@@ -195,6 +195,20 @@ class SharedLocksTest {
     assertEquals("k/1", await("cy", TWO));
   }
 
+  @Test
+  void aListingNamesEachQueueOnceWithItsFirstWaiters() {
+    call("set k/data x");
+    call("synod fence 1000000");
+    IntStream.range(0, 14).forEach(i -> await("o" + i, TWO));
+
+    String listing = call("synod locks 0").replaceAll("[0-9]{5,}", "token");
+
+    List<String> first = IntStream.range(2, 12).mapToObj(i -> "[o" + i + " permits 9000]").toList();
+    assertEquals(
+        "[0 [[k/1 o0 token 9000] [k/2 o1 token 9000]] [[k 12 [" + String.join(" ", first) + "]]]]",
+        listing);
+  }
+
   // ---------------------------------------------------------------- semaphores
 
   @Test

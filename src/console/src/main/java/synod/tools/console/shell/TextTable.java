@@ -41,10 +41,12 @@ public final class TextTable {
     values.add(new ArrayList<>(row));
   }
 
-  /** Adds a row whose last cell is a key or another name. {@code raw}: as in {@link RawText}. */
-  public void add(List<String> start, String raw) {
-    add(Stream.concat(start.stream(), Stream.of(RawText.display(raw))).toList());
-    values.getLast().set(start.size(), Optional.of(RawText.jsonValue(raw)));
+  /** Adds a row whose last cells are keys or other names. {@code raws}: as in {@link RawText}. */
+  public void add(List<String> start, String... raws) {
+    add(Stream.concat(start.stream(), Stream.of(raws).map(RawText::display)).toList());
+    for (int i = 0; i < raws.length; i++) {
+      values.getLast().set(start.size() + i, Optional.of(RawText.jsonValue(raws[i])));
+    }
   }
 
   // ---------------------------------------------------------------- as text
