@@ -52,7 +52,7 @@ public final class Applications implements AutoCloseable {
     private final Application app = new Application(machine, store, world.settings());
     private final List<SingletonManager> singletons = new ArrayList<>();
 
-    /** The owners that have asked for a position in a queue, and have not sent {@code UNLOCK}. */
+    /** The owners that have asked for a position in a queue, and have not released it. */
     private final Set<String> queued = new TreeSet<>();
 
     private Optional<ElectionUser> election = Optional.empty();
@@ -69,6 +69,7 @@ public final class Applications implements AutoCloseable {
       switch (feature) {
         case LOCK -> LockUser.startWithLock(app);
         case SEMAPHORE -> LockUser.startWithSemaphore(app);
+        case SHARED_LOCKS -> LockUser.startWithSharedLocks(app);
         case FENCED_LOCK -> LockUser.startWithFencedLock(app);
         case ELECTION -> election = Optional.of(new ElectionUser(app));
         case LEASE -> {
@@ -109,7 +110,13 @@ public final class Applications implements AutoCloseable {
 
     private Optional<String> intercept(List<String> request) {
       member.ifPresent(user -> user.sends(request));
-      if (request.contains("WAIT")) {
+      if (request.contains("ACQUIRE")) {
+        if (request.contains("WAIT") && !world.settings().is(Knob.LEVEL)) {
+          queued.add(request.get(request.indexOf("ACQUIRE") + 2));
+        }
+      } else if (request.contains("RELEASE")) {
+        queued.remove(request.get(request.indexOf("RELEASE") + 2));
+      } else if (request.contains("WAIT")) {
         queued.add(request.get(request.indexOf("LOCK") + 2));
       } else if (request.contains("UNLOCK")) {
         queued.remove(request.getLast());
@@ -136,6 +143,7 @@ public final class Applications implements AutoCloseable {
   public void start(List<Action> actions) {
     if (world.settings().is(Knob.APPLICATIONS)) {
       world.addObserver(store);
+      LockUser.checks().forEach(world::addObserver);
       world.alive().forEach(store::processStarted);
       world.addObserver(recipes);
       world.alive().forEach(recipes::processStarted);

@@ -16,7 +16,9 @@ public enum Feature {
   /** Ephemeral entries, with a live map of their keys and a watch of the connection. */
   ENTRY,
   BARRIER,
-  DOUBLE_BARRIER;
+  DOUBLE_BARRIER,
+  /** Several threads compete for a semaphore and for a read-write lock. */
+  SHARED_LOCKS;
 
   /** Its part of {@link synod.tools.sim.script.Knob#FEATURES}. */
   @SuppressWarnings("EnumOrdinal") // a new feature goes to the end

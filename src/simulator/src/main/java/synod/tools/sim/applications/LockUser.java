@@ -1,5 +1,6 @@
 package synod.tools.sim.applications;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import synod.client.FencedLock;
+import synod.client.FencedReadWriteLock;
 import synod.client.HeldLock;
 import synod.client.Lock;
 import synod.client.LockLostException;
@@ -19,6 +21,8 @@ import synod.client.SynodException;
 final class LockUser {
   private static final String LOCK = StoreHistory.LOCKS + "mutex";
   private static final String SEMAPHORE = StoreHistory.LOCKS + "permits";
+  private static final String READ_WRITE = StoreHistory.LOCKS + "shared";
+  private static final int PERMITS = 2;
   private static final long MAX_PAUSE_MS = 500;
 
   private final Application app;
@@ -40,13 +44,32 @@ final class LockUser {
 
   static void startWithSemaphore(Application app) {
     LockUser user = new LockUser(app, SEMAPHORE);
-    var permits = app.client.semaphore(SEMAPHORE, 2, app.timeToLive);
+    var permits = app.client.semaphore(SEMAPHORE, PERMITS, app.timeToLive);
     app.repeat(MAX_PAUSE_MS, () -> user.round(permits::acquire, permits::tryAcquire));
   }
 
   static void startWithFencedLock(Application app) {
     LockUser user = new LockUser(app, LOCK);
     app.repeat(MAX_PAUSE_MS, () -> user.fencedRound(app.client.fencedLock(LOCK, app.timeToLive)));
+  }
+
+  /** The checks of the store for the semaphore and the read-write lock. */
+  static List<SharedLockCheck> checks() {
+    return List.of(
+        SharedLockCheck.ofSemaphore(SEMAPHORE, PERMITS),
+        SharedLockCheck.ofReadWriteLock(READ_WRITE));
+  }
+
+  /** Enough threads to fill both queues. One of them takes permits as a client of 0.7.0 does. */
+  static void startWithSharedLocks(Application app) {
+    for (int i = 0; i < 2; i++) {
+      startWithSemaphore(app);
+      LockUser user = new LockUser(app, READ_WRITE);
+      app.repeat(MAX_PAUSE_MS, user::readWriteRound);
+    }
+    LockUser old = new LockUser(app, SEMAPHORE);
+    Lock permit = app.client.lock(SEMAPHORE + "/" + (1 + app.upTo(PERMITS)), app.timeToLive);
+    app.repeat(MAX_PAUSE_MS, () -> old.round(false, permit::acquire, permit::tryAcquire));
   }
 
   /** Often about one round trip, so that the lock arrives at that moment. */
@@ -77,7 +100,14 @@ final class LockUser {
       Supplier<CompletableFuture<HeldLock>> acquire,
       Supplier<CompletableFuture<Optional<HeldLock>>> tryAcquire)
       throws InterruptedException {
-    boolean isWait = !app.oneIn(3);
+    round(!app.oneIn(3), acquire, tryAcquire);
+  }
+
+  private void round(
+      boolean isWait,
+      Supplier<CompletableFuture<HeldLock>> acquire,
+      Supplier<CompletableFuture<Optional<HeldLock>>> tryAcquire)
+      throws InterruptedException {
     try {
       if (isWait) {
         collect(acquire.get(), this::hold);
@@ -149,6 +179,36 @@ final class LockUser {
       app.check(!app.hasHarmlessFaults, "L4", lost::toString);
     }
     app.check(!lock.isHeldByCurrentThread(), "L3", () -> name + " is held after the last unlock");
+  }
+
+  private void readWriteRound() throws InterruptedException {
+    FencedReadWriteLock lock = app.client.readWriteLock(READ_WRITE, app.timeToLive);
+    switch (app.upTo(5)) {
+      case 0 -> fencedRound(lock.writeLock());
+      case 1 -> downgrade(lock);
+      default -> fencedRound(lock.readLock());
+    }
+  }
+
+  private void downgrade(FencedReadWriteLock lock) throws InterruptedException {
+    boolean reads = false;
+    try {
+      try {
+        if (take(lock.writeLock())) {
+          try {
+            reads = take(lock.readLock());
+          } finally {
+            lock.writeLock().unlock();
+          }
+        }
+      } finally {
+        if (reads) {
+          holdAndUnlock(lock.readLock());
+        }
+      }
+    } catch (LockLostException lost) {
+      app.check(!app.hasHarmlessFaults, "L4", lost::toString);
+    }
   }
 
   @SuppressWarnings("LockNotBeforeTry") // the caller unlocks

@@ -109,7 +109,7 @@
  *   <li>I49: a write whose client has left does not replace the newer, acknowledged write of that
  *       client. Checked in {@code writes-across-cuts} and {@code writes-behind-scripts}.
  *   <li>L1: a lock that the Java client reports as held is held in the store, with that token, and
- *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L16 need a world
+ *       tokens rise. Checked every 50 ms and whenever a lock becomes free. L1 to L21 need a world
  *       with {@code applications}.
  *   <li>L2: an owner is told of a loss once, before the store frees the lock, or within 1.2 s after
  *       a pause. Checked with L1.
@@ -139,6 +139,12 @@
  *       them misses it, and none leaves early. Checked at each change and outcome, and at the end.
  *   <li>L16: a live map that is current lags by at most 3 s. After the faults it is current, and
  *       the client is connected. Checked with L1, at each call of its listener, and at the end.
+ *   <li>L17: a semaphore has no more holders than permits. Checked after each slot, as the next
+ *       four.
+ *   <li>L18: a writer holds its lock beside no other holder, except for its own read lock.
+ *   <li>L19: each grant of a semaphore or a read-write lock has a greater token than all before.
+ *   <li>L20: no owner gets a grant or a position ahead of one that has waited since before it.
+ *   <li>L21: the first waiter of such a lock never waits for a grant that it could have.
  *   <li>W1: no job stays in a replica's state while a worker there asks for it. Checked at each
  *       tick, in runs with {@code waiters}.
  *   <li>W2: each job reaches a worker or stays in its queue; it comes again only if the log has not

@@ -163,6 +163,23 @@ final class JavaClientScenarios {
     return draft.until(4_500);
   }
 
+  /** The seeds take turns among all kinds of fault. */
+  static Script sharedLocks(long seed) {
+    Script script =
+        switch (Math.floorMod(seed, 5)) {
+          case 0 -> addTo(Swarm.drawPlain(seed));
+          case 1 -> outage(seed);
+          case 2 -> harmlessFaults(seed);
+          default -> faults(seed);
+        };
+    return script.with(
+        script
+            .settings()
+            .with(Knob.FEATURES, Feature.SHARED_LOCKS.bit())
+            .with(Knob.LEVEL, 0)
+            .with(Knob.MIXED, 0));
+  }
+
   static Script outage(long seed) {
     Draft draft = world(seed, Feature.LOCK).set(Knob.TIMEOUT, 200, 1_500);
     long at = draft.between(600, 1_200);

@@ -78,6 +78,8 @@ public enum Scenario {
    * A Java client is cut off while keys and leaders change, and the replicas forget the changes.
    */
   JAVA_GAPS(JavaClientScenarios::gaps),
+  /** Threads queue for a semaphore and a read-write lock, under all these faults. */
+  JAVA_SHARED_LOCKS(JavaClientScenarios::sharedLocks),
   /** Conditional transactions compete for a few keys, under the faults of {@link #JAVA_FAULTS}. */
   JAVA_TRANSFERS(JavaClientScenarios::transfers),
   /** Applications keep ephemeral entries and wait at barriers, under the faults above. */
