@@ -6,6 +6,8 @@ import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import synod.benchmarks.Benchmark;
@@ -40,8 +42,10 @@ final class LockBenchmark implements Benchmark {
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
     List<Library> libraries = new ArrayList<>();
+    Map<String, Integer> lastOfName = new TreeMap<>();
     for (String name : options.names("synod", "curator", "redisson")) {
       libraries.addAll(libraries(name, workspace));
+      lastOfName.put(name, libraries.size() - 1);
     }
     int rounds = options.rounds(5);
     Duration length = options.turn(6);
@@ -58,6 +62,15 @@ final class LockBenchmark implements Benchmark {
       warm.add(users);
     }
     print(table, libraries, "warm", Rounds.run(rounds, warm, one -> one.turn(length)));
+
+    if (lastOfName.containsKey("synod") && lastOfName.containsKey("curator")) {
+      LockUsers ofSynod = warm.get(lastOfName.get("synod"));
+      LockUsers ofCurator = warm.get(lastOfName.get("curator"));
+      try (var synod = new RecipeUsers(client -> new SynodRecipes(ofSynod.port(client)));
+          var curator = new RecipeUsers(client -> new CuratorRecipes(ofCurator.port(client)))) {
+        RecipeComparison.print(synod, curator, options);
+      }
+    }
   }
 
   private static void print(
@@ -111,19 +124,20 @@ final class LockBenchmark implements Benchmark {
         () -> {
           Servers synod = new SynodStore(workspace, checkout);
           synod.start();
-          return new LockUsers(synod.cluster(), i -> LockClient.synod(client, synod.port(i)));
+          return new LockUsers(
+              synod.cluster(), synod::port, port -> LockClient.synod(client, port));
         });
   }
 
   private static LockUsers curator(Workspace workspace) throws Exception {
     ZooKeeperStore zooKeeper = new ZooKeeperStore(workspace);
     zooKeeper.cluster().start();
-    return new LockUsers(zooKeeper.cluster(), i -> LockClient.curator(zooKeeper.port(i)));
+    return new LockUsers(zooKeeper.cluster(), zooKeeper::port, LockClient::curator);
   }
 
   private static LockUsers redisson(Workspace workspace) throws Exception {
     Servers redis = RedisServers.redisInMemory(workspace);
     redis.start();
-    return new LockUsers(redis.cluster(), i -> LockClient.redisson(redis.port(0)));
+    return new LockUsers(redis.cluster(), client -> redis.port(0), LockClient::redisson);
   }
 }

@@ -5,31 +5,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntUnaryOperator;
 import org.HdrHistogram.Histogram;
 import synod.benchmarks.Cluster;
 
 /** Five clients of one library that share a lock, and their servers. */
 final class LockUsers {
   private final Cluster servers;
+  private final IntUnaryOperator ports;
   private final List<LockClient> clients = new ArrayList<>();
 
   interface Connector {
-    LockClient connect(int server) throws Exception;
+    LockClient connect(int port) throws Exception;
   }
 
   /** The times of one turn in ns. */
   record Times(Histogram alone, Histogram handedOver) {}
 
   /** Returns when each client has had the lock. Some libraries connect only at their first use. */
-  LockUsers(Cluster servers, Connector connector) throws Exception {
+  LockUsers(Cluster servers, IntUnaryOperator ports, Connector connector) throws Exception {
     this.servers = servers;
+    this.ports = ports;
     while (clients.size() < Cluster.SIZE) {
-      clients.add(connector.connect(clients.size()));
+      clients.add(connector.connect(port(clients.size())));
     }
     for (LockClient client : clients) {
       client.acquire().get();
       client.release().get();
     }
+  }
+
+  /** Clients take turns among the servers. */
+  int port(int client) {
+    return ports.applyAsInt(client % Cluster.SIZE);
   }
 
   Times turn(Duration length) throws Exception {
