@@ -76,6 +76,7 @@ final class StrangersTest extends SimulatedFixture {
       billing | $LOCK me PX 9000 | SYNOD UNLOCK billing:lock me | -NOPERM | :1
       billing | $LOCK me PX 9000 | $LOCK next PX 9000 WAIT | -NOPERM | , :1,
       billing | $LOCK me PX 9000; $LOCK next PX 9000 WAIT | SYNOD UNLOCK billing:lock next; SYNOD TOKEN billing:lock | -NOPERM | , me,
+      billing | $LOCK me PX 9000; $LOCK next PX 9000 WAIT | SYNOD LOCKS 0 | [0, [], []] | [next, exclusive,
       billing | | SYNOD ACQUIRE billing:s me PX 9000 PERMITS 2 BLOCK 0 | -NOPERM | [billing:s/1, :
       billing | SYNOD ACQUIRE billing:s me PX 9000 READ | SYNOD RELEASE billing:s me READ | -NOPERM | :1
       # queues
