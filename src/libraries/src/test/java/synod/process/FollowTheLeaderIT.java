@@ -44,12 +44,17 @@ final class FollowTheLeaderIT {
     Programs.needPython("redis", "python3-redis");
     String node = Programs.withNodePackages("node").resolve("follow.mjs").toString();
     String python = Programs.SOURCES.resolve("python/follow.py").toString();
+    // In Cluster mode, node-redis stays at its first replica for as long as that serves.
+    processes.makeLeader(FollowingPrograms.FIRST);
     try (FollowingLibraries libraries = new FollowingLibraries(processes, hasTimeouts);
         FollowingPrograms programs = new FollowingPrograms(processes, directory)) {
       libraries.all().forEach(programs::startInJava);
       String timeout = hasTimeouts ? "timeouts" : "defaults";
       for (String mode : List.of("sentinel", "cluster")) {
-        programs.startWriter("ioredis-" + mode, withPorts(processes, "node", node, mode, timeout));
+        for (String library : List.of("ioredis", "node-redis")) {
+          programs.startWriter(
+              library + "-" + mode, withPorts(processes, "node", node, library, mode, timeout));
+        }
         programs.startWriter(
             "redis-py-" + mode, withPorts(processes, Programs.PYTHON, python, mode, timeout));
       }

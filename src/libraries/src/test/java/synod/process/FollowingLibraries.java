@@ -7,6 +7,12 @@ import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisClusterCommands;
 import io.lettuce.core.masterreplica.MasterReplica;
+import io.vertx.core.Vertx;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.RedisAPI;
+import io.vertx.redis.client.RedisClientType;
+import io.vertx.redis.client.RedisOptions;
+import io.vertx.redis.client.Response;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,7 +64,11 @@ final class FollowingLibraries implements AutoCloseable {
         "lettuce-sentinel", this::lettuceSentinel,
         "lettuce-cluster", this::lettuceCluster,
         "redisson-sentinel", this::redissonSentinel,
-        "redisson-cluster", this::redissonCluster);
+        "redisson-cluster", this::redissonCluster,
+        "vertx-sentinel",
+            () ->
+                vertx(new RedisOptions().setType(RedisClientType.SENTINEL).setMasterName("synod")),
+        "vertx-cluster", () -> vertx(new RedisOptions().setType(RedisClientType.CLUSTER)));
   }
 
   @Override
@@ -219,6 +229,34 @@ final class FollowingLibraries implements AutoCloseable {
       public String take(String queue) {
         RBlockingDeque<String> jobs = client.getBlockingDeque(queue);
         return jobs.pollLastAsync(1, TimeUnit.SECONDS).toCompletableFuture().join();
+      }
+    };
+  }
+
+  private Store vertx(RedisOptions options) {
+    addresses().forEach(at -> options.addConnectionString("redis://" + at));
+    if (hasTimeouts) {
+      options.getNetClientOptions().setReadIdleTimeout(2).setConnectTimeout(2000);
+    }
+    Vertx vertx = Vertx.vertx();
+    closers.add(() -> vertx.close().await());
+    RedisAPI client = RedisAPI.api(Redis.createClient(vertx, options));
+    return new Store() {
+      @Override
+      public boolean exists(String key) {
+        return LibraryClients.join(client.exists(List.of(key))).toBoolean();
+      }
+
+      @Override
+      public void add(String set, String member) {
+        LibraryClients.join(client.sadd(List.of(set, member)));
+      }
+
+      @Override
+      public String take(String queue) {
+        Response popped =
+            LibraryClients.join(client.brpop(List.of(queue, String.valueOf(waitInSeconds()))));
+        return popped == null ? null : popped.get(1).toString();
       }
     };
   }

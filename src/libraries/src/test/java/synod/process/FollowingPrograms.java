@@ -33,13 +33,13 @@ import synod.process.FollowingLibraries.Store;
  * program writes and one waits for jobs in {@code BRPOP}. After each fault all soon go on.
  */
 final class FollowingPrograms implements AutoCloseable {
-  private static final String STOP = "stop";
+  static final String STOP = "stop";
   private static final String WORKER = "-worker";
   private static final String JOBS = "-jobs";
   private static final int WRITES = 3;
 
   /** The libraries ask this replica first. */
-  private static final int FIRST = 1;
+  static final int FIRST = 1;
 
   /** This one is never troubled. */
   private static final int WITNESS = 2;

@@ -1,5 +1,6 @@
 package synod.process;
 
+import io.vertx.core.Future;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
@@ -22,5 +23,10 @@ final class LibraryClients {
     factory.afterPropertiesSet();
     factory.start();
     return factory;
+  }
+
+  /** Waits for a call of Vert.x. Its own {@code await} can throw a bare {@link Throwable}. */
+  static <T> T join(Future<T> call) {
+    return call.toCompletionStage().toCompletableFuture().join();
   }
 }
