@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,6 +59,7 @@ public final class Processes implements ClientPorts, AutoCloseable {
   private List<Integer> ports = List.of();
   private String settings = "";
   private Optional<String> password = Optional.empty();
+  private IntFunction<String> announcement = clientPort -> "";
   private List<Integer> first = ALL;
   private List<Integer> members = ALL;
   private List<Integer> ids = ALL;
@@ -71,6 +74,11 @@ public final class Processes implements ClientPorts, AutoCloseable {
   /** Before the start: clients need this password, and {@link #connect} gives it. */
   void requirePassword(String required) {
     password = Optional.of(required);
+  }
+
+  /** Before the start: each replica announces the port that this function gives for its own. */
+  void announce(IntUnaryOperator port) {
+    announcement = clientPort -> ", announce.client-port = " + port.applyAsInt(clientPort);
   }
 
   /** Starts all five on free ports, and waits until they have settled. */
@@ -179,11 +187,12 @@ public final class Processes implements ClientPorts, AutoCloseable {
             String.format(
                 Locale.ROOT,
                 "  { id = %d, host = 127.0.0.1, artery-port = %d, link-port = %d, client-port ="
-                    + " %d }",
+                    + " %d%s }",
                 id,
                 ports.get(3 * id - 3),
                 ports.get(3 * id - 2),
-                clientPort(id)))
+                clientPort(id),
+                announcement.apply(clientPort(id))))
         .collect(Collectors.joining("\n", "replicas = [\n", "\n]\n" + login + more));
   }
 

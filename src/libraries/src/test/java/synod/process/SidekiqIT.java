@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -82,16 +81,8 @@ final class SidekiqIT {
   /** Types the command of the page. */
   private static void createUser(TlsCluster cluster, int replica, String page, String user)
       throws IOException {
-    String[] words =
-        Files.readAllLines(PAGES.resolve(page)).stream()
-            .map(String::strip)
-            .filter(line -> line.startsWith("ACL SETUSER " + user + " "))
-            .findFirst()
-            .orElseThrow()
-            .replace("PASSWORD", password(user))
-            .split(" ", -1);
     try (Jedis jedis = cluster.connect(replica)) {
-      jedis.aclSetUser(user, Arrays.copyOfRange(words, 3, words.length));
+      ManualPage.read("use/" + page).createUser(jedis, user, password(user));
     }
   }
 
