@@ -238,6 +238,25 @@ final class BarriersTest extends ClientFixture {
   }
 
   @Test
+  void aMemberLeavesThoughTheWriteOfItsEntryIsNotConfirmedYet() {
+    refuse(request -> request.contains(" SET d/"), "MISCONF try later");
+    DoubleBarrier one = member(client);
+    CompletableFuture<Void> entered = one.enter();
+    assertWaits(entered);
+    String key = sent(" waiting ").getFirst().replaceAll(".* SET (\\S+) .*", "$1");
+    write("SET", key, "waiting", "PX", "1000"); // as by a request whose reply is lost
+    DoubleBarrier other = member(otherClient());
+    other.enter().join();
+    assertPasses(entered);
+
+    CompletableFuture<Void> left = one.leave();
+    assertWaits(left);
+    other.leave().join();
+
+    assertPasses(left);
+  }
+
+  @Test
   void aMemberCannotEnterTwice() {
     DoubleBarrier one = member(client);
     CompletableFuture<Void> first = one.enter();

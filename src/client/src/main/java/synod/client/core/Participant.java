@@ -125,7 +125,7 @@ public final class Participant {
   private void register(Wait step) {
     wait = Optional.of(step);
     var own = new LockTerms(prefix + id, "", terms.timeToLive(), terms.interval(), 0);
-    entry = Optional.of(core.recipes.register(own, WAITING.getBytes(UTF_8), this::failIfPermanent));
+    entry = Optional.of(core.recipes.register(own, WAITING.getBytes(UTF_8), this::registered));
     mirror = Optional.of(core.mirror(prefix, new Members()));
     rights =
         Optional.of(core.watch(Subscription.Target.ofKey(prefix + ROUND, 0), this::checkRights));
@@ -151,8 +151,9 @@ public final class Participant {
     }
   }
 
-  private void failIfPermanent(Outcome outcome) {
-    if (outcome.isPermanent()) {
+  /** A member can pass and leave before its entry is confirmed, which then reports a failure. */
+  private void registered(Outcome outcome) {
+    if (outcome.isPermanent() && stage == Stage.ENTERING) {
       fail(outcome);
     }
   }
@@ -268,7 +269,9 @@ public final class Participant {
 
     @Override
     public boolean retries(Outcome failure) {
-      failIfPermanent(failure);
+      if (failure.isPermanent()) {
+        fail(failure);
+      }
       return stage != Stage.GONE;
     }
   }
