@@ -91,7 +91,13 @@ public final class Applications implements AutoCloseable {
           new EntryUser(app, recipes).start();
           new EntryFollower(app, recipes).start();
         }
-        case BARRIER -> new BarrierUser(app, recipes).start();
+        case BARRIER -> {
+          BarrierUser user = new BarrierUser(app, recipes);
+          user.startWaiting();
+          if (starts > 1) { // the first process only waits
+            user.startChanging();
+          }
+        }
         case DOUBLE_BARRIER -> {
           member = Optional.of(new DoubleBarrierUser(app, recipes));
           member.get().start();

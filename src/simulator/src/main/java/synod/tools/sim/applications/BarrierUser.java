@@ -13,6 +13,10 @@ import synod.tools.sim.applications.Application.Goal;
 final class BarrierUser {
   private static final long ACTIVE_MS = 2_500;
   private static final long QUICK_MS = 40;
+  private static final long PAUSE_MS = 100;
+
+  /** After so many quick reads in a row, the client has also repeated the read of the wait. */
+  private static final int QUICK_READS = 3;
 
   private final Application app;
   private final RecipeHistory store;
@@ -27,18 +31,21 @@ final class BarrierUser {
     this.barrier = app.client.barrier(RecipeHistory.BARRIER);
   }
 
-  void start() {
+  void startWaiting() {
     barrier.set();
+    app.repeat(200, this::round);
+    app.afterFaults.add(
+        new Goal("L14: a waiter misses a removal", () -> store.removals() <= dueAfter));
+  }
+
+  void startChanging() {
     app.after(app.upTo(ACTIVE_MS), barrier::set);
     app.after(
-        app.upTo(ACTIVE_MS),
+        ACTIVE_MS - app.upTo(ACTIVE_MS / 2),
         () -> {
           barrier.remove();
           barrier.set();
         });
-    app.repeat(200, this::round);
-    app.afterFaults.add(
-        new Goal("L14: a waiter misses a removal", () -> store.removals() <= dueAfter));
   }
 
   private void round() throws InterruptedException {
@@ -48,12 +55,11 @@ final class BarrierUser {
         app.oneIn(4)
             ? barrier.await(Duration.ofMillis(app.upTo(300)))
             : barrier.await().thenApply(_ -> true);
-    boolean isServed = readsQuickly();
-    if (isServed && readsQuickly()) { // a read that got BUSY is repeated between these two
-      dueAfter = store.removals();
-    }
-    while (!wait.isDone() && app.isWorking()) {
-      app.machine.block(50);
+    for (int quickReads = 0; !wait.isDone() && app.isWorking(); app.machine.block(PAUSE_MS)) {
+      if (quickReads < QUICK_READS) {
+        quickReads = readsQuickly() ? quickReads + 1 : 0;
+        dueAfter = quickReads == QUICK_READS ? store.removals() : dueAfter;
+      }
     }
     dueAfter = Integer.MAX_VALUE;
     if (wait.isCompletedExceptionally()) {
@@ -63,13 +69,10 @@ final class BarrierUser {
     }
   }
 
-  /** If so, the store serves this client, and the wait before the read has begun there. */
-  private boolean readsQuickly() throws InterruptedException {
+  private boolean readsQuickly() {
     long begin = app.nowMs();
     boolean isRead =
         app.client.get(RecipeHistory.BARRIER).handle((value, _) -> value != null).join();
-    boolean isQuick = isRead && app.nowMs() - begin < QUICK_MS;
-    app.machine.block(2 * QUICK_MS);
-    return isQuick;
+    return isRead && app.nowMs() - begin < QUICK_MS;
   }
 }

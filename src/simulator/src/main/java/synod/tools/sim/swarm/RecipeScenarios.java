@@ -28,7 +28,7 @@ final class RecipeScenarios {
     draft.set(Knob.APPLICATIONS, 2, 3).set(Knob.FEATURES, FEATURES).set(Knob.TERM, 1_000, 12_000);
     long at = draft.between(800, 1_500);
     long end = at + draft.between(3_200, 4_000);
-    switch (draft.pick("isolate", "isolate", "pause", "sleep", "replica")) {
+    switch (draft.pick("isolate", "isolate", "isolate", "isolate", "pause", "sleep", "replica")) {
       case "isolate" -> {
         draft.at(at, "app", 1, "isolate");
         draft.at(at, "app", 1, "reset");
@@ -37,7 +37,7 @@ final class RecipeScenarios {
       case "sleep" -> draft.at(at, "app", 1, "sleep", end - at);
       default -> draft.at(at, "isolate", draft.anyReplica());
     }
-    if (!draft.oneIn(3)) {
+    if (!draft.oneIn(5)) {
       draft.shuffled().forEach(replica -> draft.at(end, "forget-changes", replica));
     }
     draft.at(end, "app", 1, "heal");
