@@ -34,6 +34,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private final Waiters role = new Waiters(this);
   private final long startedAt;
   private long plannedTick = Long.MAX_VALUE;
+  private long nextReadAt;
   private Optional<CompletableFuture<Void>> settled = Optional.empty();
   private boolean isInUse;
   private boolean isClosed;
@@ -69,9 +70,18 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
 
   /** See {@link StoreAccess#park}. */
   Runnable park(Call call, WaitingClient client, long timeoutMs) {
+    expectChange();
     call.whenInputEnds(() -> run(() -> role.inputEnded(client)));
     events.post(() -> step(() -> role.park(client, timeoutMs)));
     return () -> run(() -> role.release(client));
+  }
+
+  /** See {@link StoreAccess#expectChange}. */
+  void expectChange() {
+    if (elapsedMs() >= nextReadAt) {
+      nextReadAt = elapsedMs() + Waiters.CHECK_MS;
+      replica.read(outcome -> {});
+    }
   }
 
   /** {@code CLIENT UNBLOCK}: answers the call with whether that client waited. */
@@ -125,7 +135,7 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   private void step(Runnable step) {
     // Set first: the step may apply a slot synchronously, and the role needs its events.
     isInUse = true;
-    long now = TimeUnit.NANOSECONDS.toMillis(loop.now() - startedAt);
+    long now = elapsedMs();
     try {
       role.tick(now);
       step.run();
@@ -136,6 +146,10 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
         settled.get().complete(null);
       }
     }
+  }
+
+  private long elapsedMs() {
+    return TimeUnit.NANOSECONDS.toMillis(loop.now() - startedAt);
   }
 
   private void planTick(long now) {

@@ -155,6 +155,15 @@ public final class StoreAccess {
     return blocked.park(call, client, timeoutMs);
   }
 
+  /**
+   * A client has begun to wait for the write of another, as for the hand-over of a lock. The leader
+   * announces slots in batches, except to replicas that have read lately. So this replica reads, at
+   * most once a second.
+   */
+  public void expectChange() {
+    blocked.expectChange();
+  }
+
   private boolean isPaused() {
     StoreReader state = replica.state();
     return new ClientOrders(state::setting).pauseAt(state.time()).isPresent();

@@ -124,6 +124,9 @@ public final class WatchCommands {
               options.from(),
               next));
     }
+    if (watch.kind().hasOwner()) {
+      store.expectChange();
+    }
     Reply version = new Reply.Int(Math.max(options.from(), next));
     call.answer(
         new Reply.Message(List.of(Reply.text("watch"), new Reply.Bulk(watch.key()), version)));
