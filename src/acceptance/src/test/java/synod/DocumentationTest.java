@@ -56,6 +56,7 @@ class DocumentationTest {
           "ForkJoinPool",
           "Future",
           "LeaseProvider",
+          "LockRegistryLeaderInitiator",
           "RedisLockProvider",
           "RedisLockRegistry",
           "RedisTagAwareAdapter",
