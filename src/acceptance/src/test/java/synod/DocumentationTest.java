@@ -57,6 +57,7 @@ class DocumentationTest {
           "Future",
           "LeaseProvider",
           "LockRegistryLeaderInitiator",
+          "ReadWriteLock",
           "RedisLockProvider",
           "RedisLockRegistry",
           "RedisTagAwareAdapter",
