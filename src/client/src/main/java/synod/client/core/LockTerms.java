@@ -20,6 +20,11 @@ public record LockTerms(
   /** A busy replica must not count as a silent one. */
   private static final long MIN_SILENCE = Timers.SECOND;
 
+  public LockTerms {
+    name = Request.asStored(name);
+    candidate = Request.asStored(candidate);
+  }
+
   /** An exclusive lock. */
   public LockTerms(
       String name, String candidate, long timeToLive, long interval, double clockDrift) {

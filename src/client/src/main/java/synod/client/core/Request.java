@@ -99,6 +99,11 @@ public final class Request {
     return all;
   }
 
+  /** A text as the messages of the store name it: UTF-8 has '?' for each unpaired surrogate. */
+  static String asStored(String text) {
+    return Replies.text(text.getBytes(UTF_8));
+  }
+
   /** The words that run several commands as one transaction. */
   @SafeVarargs
   public static List<byte[]> transaction(List<byte[]>... commands) {

@@ -47,6 +47,10 @@ public final class Subscription {
 
   /** The keys of a watch, and the first version that it reports: 0 for now. */
   public record Target(String key, boolean isPrefix, long from, boolean wantsMarks) {
+    public Target {
+      key = Request.asStored(key);
+    }
+
     public static Target ofKey(String key, long from) {
       return new Target(key, false, from, false);
     }
