@@ -58,6 +58,16 @@ public final class Conditional {
     return ifToken(lock.name(), lock.token());
   }
 
+  /**
+   * The store must not have ended the grant that the calling thread has now.
+   *
+   * @throws LockLostException if the client knows that the lock was lost
+   * @throws IllegalMonitorStateException if this thread has not taken the lock
+   */
+  public Conditional ifHeld(FencedLock lock) {
+    return ifHeld(lock.grant());
+  }
+
   private Conditional require(Object... comparison) {
     conditions.addAll(Request.words(comparison));
     return this;

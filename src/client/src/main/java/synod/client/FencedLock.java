@@ -133,7 +133,11 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
    * @throws IllegalMonitorStateException if this thread has not taken the lock
    */
   public long token() {
-    return requireHeld(ownHold()).token();
+    return grant().token();
+  }
+
+  HeldLock grant() {
+    return requireHeld(ownHold());
   }
 
   /** Whether this thread certainly has the lock at this moment. Sends nothing. */

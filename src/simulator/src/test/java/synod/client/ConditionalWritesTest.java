@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,20 @@ final class ConditionalWritesTest extends ClientFixture {
     first.release().join();
     assertFalse(succeeds(new Conditional().ifHeld(first)));
     assertTrue(succeeds(new Conditional().ifHeld(second)));
+  }
+
+  @Test
+  void aReadLockAndAWriteLockAreConditionsUntilTheirRelease() {
+    FencedReadWriteLock both = client.readWriteLock("rw", TIME_TO_LIVE);
+    for (FencedLock lock : List.of(both.readLock(), both.writeLock())) {
+      assertThrows(IllegalMonitorStateException.class, () -> new Conditional().ifHeld(lock));
+      lock.lock();
+      Conditional guarded = new Conditional().ifHeld(lock);
+
+      assertTrue(succeeds(guarded));
+      lock.unlock();
+      assertFalse(succeeds(guarded));
+    }
   }
 
   @Test
