@@ -162,6 +162,17 @@ final class FreshnessTest extends ClientFixture {
   }
 
   @Test
+  void aUserThatMayNotProbeIsWarnedOnce() {
+    refuse(request -> request.contains("READY"), "NOPERM no permissions for 'synod|ready'");
+    LiveMap unconfirmed = client.liveMap("k").join();
+
+    pass(70_000);
+
+    assertFalse(unconfirmed.isCurrent());
+    assertEquals(1, local.warnings().size(), local.warnings()::toString);
+  }
+
+  @Test
   void theProbesEndWithTheLastFollower() {
     follow();
     connection.close();

@@ -17,6 +17,7 @@ import synod.client.core.Replies.Failure;
 public final class Probes {
   private final ClientCore core;
   private final Set<Freshness> followers = new LinkedHashSet<>();
+  private boolean hasWarned;
   private boolean isClosed;
 
   Probes(ClientCore core) {
@@ -72,7 +73,8 @@ public final class Probes {
         hasQuorum = true;
       } else if (failure.asksForRetry()) {
         core.link.drop(Connection.Fault.SILENT, failure.text());
-      } else if (!followers.isEmpty()) {
+      } else if (!followers.isEmpty() && !hasWarned) {
+        hasWarned = true;
         core.warn("The client cannot check whether its replica has a quorum: " + failure.text());
       }
     }
