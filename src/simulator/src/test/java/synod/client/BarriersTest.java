@@ -173,6 +173,25 @@ final class BarriersTest extends ClientFixture {
   }
 
   @Test
+  void oneMemberOpensARoundForAll() {
+    var entries =
+        Stream.generate(() -> client.doubleBarrier("d", 20, TIME_TO_LIVE).enter())
+            .limit(20)
+            .toList();
+
+    entries.forEach(this::assertPasses);
+
+    assertEquals(1, sent("SYNOD CAS").size());
+  }
+
+  @Test
+  void aDeadMemberDoesNotDelayTheOpeningByItsTimeToLive() {
+    write("set", "d/!first-in-turn", "waiting");
+
+    assertPasses(member(client).enter());
+  }
+
+  @Test
   void aDeadMemberDelaysTheLeavingByItsTimeToLive() {
     ClientMachine dying = newMachine();
     DoubleBarrier one = member(client);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A member that sees enough waiting members opens a round for them, with a compare-and-set.
+ *       The members try in the order of their ids, since each attempt carries all ids.
  *   <li>A member passes when the round names it. That key stays when the others leave, and is not
  *       replaced while one of its members still waits. So no living member misses its opening.
  *   <li>A member has left when no member of its round has an entry. Ids are never used again, so
@@ -33,6 +35,9 @@ public final class Participant {
 
   /** So long a member can be cut off, and still find the round that has counted it. */
   private static final long ROUND_MS = 24 * 60 * 60 * 1000;
+
+  /** The time that each member has to open a round, before the next one tries too. */
+  private static final long TURN = 50 * Timers.MILLISECOND;
 
   private final ClientCore core;
   private final LockTerms terms;
@@ -51,6 +56,7 @@ public final class Participant {
   private final Set<String> round = new LinkedHashSet<>();
 
   private long roundVersion;
+  private OptionalLong canOpenSince = OptionalLong.empty();
   private Optional<Outcome> denial = Optional.empty();
   private Stage stage = Stage.ENTERING;
   private Optional<Wait> wait = Optional.empty();
@@ -181,9 +187,24 @@ public final class Participant {
       entry.orElseThrow().set(INSIDE.getBytes(UTF_8), _ -> {});
       step.pass();
     } else if (waiting.size() >= size && round.stream().noneMatch(waiting::contains)) {
+      openInTurn();
+    } else {
+      canOpenSince = OptionalLong.empty();
+      if (waiting.contains(id) && countsTooFew()) {
+        step.block();
+      }
+    }
+  }
+
+  private void openInTurn() {
+    long since = canOpenSince.orElse(core.timers.now());
+    canOpenSince = OptionalLong.of(since);
+    long ahead = waiting.stream().filter(other -> other.compareTo(id) < 0).count();
+    long delay = since + ahead * TURN - core.timers.now();
+    if (delay > 0) {
+      retry.start(delay);
+    } else {
       open();
-    } else if (waiting.contains(id) && countsTooFew()) {
-      step.block();
     }
   }
 
@@ -254,6 +275,7 @@ public final class Participant {
     private void setRound(long version, String ids) {
       if (stage == Stage.ENTERING) {
         roundVersion = version;
+        canOpenSince = OptionalLong.empty();
         round.clear();
         Stream.of(ids.split(" ")).skip(1).forEach(round::add);
       }
