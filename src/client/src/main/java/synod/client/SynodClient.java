@@ -235,13 +235,11 @@ public final class SynodClient implements AutoCloseable {
   /**
    * A fair semaphore, whose permits are the locks {@code name/1}, {@code name/2} and so on.
    *
-   * @param permits how many owners there can be at a time; the same number in all clients
+   * @param permits how many owners there can be at a time, from 1 to 100,000; the same in all
+   *     clients
    * @param timeToLive how long a permit lasts after its owner has died
    */
   public Semaphore semaphore(String name, int permits, Duration timeToLive) {
-    if (permits < 1) {
-      throw new IllegalArgumentException("a semaphore has one permit or more");
-    }
     LockTerms terms = terms(name, "", timeToLive).in(new LockMode.Permits(permits));
     return new Semaphore(new Lock(context, terms));
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
+import synod.commands.LockMode;
 import synod.tools.sim.script.Knob;
 
 /** The semaphore {@code s} has two permits, and {@code rw} is a read-write lock. */
@@ -117,6 +118,28 @@ final class SharedLockClientTest extends ClientFixture {
 
     assertTrue(requests.get(2).getNow(null).isHeld());
     assertEquals(List.of("s/1", "s/2"), keys());
+  }
+
+  @Test
+  void aWaiterThatCannotQueueAsksForAFreedPermitFirst() {
+    startAnew(worldSettings().with(Knob.LEVEL, Level.OLDEST_SPOKEN));
+    var requests = holdersAnd(1);
+
+    requests.get(0).join().close();
+    pass(100);
+
+    assertTrue(requests.get(2).isDone());
+    assertEquals(requests.size(), sent("SYNOD ACQUIRE").size());
+  }
+
+  @Test
+  void aSemaphoreHasAsManyPermitsAsTheStoreAllows() {
+    int most = LockMode.MAX_PERMITS;
+
+    assertDoesNotThrow(() -> client.semaphore("s", most, TIME_TO_LIVE));
+    assertThrows(IllegalArgumentException.class, () -> client.semaphore("s", 0, TIME_TO_LIVE));
+    assertThrows(
+        IllegalArgumentException.class, () -> client.semaphore("s", most + 1, TIME_TO_LIVE));
   }
 
   @Test

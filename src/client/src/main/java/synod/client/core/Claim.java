@@ -96,11 +96,15 @@ public final class Claim {
     mustAskAgain = request.isPresent();
     if (!isOver && request.isEmpty()) {
       next.stop();
-      entry = Optional.empty();
-      setInStore(Optional.of(owner));
-      Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
-      send(kind, owner.acquire(waits), this::answered);
+      search.filter(PermitSearch::isRecent).ifPresentOrElse(PermitSearch::search, this::ask);
     }
+  }
+
+  private void ask() {
+    entry = Optional.empty();
+    setInStore(Optional.of(owner));
+    Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
+    send(kind, owner.acquire(waits), this::answered);
   }
 
   void send(Request.Kind kind, List<byte[]> words, Consumer<Outcome> then) {

@@ -31,6 +31,16 @@ public sealed interface LockMode {
   }
 
   record Permits(int count) implements LockMode {
+    /** The limit of the store. */
+    private static final int MAX_COUNT = 100_000;
+
+    public Permits {
+      if (count < 1 || count > MAX_COUNT) {
+        throw new IllegalArgumentException(
+            "a semaphore needs 1 to " + MAX_COUNT + " permits, not " + count);
+      }
+    }
+
     @Override
     public List<Object> words() {
       return List.of("PERMITS", count);

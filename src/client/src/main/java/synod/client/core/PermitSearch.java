@@ -7,14 +7,15 @@ import java.util.stream.IntStream;
 
 /**
  * Gets a permit from a store that refuses {@code SYNOD ACQUIRE}, as it does until an upgrade from
- * level 13 is finished. It takes a free permit as an exclusive lock, so waiters have no order.
- * Whenever a permit ends, the claim asks for the queue again, and only then searches.
+ * level 13 is finished. It takes a free permit as an exclusive lock, so waiters have no order. It
+ * searches whenever a permit ends, and lets the claim ask for the queue once in each interval.
  */
 final class PermitSearch {
   private final ClientCore core;
   private final Claim claim;
   private final LockTerms semaphore;
   private Optional<Subscription> watch = Optional.empty();
+  private long refusedAt;
 
   PermitSearch(ClientCore core, Claim claim) {
     this.core = core;
@@ -29,7 +30,22 @@ final class PermitSearch {
         && (failure.is("ERR") || failure.is("NOPERM"));
   }
 
+  /** The store has just refused the queue. */
   void begin() {
+    refusedAt = core.timers.now();
+    search();
+  }
+
+  /** Whether the claim need not ask for the queue yet. Others would get the permit meanwhile. */
+  boolean isRecent() {
+    return untilNextAttempt() > 0;
+  }
+
+  private long untilNextAttempt() {
+    return refusedAt + semaphore.interval() - core.timers.now();
+  }
+
+  void search() {
     int count = ((LockMode.Permits) semaphore.mode()).count();
     List<String> permits =
         IntStream.rangeClosed(1, count).mapToObj(number -> semaphore.prefix() + number).toList();
@@ -61,7 +77,7 @@ final class PermitSearch {
     } else if (claim.waits()) {
       Subscription.Target permits = Subscription.Target.ofPrefix(semaphore.prefix(), 0);
       watch = watch.or(() -> Optional.of(core.watch(permits, this::observe)));
-      claim.waitFor(semaphore.interval());
+      claim.waitFor(untilNextAttempt());
     } else {
       claim.finish(Optional.empty());
     }
