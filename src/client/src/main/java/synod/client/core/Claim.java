@@ -2,7 +2,6 @@ package synod.client.core;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -29,9 +28,8 @@ public final class Claim {
   private final boolean waits;
   private final Listener listener;
   private final Timers.Timer next;
-  private final Timers.Timer timeout;
+  private final Deadline deadline;
   private final Backoff backoff = new Backoff();
-  private OptionalLong deadline = OptionalLong.empty();
   private Optional<Request> request = Optional.empty();
   private Optional<PermitSearch> search = Optional.empty();
 
@@ -63,7 +61,7 @@ public final class Claim {
     this.waits = waits;
     this.listener = listener;
     this.next = core.timers.timer(this::askAgain);
-    this.timeout = core.timers.timer(this::timeOut);
+    this.deadline = new Deadline(core.timers, this::timeOut);
   }
 
   Owner owner() {
@@ -76,10 +74,8 @@ public final class Claim {
 
   /** Limits the wait of this claim. */
   public Claim endingAfter(long nanos) {
-    long bounded = Timers.bounded(nanos);
     if (!isOver) {
-      deadline = OptionalLong.of(core.timers.now() + bounded);
-      timeout.start(Math.max(bounded, FIRST_ANSWER));
+      deadline.start(nanos);
     }
     return this;
   }
@@ -172,7 +168,7 @@ public final class Claim {
   /** Asks again after this delay at the latest. */
   void waitFor(long delay) {
     backoff.reset();
-    deadline.ifPresent(end -> timeout.start(end - core.timers.now()));
+    deadline.enforce();
     next.start(mustAskAgain ? 0 : delay);
   }
 
@@ -219,7 +215,7 @@ public final class Claim {
 
   private void stop() {
     isOver = true;
-    timeout.stop();
+    deadline.stop();
     next.stop();
     endSearch();
     core.locks.claims.remove(this);

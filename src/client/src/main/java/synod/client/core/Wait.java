@@ -1,6 +1,5 @@
 package synod.client.core;
 
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -11,14 +10,13 @@ public abstract class Wait {
   final ClientCore core;
 
   private final Consumer<Outcome> listener;
-  private final Timers.Timer timeout;
-  private OptionalLong deadline = OptionalLong.empty();
+  private final Deadline deadline;
   private boolean isOver;
 
   Wait(ClientCore core, Consumer<Outcome> listener) {
     this.core = core;
     this.listener = listener;
-    this.timeout = core.timers.timer(() -> end(new Outcome.Done(false, 0), false));
+    this.deadline = new Deadline(core.timers, () -> end(new Outcome.Done(false, 0), false));
   }
 
   abstract void begin();
@@ -28,18 +26,15 @@ public abstract class Wait {
 
   /** Limits the wait. An open barrier is passed even if the limit is below a round trip. */
   public final Wait endingAfter(long nanos) {
-    long bounded = Timers.bounded(nanos);
     if (!isOver) {
-      deadline = OptionalLong.of(core.timers.now() + bounded);
-      timeout.start(Math.max(bounded, Claim.FIRST_ANSWER));
+      deadline.start(nanos);
     }
     return this;
   }
 
   /** The store has shown that the barrier is closed. */
   final void block() {
-    deadline.ifPresent(end -> timeout.start(end - core.timers.now()));
-    deadline = OptionalLong.empty();
+    deadline.enforce();
   }
 
   final void pass() {
@@ -66,7 +61,7 @@ public abstract class Wait {
       return false;
     }
     isOver = true;
-    timeout.stop();
+    deadline.stop();
     core.recipes.waits.remove(this);
     stop(hasPassed);
     return true;
