@@ -2,9 +2,11 @@ package synod.commands;
 
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import synod.base.Bytes;
 
 /**
@@ -31,6 +33,7 @@ public record LockMode(Kind kind, int permits) {
   /** Each request and each hand-over may look at all permits. */
   public static final int MAX_PERMITS = 100_000;
 
+  private static final int SHA1_DIGITS = 40;
   private static final byte SEPARATOR = '/';
   private static final Bytes WRITER = Bytes.utf8("/write");
   private static final Bytes READER = Bytes.utf8("/read-");
@@ -144,11 +147,19 @@ public record LockMode(Kind kind, int permits) {
     boolean[] isFound = {false};
     database.scan(
         prefix,
-        first -> {
-          isFound[0] = first.name().startsWith(prefix);
-          return false;
+        key -> {
+          isFound[0] = isReader(prefix, key.name());
+          return !isFound[0] && key.name().startsWith(prefix);
         });
     return isFound[0];
+  }
+
+  /** A key such as {@code a/read-count} has the prefix too, and must not keep writers out. */
+  private static boolean isReader(Bytes prefix, Bytes key) {
+    return key.size() == prefix.size() + SHA1_DIGITS
+        && key.startsWith(prefix)
+        && IntStream.range(prefix.size(), key.size())
+            .allMatch(at -> HexFormat.isHexDigit(key.array()[at]));
   }
 
   /**
@@ -157,7 +168,7 @@ public record LockMode(Kind kind, int permits) {
    */
   public OptionalInt indexOf(Bytes lock, Bytes key) {
     if (kind != Kind.PERMITS) {
-      boolean isGrant = key.equals(join(lock, WRITER)) || key.startsWith(join(lock, READER));
+      boolean isGrant = key.equals(join(lock, WRITER)) || isReader(join(lock, READER), key);
       return isGrant ? OptionalInt.of(0) : OptionalInt.empty();
     }
     long number = Decimal.parse(part(key, lock.size() + 1, key.size())).orElse(0);

@@ -49,6 +49,12 @@ final class LockHandOver {
   /** For each shared queue, where the search for a free key goes on after its last hand-over. */
   private final Map<DatabaseKey, Integer> nextIndex = new TreeMap<>();
 
+  /**
+   * For each shared queue, how many changes the slot had when a search last found no free key. They
+   * need no further search. Otherwise each reader that expires would cost a scan of all others.
+   */
+  private final Map<DatabaseKey, Integer> searchedInVain = new TreeMap<>();
+
   /** The first waiter of a queue, and the free key that it gets. */
   record Due(DatabaseKey queue, Waiter waiter, Bytes key) {}
 
@@ -118,7 +124,9 @@ final class LockHandOver {
 
   private Optional<Due> dueInSharedQueue(DatabaseKey free) {
     Optional<DatabaseKey> queue =
-        LockMode.sharedQueueOf(free.name()).map(name -> new DatabaseKey(free.database(), name));
+        LockMode.sharedQueueOf(free.name())
+            .map(name -> new DatabaseKey(free.database(), name))
+            .filter(shared -> searched > searchedInVain.getOrDefault(shared, 0));
     Optional<Waiter> first = queue.flatMap(queues::first).filter(one -> one.mode().isShared());
     if (first.isEmpty()) {
       return Optional.empty();
@@ -135,8 +143,11 @@ final class LockHandOver {
   private Optional<Due> search(DatabaseKey queue, Waiter waiter, int start) {
     LockMode mode = waiter.mode();
     keys.databases().select(queue.database());
-    return mode.freeKey(mode.lockOf(queue.name()), waiter.owner(), start, keys)
-        .map(key -> new Due(queue, waiter, key));
+    Optional<Bytes> free = mode.freeKey(mode.lockOf(queue.name()), waiter.owner(), start, keys);
+    if (free.isEmpty()) {
+      searchedInVain.put(queue, keys.events().changes().size());
+    }
+    return free.map(key -> new Due(queue, waiter, key));
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.store.StateMachineFixture.command;
 import static synod.store.StateMachineFixture.shown;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -383,6 +384,39 @@ class SharedLocksTest {
     state.advance(1000).noOp();
 
     assertEquals(List.of("writer"), holders());
+  }
+
+  @Test
+  void readersThatDieTogetherCostOneSearchInEachSlot() {
+    List<String> readers =
+        IntStream.range(0, 2000)
+            .mapToObj(i -> "r" + i)
+            .sorted(Comparator.comparing(SharedLocksTest::keyOfReader))
+            .toList();
+    state.apply(
+        readers.stream()
+            .map(reader -> command(request(reader, 1000, "read")))
+            .toArray(Command[]::new));
+    await(readers.getLast(), "read");
+    await("writer", "write");
+    long before = state.store.tables().steps();
+
+    state.advance(1001).noOp();
+
+    long steps = state.store.tables().steps() - before;
+    assertTrue(steps < 10 * readers.size(), steps + " steps");
+    assertEquals(List.of(readers.getLast()), holders());
+  }
+
+  @Test
+  void onlyTheKeyOfAReaderKeepsAWriterOut() {
+    call("mset k/read-0 1 k/read-count 2 k/read-" + "x".repeat(40) + " 3");
+    await("ann", "read");
+    assertEquals("1", await("writer", "write"));
+
+    release("ann", "read");
+
+    assertEquals("writer", call("get k/write"));
   }
 
   @Test
