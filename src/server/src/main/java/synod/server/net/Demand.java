@@ -109,10 +109,22 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
   }
 
   private static Effort effortOf(Call call) {
-    if (call.has(Trait.MAY_TAKE_LONG)) {
+    if (call.has(Trait.MAY_TAKE_LONG) || impliesManyKeys(call)) {
       return Effort.LONG;
     }
     return call.has(Trait.RETURNS_DATA) ? Effort.DATA : Effort.PLAIN;
+  }
+
+  private static boolean impliesManyKeys(Call call) {
+    return call.is(0, "SYNOD")
+        && DoCommand.commandsIn(call.arguments()).stream().anyMatch(Demand::impliesManyKeys);
+  }
+
+  private static boolean impliesManyKeys(List<Bytes> command) {
+    Arguments arguments = new Arguments(command);
+    return RedisCommands.find(arguments)
+        .filter(known -> known.usage().keys().areManyImplied(arguments))
+        .isPresent();
   }
 
   private static Order orderOf(Call call) {
@@ -159,7 +171,8 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     for (List<Bytes> call : ConditionalCommands.unfold(calls)) {
       RedisCommand command = RedisCommands.find(new Arguments(call)).orElseThrow();
       boolean isScript = command.usage().has(Trait.RUNS_SCRIPT);
-      boolean mayTakeLong = isScript || command.usage().has(Trait.MAY_TAKE_LONG);
+      boolean mayTakeLong =
+          isScript || command.usage().has(Trait.MAY_TAKE_LONG) || impliesManyKeys(call);
       kind = 31 * kind + (mayTakeLong ? kindOfLong(call) : call.get(0).hashCode());
       effort = mayTakeLong ? Effort.LONG : effort;
     }

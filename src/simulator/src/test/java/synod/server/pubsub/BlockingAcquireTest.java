@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,37 @@ final class BlockingAcquireTest extends WatchFixture {
     }
 
     assertFalse(bob.hasReply());
+  }
+
+  /** Otherwise a hundred of them share a slot, and all other clients wait for seconds. */
+  @ParameterizedTest
+  @CsvSource({
+    "SYNOD ACQUIRE k ann PX 9000 PERMITS 100, false",
+    "SYNOD ACQUIRE k ann PX 9000 PERMITS 50000, true",
+    "SYNOD RELEASE k ann PERMITS 50000, true",
+    "SYNOD IF THEN 6 SYNOD RELEASE k ann PERMITS 50000, true"
+  })
+  void pipelinedRequestsForALargeSemaphoreGetASlotEach(String request, boolean isLong) {
+    TestClient client = connect();
+    long before = loggedSlots();
+
+    client.send(
+        IntStream.range(0, 8)
+            .mapToObj(i -> request.replace("ann", "ann" + i) + "\r\n")
+            .collect(Collectors.joining()));
+
+    for (int i = 0; i < 8; i++) {
+      assertFalse(client.reply().startsWith("-"));
+    }
+    assertEquals(isLong, loggedSlots() - before >= 8);
+  }
+
+  @Test
+  void theNameOfTheLastPermitMustFitTheLimitOfKeys() {
+    String request = "SYNOD ACQUIRE " + "k".repeat(limits().maxKeyBytes() - 4) + " ann PX 9000 ";
+
+    assertTrue(run(request + "PERMITS 1000").startsWith("-ERR"));
+    assertTrue(run(request + "PERMITS 999").startsWith("[k"));
   }
 
   @Test

@@ -46,6 +46,8 @@ public enum Keys {
 
   public static final int MODE_OF_RELEASE = 4;
 
+  private static final int FEW_PERMITS = 100;
+
   private final int first;
   private final int last;
   private final int step;
@@ -129,6 +131,11 @@ public enum Keys {
   /** Whether the other arguments tell where the keys are. */
   public boolean areMovable() {
     return (this != NONE && first == 0) || this == FIRST_AND_COUNTED || haveMovableTarget();
+  }
+
+  /** Whether a few arguments stand for many keys, so that the request may take long. */
+  public boolean areManyImplied(Arguments arguments) {
+    return (this == OF_ACQUIRE || this == OF_RELEASE) && of(arguments).size() > FEW_PERMITS;
   }
 
   /** Whether the command may create a key that has no fixed position. */

@@ -2,6 +2,7 @@ package synod.commands.usage;
 
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import synod.base.Bytes;
@@ -188,7 +189,10 @@ public record Usage(
       checkKey(arguments.get(i), maxKeyBytes);
     }
     if (keys.haveMovableTarget() || keys == Keys.COMPARED) {
-      keys.of(arguments).forEach(key -> checkKey(key, maxKeyBytes));
+      List<Bytes> all = keys.of(arguments);
+      // The last permit has the longest name.
+      (keys.areManyImplied(arguments) ? List.of(all.getLast()) : all)
+          .forEach(key -> checkKey(key, maxKeyBytes));
     }
   }
 
