@@ -36,9 +36,12 @@ public interface LockQueues {
   /** Returns whether this owner was waiting. */
   boolean leave(DatabaseKey lock, Bytes owner);
 
+  /** The first waiter that has not expired. It removes those before, so each is passed once. */
+  Optional<Waiter> first(DatabaseKey lock);
+
   /**
-   * The first waiter of a lock that has a free key. If its mode allows, it gets that key after the
-   * present command, unless the command creates the key.
+   * The waiter to which a lock without a key is due. It gets the lock after the present command,
+   * unless that creates the key.
    */
   Optional<Waiter> dueOwnerOf(DatabaseKey lock);
 }

@@ -74,6 +74,21 @@ public final class AcquireCommands {
       return mode.heldKey(lock, owner, database);
     }
 
+    /** A waiter has no grant, so its requests need no search among the permits. */
+    boolean isWaiting(Database database) {
+      return database.hasLockWaiters() && database.lockQueues().isWaiting(queue(database), owner);
+    }
+
+    /** Whether no other owner waits ahead of this one. */
+    boolean isNext(Database database) {
+      return !database.hasLockWaiters()
+          || database
+              .lockQueues()
+              .first(queue(database))
+              .map(first -> first.owner().equals(owner))
+              .orElse(true);
+    }
+
     boolean leaveQueue(Database database) {
       return database.hasLockWaiters() && database.lockQueues().leave(queue(database), owner);
     }
@@ -121,15 +136,14 @@ public final class AcquireCommands {
   /** The owner has its grant or waits for it. A standby must outlast a full store. */
   private static boolean isRepeat(Arguments arguments, Database database) {
     Claim claim = Request.of(arguments).claim();
-    return database.lockQueues().isWaiting(claim.queue(database), claim.owner())
-        || claim.heldKey(database).isPresent();
+    return claim.isWaiting(database) || claim.heldKey(database).isPresent();
   }
 
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
   private static Reply acquire(Arguments arguments, Database database) {
     Request request = Request.of(arguments);
     Claim claim = request.claim();
-    Optional<Bytes> held = claim.heldKey(database);
+    Optional<Bytes> held = claim.isWaiting(database) ? Optional.empty() : claim.heldKey(database);
     Optional<Bytes> granted = held.or(() -> keyFor(request, database));
     if (granted.isEmpty()) {
       long place = request.waits() ? join(request, database) : 0;
@@ -157,19 +171,9 @@ public final class AcquireCommands {
         && LockMode.READ.heldKey(claim.lock(), claim.owner(), database).isPresent()) {
       throw CommandError.of("the owner has the read lock, and would wait for itself");
     }
-    return claim
-        .mode()
-        .freeKey(claim.lock(), claim.owner(), 0, database)
-        .filter(free -> isNext(claim, database));
-  }
-
-  private static boolean isNext(Claim claim, Database database) {
-    return !database.hasLockWaiters()
-        || database
-            .lockQueues()
-            .dueOwnerOf(claim.queue(database))
-            .map(first -> first.owner().equals(claim.owner()))
-            .orElse(true);
+    return claim.isNext(database)
+        ? claim.mode().freeKey(claim.lock(), claim.owner(), 0, database)
+        : Optional.empty();
   }
 
   private static long join(Request request, Database database) {

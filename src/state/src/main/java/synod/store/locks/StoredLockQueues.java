@@ -148,7 +148,7 @@ public final class StoredLockQueues implements LockQueues {
     return lock;
   }
 
-  /** The first waiter that has not expired. It removes those before, so each is passed once. */
+  @Override
   public Optional<Waiter> first(DatabaseKey lock) {
     if (table.size() == 0) {
       return Optional.empty();

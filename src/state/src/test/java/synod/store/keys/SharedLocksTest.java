@@ -306,6 +306,18 @@ class SharedLocksTest {
   }
 
   @Test
+  void aWaiterKeepsItsPositionWithoutASearchAmongThePermits() {
+    String mode = "permits 500";
+    IntStream.range(0, 502).forEach(i -> await("o" + i, mode));
+    long before = state.store.tables().steps();
+
+    assertEquals("2", await("o501", mode));
+
+    long steps = state.store.tables().steps() - before;
+    assertTrue(steps < 100, steps + " steps");
+  }
+
+  @Test
   void theLargestSemaphoreFitsTheLimitsOfACommand() {
     assertEquals("k/1", await("ann", "permits " + LockMode.MAX_PERMITS));
   }
