@@ -157,6 +157,21 @@ final class SharedLockClientTest extends ClientFixture {
     assertTrue(requests.get(2).getNow(null).isHeld());
   }
 
+  @Test
+  void aWaiterThatTheQueueHasPassedJoinsItBeforeItsNextInterval() {
+    refuse(request -> request.contains("ACQUIRE"), "ERR the upgrade is not finished");
+    var requests = holdersAnd(1);
+    refuse(request -> false, "");
+    pass(1_000);
+    CompletableFuture<HeldLock> queued = askForPermit();
+
+    requests.get(0).join().close();
+    pass(100);
+
+    assertTrue(queued.isDone());
+    assertEquals(1, store().lockWaiters());
+  }
+
   // ---------------------------------------------------------------- read-write locks
 
   private FencedReadWriteLock readWrite() {

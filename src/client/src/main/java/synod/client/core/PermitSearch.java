@@ -8,9 +8,12 @@ import java.util.stream.IntStream;
 /**
  * Gets a permit from a store that refuses {@code SYNOD ACQUIRE}, as it does until an upgrade from
  * level 13 is finished. It takes a free permit as an exclusive lock, so waiters have no order. It
- * searches whenever a permit ends, and lets the claim ask for the queue once in each interval.
+ * searches whenever a permit ends, and from time to time the claim asks for the queue again.
  */
 final class PermitSearch {
+  /** Once the store has a queue, its waiters get all permits. So this time must be short. */
+  private static final long RECENT = Timers.SECOND;
+
   private final ClientCore core;
   private final Claim claim;
   private final LockTerms semaphore;
@@ -38,11 +41,7 @@ final class PermitSearch {
 
   /** Whether the claim need not ask for the queue yet. Others would get the permit meanwhile. */
   boolean isRecent() {
-    return untilNextAttempt() > 0;
-  }
-
-  private long untilNextAttempt() {
-    return refusedAt + semaphore.interval() - core.timers.now();
+    return core.timers.now() - refusedAt < Math.min(RECENT, semaphore.interval());
   }
 
   void search() {
@@ -77,7 +76,7 @@ final class PermitSearch {
     } else if (claim.waits()) {
       Subscription.Target permits = Subscription.Target.ofPrefix(semaphore.prefix(), 0);
       watch = watch.or(() -> Optional.of(core.watch(permits, this::observe)));
-      claim.waitFor(untilNextAttempt());
+      claim.waitFor(semaphore.interval());
     } else {
       claim.finish(Optional.empty());
     }
