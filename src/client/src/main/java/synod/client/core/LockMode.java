@@ -73,7 +73,7 @@ public sealed interface LockMode {
 
     @Override
     public boolean grants(String rest) {
-      return rest.startsWith("/read-");
+      return rest.matches("/read-[0-9a-f]{40}");
     }
   }
 }
