@@ -208,7 +208,8 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
         client.label(),
         memory.held() >> 10,
         memory.mostlyIn().label());
-    close();
+    life.close();
+    writer.receipts().close(); // only that frees the memory
     pushes.stopListening();
   }
 
@@ -330,7 +331,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
   @Override
   public void close() {
     life.close();
-    writer.receipts().close();
+    writer.receipts().closeWhenAcknowledged();
   }
 
   private void closing() {

@@ -44,6 +44,9 @@ final class Receipts {
   /** The end of a connection waits for this check. */
   private static final Duration CHECK_AFTER_CLOSE = Duration.ofMillis(5);
 
+  /** Linux and Windows delay an acknowledgement by 200 ms at most. */
+  private static final Duration LAST_ACKNOWLEDGEMENT = Duration.ofMillis(250);
+
   /** A machine that acknowledges nothing for this long loses its connection, and so its job. */
   private static final long SILENT_MS = Holder.LAPSE_MS;
 
@@ -155,6 +158,20 @@ final class Receipts {
     check();
     abort();
     channel.close();
+  }
+
+  /**
+   * The same if the server ends the connection. A worker may have its job while its kernel still
+   * delays the acknowledgement, and the job would then run twice. So the close waits for that.
+   */
+  void closeWhenAcknowledged() {
+    check();
+    if (unacknowledged.isEmpty() || open > unacknowledged.size() || areInBuffer()) {
+      close();
+    } else {
+      afterAll(channel::close);
+      loop.after(LAST_ACKNOWLEDGEMENT, this::close);
+    }
   }
 
   /**

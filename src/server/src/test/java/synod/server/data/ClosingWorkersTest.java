@@ -90,6 +90,25 @@ class ClosingWorkersTest extends ServerFixture {
     assertEquals("[]", ask("LRANGE jobs 0 -1"));
   }
 
+  /** After a first exchange, the worker's kernel delays its acknowledgements by about 40 ms. */
+  @Test
+  void aWorkerThatIsKilledJustAfterItsJobKeepsTheJob() throws IOException {
+    try (RawClient operator = new RawClient(server)) {
+      for (int job = 0; job < 10; job++) {
+        operator.call("RPUSH", "jobs", "a").reply();
+        try (RawClient worker = new RawClient(server)) {
+          String id = worker.call("CLIENT", "ID").reply().substring(1);
+          assertEquals("[jobs, a]", worker.call("BLPOP", "jobs", "0").reply());
+
+          assertEquals(":1", operator.call("CLIENT", "KILL", "ID", id).reply());
+          awaitUntil("nothing is held", () -> ask("INFO clients").contains("held_pops:0"));
+        }
+      }
+    }
+
+    assertEquals("[]", ask("LRANGE jobs 0 -1"));
+  }
+
   /** Releases the pop. The event loop runs the action at the start of its slot. */
   private void applyAfter(Executable action) {
     replica.measureWith(

@@ -47,6 +47,17 @@ final class ReceiptsTest extends SimulatedFixture {
   }
 
   @Test
+  void aDeadWorkerThatIsKilledLosesItsJobSoon() {
+    waiting("BRPOP", "jobs", "0").die(3_600_000);
+    ask("LPUSH", "jobs", "job");
+
+    ask("CLIENT", "KILL", "TYPE", "normal");
+    pass(400);
+
+    assertEquals("[job]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  @Test
   void aStopWaitsForTheAcknowledgement() {
     TestClient worker = connect(machine, new Line(1 << 16, 1 << 16, 20_000, 0));
     worker.call("BRPOP", "jobs", "0");
