@@ -30,7 +30,7 @@ class ClosingSendersTest extends ServerFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"BLPOP l 0", "BLMOVE l d LEFT LEFT 1"})
+  @ValueSource(strings = {"BLPOP l 0", "BLMOVE l d LEFT LEFT 60"})
   void requestsBehindABlockingCommandRunToo(String blocking) throws IOException {
     for (int i = 0; i < 10; i++) {
       new RawClient(server).send("RPUSH l 1\r\n" + blocking + "\r\nINCR n\r\n").close();
