@@ -30,6 +30,10 @@ import synod.commands.usage.RedisCommand;
 public final class AcquireCommands {
   public static final String ACQUIRE = "synod acquire";
 
+  private static final String OF_ACQUIRE =
+      "name owner PX ms [PERMITS n|WRITE|READ [WITH writer]] [WAIT|BLOCK ms]";
+  private static final String OF_RELEASE = "name owner [PERMITS n|WRITE|READ]";
+
   public static final List<RedisCommand> ALL =
       Category.STRING.of(
           adds(
@@ -37,9 +41,9 @@ public final class AcquireCommands {
                   -6,
                   Keys.OF_ACQUIRE,
                   O_M,
-                  "name owner PX ms [PERMITS n|WRITE|READ [WITH writer]] [WAIT|BLOCK ms]: takes a lock"
-                      + " or a permit. Answers its key and fencing token, or else nil, the position"
-                      + " in the queue and a version",
+                  OF_ACQUIRE
+                      + ": takes a lock or a permit. Answers its key and fencing token, or else"
+                      + " nil, the position in the queue and a version",
                   AcquireCommands::acquire)
               .addsNothingIf(AcquireCommands::isRepeat)
               .claims(AcquireCommands::claim)
@@ -49,8 +53,9 @@ public final class AcquireCommands {
                   -4,
                   Keys.OF_RELEASE,
                   O_M,
-                  "name owner [PERMITS n|WRITE|READ]: releases a lock or a permit, or leaves its"
-                      + " queue. Answers 0 if the owner had none",
+                  OF_RELEASE
+                      + ": releases a lock or a permit, or leaves its queue. Answers 0 if the"
+                      + " owner had none",
                   AcquireCommands::release)
               .since(Level.COORDINATION));
 
@@ -113,7 +118,7 @@ public final class AcquireCommands {
       if (next + 2 == end && arguments.is(next, "BLOCK")) {
         checkTimeout(arguments, next + 1);
       } else if (next < end && !(next + 1 == end && arguments.is(next, "WAIT"))) {
-        throw CommandError.syntax();
+        throw CommandError.of("syntax error, use SYNOD ACQUIRE " + OF_ACQUIRE);
       }
       return new Request(claim, lifetime, writer, next < end);
     }
@@ -187,7 +192,7 @@ public final class AcquireCommands {
   private static Reply release(Arguments arguments, Database database) {
     Claim claim = Claim.at(Keys.MODE_OF_RELEASE, arguments);
     if (arguments.size() > Keys.MODE_OF_RELEASE + claim.mode().words()) {
-      throw CommandError.syntax();
+      throw CommandError.of("syntax error, use SYNOD RELEASE " + OF_RELEASE);
     }
     // A waiter has no grant, and can leave even if a key of the lock has another type.
     return Reply.of(

@@ -154,22 +154,22 @@ class SharedLocksTest {
           synod acquire k o px 9 permits 0           | ERR PERMITS must be a number from 1 to 100000
           synod acquire k o px 9 permits 100001      | ERR PERMITS must be a number from 1 to 100000
           synod acquire k o px 9 permits two         | ERR PERMITS must be a number from 1 to 100000
-          synod acquire k o px 9 permits             | ERR syntax error
-          synod acquire k o px 9 read write          | ERR syntax error
-          synod acquire k o px 9 write with o        | ERR syntax error
-          synod acquire k o px 9 read with           | ERR syntax error
-          synod acquire k o px 9 wait read           | ERR syntax error
-          synod acquire k o px 9 wait block 5        | ERR syntax error
-          synod acquire k o px 9 block               | ERR syntax error
+          synod acquire k o px 9 permits             | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 read write          | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 write with o        | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 read with           | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 wait read           | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 wait block 5        | ERR syntax error, use SYNOD ACQUIRE name owner
+          synod acquire k o px 9 block               | ERR syntax error, use SYNOD ACQUIRE name owner
           synod acquire k o px 9 block -1            | ERR timeout is negative
           synod acquire k o px 9 block soon          | ERR timeout is not an integer or out of range
           synod acquire k o px 0 read                | ERR invalid expire time in 'synod acquire' command
           synod acquire k o pxat 9 read              | ERR syntax error
           synod release k o permits 0                | ERR PERMITS must be a number from 1 to 100000
-          synod release k o wait                     | ERR syntax error
+          synod release k o wait                     | ERR syntax error, use SYNOD RELEASE name owner
           """)
   void refusesWrongArguments(String request, String error) {
-    assertEquals(error, call(request));
+    assertEquals(error, call(request).replaceFirst("(?<=name owner) .*", ""));
 
     assertEquals("0", call("dbsize"));
   }
