@@ -54,6 +54,8 @@ final class LocksCommandTest extends StoreFixture {
 
     assertEquals(List.of("token left ms lock owner", "N N a* ann"), shown("locks a*"));
     assertEquals(List.of("(none)"), shown("locks b"));
+    assertEquals(
+        "{\"rows\":[],\"rows2\":[]}", ok("locks b --json").replaceAll("\\s|\"ok\":true,", ""));
   }
 
   @Test

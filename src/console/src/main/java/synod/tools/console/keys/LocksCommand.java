@@ -33,14 +33,14 @@ public final class LocksCommand {
 
   private void run(List<String> arguments) throws ConsoleCommand.Failed {
     Listing found = scan(arguments.isEmpty() ? "" : arguments.getFirst());
-    if (found.holders().isEmpty()) {
+    if (found.holders().isEmpty() && !screen.isJson()) {
       screen.print("(none)");
       return;
     }
     TextTable holders = new TextTable("token", "left ms", "lock", "owner");
     found.holders().values().stream().limit(SHOWN).forEach(holder -> addHolder(holder, holders));
     screen.print(holders);
-    if (!found.queues().isEmpty()) {
+    if (!found.queues().isEmpty() || screen.isJson()) {
       TextTable waiters = new TextTable("position", "of", "mode", "left ms", "lock", "waiter");
       found.queues().values().stream()
           .sorted(Comparator.comparingLong(queue -> -queue.items().get(1).number()))
