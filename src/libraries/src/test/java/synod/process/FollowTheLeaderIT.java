@@ -42,6 +42,7 @@ final class FollowTheLeaderIT {
   private void survive(Processes processes, boolean hasTimeouts, Consumer<FollowingPrograms> faults)
       throws Exception {
     Programs.needPython("redis", "python3-redis");
+    Programs.needPythonWithRedis7();
     String node = Programs.withNodePackages("node").resolve("follow.mjs").toString();
     String python = Programs.SOURCES.resolve("python/follow.py").toString();
     // In Cluster mode, node-redis stays at its first replica for as long as that serves.
@@ -55,8 +56,11 @@ final class FollowTheLeaderIT {
           programs.startWriter(
               library + "-" + mode, withPorts(processes, "node", node, library, mode, timeout));
         }
+        // In Cluster mode, redis-py 4.3 waits for five timeouts before it looks for a new master.
+        boolean needsNew = hasTimeouts && mode.equals("cluster");
+        String interpreter = needsNew ? Programs.PYTHON_WITH_REDIS_7 : Programs.PYTHON;
         programs.startWriter(
-            "redis-py-" + mode, withPorts(processes, Programs.PYTHON, python, mode, timeout));
+            "redis-py-" + mode, withPorts(processes, interpreter, python, mode, timeout));
       }
 
       programs.survive(() -> faults.accept(programs));

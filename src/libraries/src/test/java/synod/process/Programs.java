@@ -25,12 +25,19 @@ final class Programs {
   static final Path SOURCES = HOME.resolve("src/libraries");
   static final String PYTHON = "/usr/bin/python3";
 
+  /** Debian has redis-py 4.3. */
+  static final String PYTHON_WITH_REDIS_7 = "python-with-redis7";
+
   private static final int TIMEOUT_SECONDS = 180;
 
   private Programs() {}
 
   static void needPython(String module, String debianPackage) {
     need(Path.of("/usr/lib/python3/dist-packages"), module, debianPackage);
+  }
+
+  static void needPythonWithRedis7() {
+    Tools.need(PYTHON_WITH_REDIS_7, "none; .ci/install takes redis-py from conda-forge");
   }
 
   static void needPhp(String library, String debianPackage) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
-import synod.fixtures.Tools;
 
 /**
  * Runs the code of {@code docs/use/recipes.md} with each library. The programs in {@code
@@ -31,7 +30,6 @@ import synod.fixtures.Tools;
 @Tag("libraries")
 @ExtendWith(SharedCluster.class)
 final class RecipesIT {
-  private static final String PYTHON = "python-with-redis7";
   private static final Pattern FILE = Pattern.compile("(?s)```\\w+\n(?://|#) (\\S+)\n(.*?)```");
   private static final Pattern OPEN =
       Pattern.compile("(?s)import [^\n]* from '(?:io)?redis'\n\nfunction open.*?\n}\n");
@@ -104,7 +102,7 @@ final class RecipesIT {
   // ---------------------------------------------------------------- the programs
 
   private void start(Path home, List<String> urls) throws IOException {
-    Tools.need(PYTHON, "none; conda-forge has redis-py");
+    Programs.needPythonWithRedis7();
     Path packages = Programs.withNodePackages("node").resolve("node_modules");
     Files.createSymbolicLink(home.resolve("node_modules"), packages);
     String page = Files.readString(Programs.HOME.resolve("docs/use/recipes.md"));
@@ -113,7 +111,7 @@ final class RecipesIT {
     launch(home.resolve("node-redis"), page, List.of("node", "use.mjs"), urls);
     String withIoredis = page.replace(opens.get(0), opens.get(1));
     launch(home.resolve("ioredis"), withIoredis, List.of("node", "use.mjs"), urls);
-    launch(home.resolve("redis-py"), page, List.of(PYTHON, "use.py"), urls);
+    launch(home.resolve("redis-py"), page, List.of(Programs.PYTHON_WITH_REDIS_7, "use.py"), urls);
   }
 
   private void launch(Path folder, String page, List<String> program, List<String> urls)

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import synod.fixtures.Relay;
-import synod.fixtures.Tools;
 import synod.process.RetryingLibraries.Client;
 import synod.process.RetryingLibraries.Mode;
 
@@ -41,7 +40,6 @@ final class RetriesIT {
   /** No other reply is this number plus one, so only the first attempt loses its reply. */
   private static final long START = 1_000_000;
 
-  private static final String PYTHON = "python-with-redis7";
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** Standalone clients use this follower. */
@@ -70,7 +68,7 @@ final class RetriesIT {
 
   @Test
   void aClientRepeatsOnlyWhereTheManualSaysSoAndStillFollowsTheLeader() throws IOException {
-    Tools.need(PYTHON, "none; .ci/install takes redis-py from conda-forge");
+    Programs.needPythonWithRedis7();
     Map<Client, Boolean> repeats = clientsOfTheManual();
     processes.announce(port -> relays.computeIfAbsent(port, RetriesIT::startRelay).port());
     processes.startThree(directory);
@@ -162,7 +160,10 @@ final class RetriesIT {
   private void start(Client client, RetryingLibraries libraries) throws IOException {
     switch (client.library()) {
       case "redis-py" ->
-          startScript(client, PYTHON, Programs.SOURCES.resolve("python/repeat.py").toString());
+          startScript(
+              client,
+              Programs.PYTHON_WITH_REDIS_7,
+              Programs.SOURCES.resolve("python/repeat.py").toString());
       case "ioredis", "node-redis" -> {
         Path script = Programs.withNodePackages("node").resolve("repeat.mjs");
         startScript(client, "node", script.toString(), client.library());
