@@ -49,7 +49,7 @@ class WholeLineIT {
       start 1; pause 1; resume 1; readmit 1; cut 1 2; member replace 1; quorums 1 1; repair 1
       config set store.max-memory 9MiB; reload 1; cache add 0; leases on; upgrade finish; events 1
       use 1; explain a; history 1; load put 1 1 1; bench 1; trace 1s new.svg; help put
-      isolate 1; partition 1; slow 1 200
+      isolate 1; partition 1; slow 1 200; locks a
       """;
 
   /** These take any further word as a name or a command. */
