@@ -13,7 +13,6 @@ import synod.base.Invariant;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.store.StoreReader;
-import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.world.Observer;
@@ -44,7 +43,7 @@ final class RecipeHistory implements Observer {
   private final List<Set<String>> meetings = new ArrayList<>();
 
   private final List<Round> rounds = new ArrayList<>();
-  private long nextVersion;
+  private final ChangeCursor cursor = new ChangeCursor(ALL);
   private int removals;
 
   /** The two last sets have the members that have not ceased to wait, or to exist, since then. */
@@ -62,16 +61,7 @@ final class RecipeHistory implements Observer {
   /** Its last process may have died while it applied a slot. */
   @Override
   public void processStarted(SimulatedReplica at) {
-    ChangeHistory history = at.state().changes();
-    nextVersion = nextVersion == 0 ? history.next() : nextVersion;
-    while (nextVersion < history.next()) {
-      ChangeHistory.Page page =
-          history
-              .read(ChangeHistory.Place.of(nextVersion), key -> key.utf8().startsWith(ALL))
-              .orElseThrow();
-      page.changes().forEach(change -> add(change, at.state().reader()));
-      nextVersion = page.next().version();
-    }
+    cursor.catchUp(at, change -> add(change, at.state().reader()));
   }
 
   private void add(KeyChange change, StoreReader store) {

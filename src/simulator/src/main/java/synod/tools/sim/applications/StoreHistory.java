@@ -11,7 +11,6 @@ import synod.base.Invariant;
 import synod.commands.Database;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
-import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.tools.sim.world.Observer;
 import synod.tools.sim.world.SimulatedReplica;
@@ -34,7 +33,7 @@ final class StoreHistory implements Observer {
   private final Map<String, String> values = new TreeMap<>();
   private final Map<String, Holder> lastHolders = new TreeMap<>();
   private final Runnable onLockFreed;
-  private long nextVersion;
+  private final ChangeCursor cursor = new ChangeCursor(ALL);
   private long waiters;
   private int expiries;
 
@@ -59,15 +58,7 @@ final class StoreHistory implements Observer {
   }
 
   private void catchUp(SimulatedReplica at) {
-    ChangeHistory history = at.state().changes();
-    nextVersion = nextVersion == 0 ? history.next() : nextVersion;
-    while (nextVersion < history.next()) {
-      ChangeHistory.Page page =
-          history
-              .read(ChangeHistory.Place.of(nextVersion), key -> key.utf8().startsWith(ALL))
-              .orElseThrow();
-      page.changes().forEach(change -> add(change, at));
-      nextVersion = page.next().version();
+    if (cursor.catchUp(at, change -> add(change, at))) {
       waiters = at.state().reader().lockWaiters();
     }
   }
@@ -140,6 +131,6 @@ final class StoreHistory implements Observer {
   }
 
   long nextVersion() {
-    return nextVersion;
+    return cursor.nextVersion();
   }
 }
