@@ -94,7 +94,7 @@ public final class Segments implements AutoCloseable {
     while (inUse.getFirst().number() < number && released < bytes) {
       Segment old = inUse.removeFirst();
       released += old.size();
-      if (spare.isEmpty() && old.size() <= segmentBytes) {
+      if (spare.isEmpty() && old.size() <= segmentBytes && !old.mayHaveLargePages) {
         spare = Optional.of(old.renumber(inUse.getLast().number() + 1));
       } else {
         old.delete();
@@ -117,7 +117,8 @@ public final class Segments implements AutoCloseable {
    *
    * <p>The file grows page by page. Since Linux 6.16, ext4 keeps a larger write together in the
    * page cache, and each later sync of a few bytes there would write all of it again: 1 MiB for a
-   * group of 100 bytes.
+   * group of 100 bytes. Only large groups extend the file in one write each, and nothing overwrites
+   * them: such a file is not used again.
    */
   public static final class Segment implements AutoCloseable {
     private static final int ZEROS = 1 << 20;
@@ -141,6 +142,7 @@ public final class Segments implements AutoCloseable {
     /** A moving average. One small group among large ones must not have them written twice. */
     private long usualGroup;
 
+    private boolean mayHaveLargePages;
     private boolean isReopened;
     private volatile boolean released;
 
@@ -170,6 +172,7 @@ public final class Segments implements AutoCloseable {
                 : FileChannel.open(path, StandardOpenOption.READ);
         Segment segment = new Segment(number, path, file, file.size());
         segment.isReopened = true;
+        segment.mayHaveLargePages = segment.length > 0; // the page cache outlives a process
         return segment;
       } catch (IOException e) {
         throw DurableFiles.failure("open", path, e);
@@ -222,7 +225,6 @@ public final class Segments implements AutoCloseable {
       long offset = end;
       int size = group.remaining();
       usualGroup = usualGroup == 0 ? size : usualGroup + (size - usualGroup) / RECENT_GROUPS;
-      boolean isSmall = usualGroup < LARGE_GROUP;
       try {
         if (isReopened) {
           cutTail();
@@ -235,13 +237,17 @@ public final class Segments implements AutoCloseable {
         }
         extend(write(group, offset + group.position() - begin), slot);
         if (end > length) {
-          long zeros = isSmall ? Math.min(ZEROS, segmentBytes - end) : 0;
+          long zeros = hasSmallGroups() ? Math.min(ZEROS, segmentBytes - end) : 0;
           length = zeros > 0 ? write(ByteBuffer.allocate((int) zeros), end) : end;
         }
         return offset;
       } catch (IOException e) {
         throw DurableFiles.failure("write to", path, e);
       }
+    }
+
+    private boolean hasSmallGroups() {
+      return usualGroup < LARGE_GROUP;
     }
 
     /** A crash after a part leaves a torn group, as a crash during any write may. */
@@ -262,7 +268,9 @@ public final class Segments implements AutoCloseable {
       int limit = bytes.limit();
       long next = offset;
       while (bytes.position() < limit) {
-        long atOnce = next < length ? length - next : PAGE - next % PAGE;
+        mayHaveLargePages |= next >= length && !hasSmallGroups();
+        long growth = hasSmallGroups() ? PAGE - next % PAGE : limit;
+        long atOnce = next < length ? length - next : growth;
         bytes.limit((int) Math.min(limit, bytes.position() + atOnce));
         next += file.write(bytes, next);
       }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
 import synod.base.StoreException;
 import synod.paxos.Acceptance;
@@ -125,22 +127,48 @@ class LogTest extends JournalContractTest {
   @Test
   @Tag("full")
   void aSmallGroupWritesFewPages() throws IOException {
-    Path counters = Path.of("/proc/self/io");
-    assumeTrue(Files.isReadable(counters), "no count of the written bytes here");
     for (String reopened : List.of("log", killed("reopened"))) {
       Log small = reopened.equals("log") ? log : open(reopened);
       small.accept(new Acceptance(1, B1, Batch.noOp(1)));
       small.sync();
 
-      long before = writtenBytes(counters);
-      for (long slot = 2; slot <= 21; slot++) {
-        small.accept(acceptance(slot, B1, "x".repeat(2_000)));
-        small.sync();
-      }
-
-      long each = (writtenBytes(counters) - before) / 20;
-      assertTrue(each <= 12 << 10, reopened + ": " + each + " bytes for each group");
+      assertSmallGroupsWriteFewPages(small, 2, 20);
     }
+  }
+
+  /** They begin behind a large group, and continue where a file could be used again. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("full")
+  void aSmallGroupWritesFewPagesAfterLargeOnes(boolean restarts) throws IOException {
+    for (long slot = 1; slot <= 3; slot++) {
+      log.accept(acceptance(slot, B1, "x".repeat(60_000)));
+      log.apply(slot);
+      log.sync();
+    }
+    if (restarts) {
+      log.close();
+      log = open("log");
+    }
+    log.truncate(3);
+    log.onSnapshot(3);
+    log.releaseSegments();
+
+    assertSmallGroupsWriteFewPages(log, 4, 30);
+  }
+
+  private static void assertSmallGroupsWriteFewPages(Log log, long firstSlot, int groups)
+      throws IOException {
+    Path counters = Path.of("/proc/self/io");
+    assumeTrue(Files.isReadable(counters), "no count of the written bytes here");
+    long before = writtenBytes(counters);
+    for (long slot = firstSlot; slot < firstSlot + groups; slot++) {
+      log.accept(acceptance(slot, B1, "x".repeat(2_000)));
+      log.sync();
+    }
+
+    long each = (writtenBytes(counters) - before) / groups;
+    assertTrue(each <= 12 << 10, each + " bytes for each group");
   }
 
   @Test
