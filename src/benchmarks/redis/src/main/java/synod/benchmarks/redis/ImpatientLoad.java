@@ -27,6 +27,12 @@ final class ImpatientLoad implements AutoCloseable {
   /** A generator that has fallen behind must still read replies and close connections. */
   private static final int MAX_AT_ONCE = 64;
 
+  /**
+   * More than a server admits by default, and fewer than a process may open. Beyond this, a request
+   * fails at once, as it does in an exhausted pool.
+   */
+  private static final int MAX_CONNECTIONS = 15_000;
+
   private final InetSocketAddress server;
   private final byte[] request;
   private final Selector selector = Selector.open();
@@ -38,13 +44,10 @@ final class ImpatientLoad implements AutoCloseable {
 
   private static final class Request {
     private final long sentAt = System.nanoTime();
-    private final Link link;
     private long took = Long.MAX_VALUE;
-    private boolean hasReply;
 
-    Request(Link link) {
-      this.link = link;
-    }
+    /** Present from the sending until the reply. */
+    private @Nullable Link link;
   }
 
   /** The requests are pipelined on so many connections. With 0, each has one to itself. */
@@ -63,9 +66,11 @@ final class ImpatientLoad implements AutoCloseable {
     for (long sent = 0; System.nanoTime() - began < time.toNanos(); ) {
       double due = (System.nanoTime() - began) / 1e9 * perSecond;
       for (double end = Math.min(due, (double) sent + MAX_AT_ONCE); sent < end; sent++) {
-        Request next = new Request(link());
+        Request next = new Request();
+        if (!idle.isEmpty() || selector.keys().size() < MAX_CONNECTIONS) {
+          link().send(next);
+        }
         all.add(next);
-        next.link.send(next);
       }
       if (sent < due) {
         selector.selectNow(key -> ((Link) key.attachment()).serve());
@@ -89,8 +94,9 @@ final class ImpatientLoad implements AutoCloseable {
   private void closeOverdue() throws IOException {
     long due = System.nanoTime() - TIMEOUT.toNanos();
     for (; timedOutBelow < all.size() && all.get(timedOutBelow).sentAt - due < 0; timedOutBelow++) {
-      if (!all.get(timedOutBelow).hasReply) {
-        all.get(timedOutBelow).link.channel.close();
+      Link waiting = all.get(timedOutBelow).link;
+      if (waiting != null) {
+        waiting.channel.close();
       }
     }
   }
@@ -142,6 +148,7 @@ final class ImpatientLoad implements AutoCloseable {
     }
 
     void send(Request next) {
+      next.link = this;
       unanswered.add(next);
       unsent.add(ByteBuffer.wrap(request));
       serve();
@@ -189,10 +196,13 @@ final class ImpatientLoad implements AutoCloseable {
       }
     }
 
-    private void answered(Request oldest) {
-      oldest.hasReply = true;
+    private void answered(Request oldest) throws IOException {
+      oldest.link = null;
       oldest.took = isError ? Long.MAX_VALUE : System.nanoTime() - oldest.sentAt;
-      if (shared.length == 0 && !isError) {
+      if (shared.length == 0) {
+        if (isError) {
+          throw new IOException("a pool discards a connection after an error");
+        }
         idle.add(this);
       }
       isError = false;

@@ -44,11 +44,13 @@ final class OverloadBenchmark implements Benchmark {
     for (Map.Entry<String, Servers> store : stores.entrySet()) {
       store.getValue().start();
       capacity(store.getValue(), request, options.warmUp(45));
+      double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
       for (String form : options.names("pooled")) {
-        // The earlier form may have warmed the server further.
-        double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
         String title = store.getKey() + ", " + form;
         curves.put(title, measure(store.getValue(), title, capacity, connectionsOf(form), options));
+        // A server that was still warming up has shares that are too high.
+        capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
+        System.out.println("\nThe capacity afterwards is " + Math.round(capacity) + " a second.");
       }
       store.getValue().cluster().kill();
     }
