@@ -58,6 +58,20 @@ public final class ExampleSettings {
     return of(limits, DEFAULTS.monitoring(), OPEN, DEFAULTS.discovery(), count);
   }
 
+  public static ServerSettings droppingOrphans(ServerSettings others) {
+    return new ServerSettings(
+        others.cluster(),
+        others.host(),
+        others.port(),
+        others.limits(),
+        others.monitoring(),
+        others.access(),
+        others.keepAlive(),
+        others.discovery(),
+        others.databases(),
+        Orphans.DROP);
+  }
+
   private static ServerSettings of(
       Limits limits, Monitoring monitoring, Access access, Discovery discovery, int databases) {
     return new ServerSettings(

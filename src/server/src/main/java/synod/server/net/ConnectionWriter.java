@@ -92,7 +92,7 @@ final class ConnectionWriter {
     this.shared = shared;
     this.loop = shared.events().loop();
     this.goOn = goOn;
-    this.receipts = new Receipts(channel, loop);
+    this.receipts = new Receipts(channel, loop, shared.settings().orphans());
     this.lastProgressAt = loop.now();
   }
 

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import synod.commands.HeldPops.Orphans;
 import synod.server.net.TcpState.Phase;
 import synod.store.held.Holder;
 import synod.transport.EventLoop;
@@ -35,6 +37,9 @@ import synod.transport.JavaSocket.Peer;
  *
  * <p>A {@link JavaSocket} shows no acknowledgements. There a reply counts once it is written, or,
  * if the client has closed its side, if no reset comes in time.
+ *
+ * <p>The client may have a reply whose acknowledgement never comes. With {@link Orphans#DROP} such
+ * a reply counts, unless the client had closed before it was written, and resets the connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails becomes inactive
 final class Receipts {
@@ -58,6 +63,7 @@ final class Receipts {
 
   private final Channel channel;
   private final EventLoop loop;
+  private final boolean countsInDoubt;
 
   /** The listeners of the replies that end in the next buffer. */
   private List<Consumer<Boolean>> inBuffer = List.of();
@@ -89,7 +95,8 @@ final class Receipts {
     }
   }
 
-  Receipts(Channel channel, EventLoop loop) {
+  Receipts(Channel channel, EventLoop loop, Orphans orphans) {
+    this.countsInDoubt = orphans == Orphans.DROP;
     this.loop = loop;
     this.channel = channel;
   }
@@ -146,11 +153,20 @@ final class Receipts {
         end(unacknowledged.remove().receipts, true);
       }
       if (tcp.phase() == Phase.OVER) {
-        endAll(!tcp.owesAnswer() && !tcp.hasUnacknowledged() && !hasClosedSince());
+        boolean hasClosed = hasClosedSince();
+        endAll(each -> countsAtTheEnd(each, tcp, hasClosed));
       } else if (tcp.owesAnswer() && tcp.sinceHeardMs() >= SILENT_MS && abort()) {
         channel.close();
       }
     }
+  }
+
+  /** Whether an unacknowledged reply counts, once a reset or a timeout has ended the connection. */
+  private boolean countsAtTheEnd(Written reply, TcpState tcp, boolean hasClosed) {
+    if (tcp.owesAnswer()) {
+      return countsInDoubt;
+    }
+    return !reply.hadClosed && (countsInDoubt || !(hasClosed || tcp.hasUnacknowledged()));
   }
 
   /** Closes the channel, after which the kernel could not be asked. */
@@ -183,13 +199,13 @@ final class Receipts {
     if (hasAny && channel.isActive()) {
       channel.config().setOption(ChannelOption.SO_LINGER, 0);
     }
-    endAll(false);
+    endAll(each -> countsInDoubt);
     return hasAny;
   }
 
-  private void endAll(boolean isResetByReader) {
+  private void endAll(Predicate<Written> counts) {
     for (Written each = unacknowledged.poll(); each != null; each = unacknowledged.poll()) {
-      end(each.receipts, isResetByReader && !each.hadClosed);
+      end(each.receipts, counts.test(each));
     }
   }
 

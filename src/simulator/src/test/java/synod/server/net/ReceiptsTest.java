@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.net.Line;
@@ -20,6 +22,51 @@ final class ReceiptsTest extends SimulatedFixture {
     pass(11_000);
 
     assertEquals("[job]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  /** The replica cannot tell this from a worker that has the job, and is cut off. */
+  @ParameterizedTest
+  @ValueSource(longs = {500, 5_000, 3_600_000})
+  void aJobForASilentMachineIsDroppedIfOrphansAre(long downtimeMs) {
+    restartServer(ExampleSettings.droppingOrphans(serverSettings()));
+    waiting("BRPOP", "jobs", "0").die(downtimeMs);
+    ask("LPUSH", "jobs", "job");
+    pass(20_000);
+
+    assertEquals(":0", ask("LLEN", "jobs"));
+    assertEquals(0, replica.state().heldPops());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJobThatAClosedWorkerRefusesGoesBack(boolean dropsOrphans) {
+    restartServer(
+        dropsOrphans ? ExampleSettings.droppingOrphans(serverSettings()) : serverSettings());
+    ask("LPUSH", "jobs", "job");
+    tap.hold();
+    connect().call("BRPOP", "jobs", "0").close();
+    tap.releaseAll();
+    pass(1_000);
+
+    assertEquals("[job]", ask("LRANGE", "jobs", "0", "-1"));
+  }
+
+  /** The job crosses the FIN. The worker may have read it, since a reset acknowledges nothing. */
+  @ParameterizedTest
+  @CsvSource({"false, :1", "true, :0"})
+  void aJobInFlightWhenItsWorkerClosesGoesBackUnlessOrphansAreDropped(boolean drops, String left) {
+    restartServer(drops ? ExampleSettings.droppingOrphans(serverSettings()) : serverSettings());
+    TestClient worker = connect(machine, new Line(1 << 16, 1 << 16, 100_000, 0));
+    worker.call("BRPOP", "jobs", "0");
+    pass(300);
+    worker.closeItsSide();
+    pass(50);
+    ask("LPUSH", "jobs", "job");
+    pass(70);
+    worker.reset();
+    pass(1_000);
+
+    assertEquals(left, ask("LLEN", "jobs"));
   }
 
   @Test
