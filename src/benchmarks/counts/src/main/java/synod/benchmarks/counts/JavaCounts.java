@@ -26,6 +26,7 @@ final class JavaCounts {
       cluster.run(load, ROUNDS);
     }
     methods = Agent.instrument();
+    cluster.idle(); // the timers link their lambdas again, which must not be counted
   }
 
   Trees count(CountedLoad load) {

@@ -43,7 +43,7 @@ final class SimulatedCluster {
     world.calm();
     world.start();
     suppressSnapshots();
-    world.timeline().run(TIMEOUT_MICROS);
+    idle();
     client = new ClientNetwork(world).connect(world.leader().orElseThrow(), Line.FAST);
     sha = Replies.text(send(CountedLoad.preparation()));
   }
@@ -55,6 +55,10 @@ final class SimulatedCluster {
     for (SimulatedReplica replica : world.replicas()) {
       isMaking.set(replica.state(), true);
     }
+  }
+
+  void idle() {
+    world.timeline().run(TIMEOUT_MICROS);
   }
 
   SimulatedReplica leader() {
