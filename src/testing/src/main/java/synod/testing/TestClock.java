@@ -29,6 +29,11 @@ final class TestClock extends Clock implements LogClock.Source {
     tickedAt = System.nanoTime();
   }
 
+  /** Lets time pass at once for the replicas. {@link #instant} does not move. */
+  synchronized void skip(Duration time) {
+    elapsedNanos += time.toNanos();
+  }
+
   private long sinceTick() {
     return Math.min(MAX_NANOS, System.nanoTime() - tickedAt);
   }

@@ -2,6 +2,7 @@ package synod.testing;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import synod.config.Settings;
@@ -34,6 +35,7 @@ final class TestMachine {
   private final ReservedPort port = new ReservedPort();
   private final MemoryJournal journal = new MemoryJournal();
   private final MemoryState state = new MemoryState();
+  private final CompletableFuture<Boolean> reachedAll = new CompletableFuture<>();
   private long incarnation;
 
   /** The time of the log after the last {@link #leap}. As downtime, it would not end locks. */
@@ -69,8 +71,9 @@ final class TestMachine {
     setTimeOfDay(clock);
     var storage =
         new ReplicaStorage(journal, KvStateMachine.open(state), incarnation, clock, Runnable::run);
+    var events = new Events(settings.replicas().size());
     var platform =
-        new Platform(loop, storage, new Snapshots(), why -> LOG.error("replica {}: {}", self, why));
+        new Platform(loop, storage, events, why -> LOG.error("replica {}: {}", self, why));
     ReplicaAssembly assembly = new ReplicaAssembly(self, settings, platform);
     LoopRoles hosts = new LoopRoles(assembly.roles(), loop);
     loop.await(() -> network.open(self, assembly.listener(), hosts.roles().elector()));
@@ -99,12 +102,32 @@ final class TestMachine {
     });
   }
 
-  /** The state in memory is the snapshot, and covers all that the log truncates. */
-  private final class Snapshots implements Hooks {
+  /** Waits until the replica has had an answer from each of the others. */
+  void awaitPeers() {
+    reachedAll.join();
+  }
+
+  private final class Events implements Hooks {
+    private final int replicas;
+
+    Events(int replicas) {
+      this.replicas = replicas;
+      reaches(1);
+    }
+
     @Override
     public void happened(Event event) {
-      if (event instanceof Event.Truncated truncated) {
-        journal.covered(truncated.slot());
+      switch (event) {
+        // The state in memory is the snapshot, and covers all that the log truncates.
+        case Event.Truncated truncated -> journal.covered(truncated.slot());
+        case Event.ReachChanged(List<ReplicaId> reach) -> reaches(reach.size());
+        default -> {}
+      }
+    }
+
+    private void reaches(int count) {
+      if (count == replicas) {
+        reachedAll.complete(true);
       }
     }
   }

@@ -70,19 +70,34 @@ public final class TestStore implements AutoCloseable {
   private final TestNetwork network;
   private boolean isClosed;
 
-  private TestStore(int replicas) {
+  /** {@code overrides}: settings that replace those of {@link #SETTINGS}. */
+  TestStore(int replicas, String overrides) {
     IntStream.rangeClosed(1, replicas)
         .forEach(id -> machines.put(id, new TestMachine(new ReplicaId(id), loop, clock)));
-    this.settings = settings();
+    this.settings = settings(overrides);
     this.network = new TestNetwork(loop, settings);
-    tick();
     try {
       machines.values().forEach(machine -> machine.start(settings, network));
+      electFirstLeader();
       settle();
     } catch (RuntimeException e) {
       close();
       throw e;
     }
+  }
+
+  /**
+   * On their own, the replicas would wait a whole suspect timeout for a leader. Their time stands
+   * still before the first {@link #tick}, so no election of theirs competes with this one.
+   */
+  private void electFirstLeader() {
+    // Only a replica that reaches a quorum can win, and early pings have found no peer.
+    clock.skip(settings.ring().pingInterval());
+    machines.values().forEach(TestMachine::awaitPeers);
+    loop.await(() -> {
+      tick();
+      running().getFirst().elect();
+    });
   }
 
   private void tick() {
@@ -103,7 +118,7 @@ public final class TestStore implements AutoCloseable {
           "a store for tests has 1 to " + MAX_REPLICAS + " replicas, not " + replicas);
     }
     WorkerThread.daemons("synod-class-loading").newThread(TestStore::loadCommands).start();
-    return new TestStore(replicas);
+    return new TestStore(replicas, "");
   }
 
   /** The first store of a JVM starts sooner if a second thread loads some of the classes. */
@@ -111,11 +126,11 @@ public final class TestStore implements AutoCloseable {
     KvStateMachine.open(new MemoryState()).read(List.of(Bytes.utf8("ping")), CallLimits.NONE);
   }
 
-  private Settings settings() {
+  private Settings settings(String overrides) {
     String replicas =
         machines.keySet().stream().map(this::member).collect(Collectors.joining(", ", "[", "]"));
     try {
-      return Settings.parse(SETTINGS + "replicas = " + replicas, Map.of());
+      return Settings.parse(SETTINGS + overrides + "\nreplicas = " + replicas, Map.of());
     } catch (BadSettings e) {
       throw new IllegalStateException(e);
     }

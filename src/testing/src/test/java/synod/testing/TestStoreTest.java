@@ -18,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.SetParams;
@@ -33,6 +36,10 @@ import synod.client.Value;
 @ExtendWith(SynodExtension.class)
 class TestStoreTest {
   private static final int TIMEOUT_SECONDS = 60;
+
+  /** A start that waits for one of these outlasts its test. */
+  private static final String LONG_TIMERS =
+      "liveness { suspect = 10 m, leader-timeout = 10 m }, ring.ping-interval = 60 s";
 
   /** The default timeout of Jedis, two seconds, is too short for a busy machine. */
   private static Jedis connect(int port) {
@@ -52,6 +59,30 @@ class TestStoreTest {
       try (Jedis jedis = connect(store.port(replica))) {
         assertEquals("hello", jedis.get("greeting"));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 9})
+  @Timeout(value = 55, threadMode = ThreadMode.SEPARATE_THREAD)
+  void aStoreStartsWithoutWaitingForAPingOrASuspectTimeout(int replicas) {
+    try (TestStore store = new TestStore(replicas, LONG_TIMERS)) {
+      assertEquals(OptionalInt.of(1), store.leader());
+    }
+  }
+
+  @Test
+  @Timeout(value = 55, threadMode = ThreadMode.SEPARATE_THREAD)
+  void theStartMovesNeitherTheClockNorTheTimeOfTheKeysAhead() {
+    long hour = Duration.ofHours(1).toMillis();
+    long tolerance = 1000;
+    try (TestStore store = new TestStore(3, LONG_TIMERS);
+        Jedis jedis = connect(store.port(1))) {
+      jedis.set("session", "anna", SetParams.setParams().px(hour));
+      long now = store.clock().millis();
+
+      assertTrue(now <= System.currentTimeMillis());
+      assertTrue(jedis.pexpireTime("session") <= now + hour + tolerance);
     }
   }
 
