@@ -34,7 +34,7 @@ public final class Reply {
 
   /** A string as UTF-8, or the digits of a number. */
   public String text() {
-    return new String(bytes(), UTF_8);
+    return new String(value instanceof byte[] string ? string : bytes(), UTF_8);
   }
 
   public byte[] bytes() {

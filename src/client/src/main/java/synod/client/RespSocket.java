@@ -1,6 +1,5 @@
 package synod.client;
 
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLHandshakeException;
 import synod.client.core.Connection;
 import synod.client.host.ReplyReader;
+import synod.client.resp.ReadBuffer;
 import synod.client.resp.RespWriter;
 
 /**
@@ -93,7 +93,7 @@ final class RespSocket implements Connection {
   // ---------------------------------------------------------------- reading
 
   private void read(Progress stream) throws IOException {
-    ReplyReader replies = new ReplyReader(new BufferedInputStream(stream, BUFFER));
+    ReplyReader replies = new ReplyReader(new ReadBuffer(stream, BUFFER));
     while (true) {
       listener.received(replies.read());
       stream.unreported = 0;

@@ -14,7 +14,8 @@ import java.util.function.LongFunction;
 
 /**
  * Reads RESP2 and RESP3: a whole value with {@link #read}, or its parts, for a caller that skips
- * strings. It never reads ahead, so the caller may go on with the stream in another format.
+ * strings. It never reads ahead, so the caller may go on with the stream in another format. Long
+ * replies should come from a {@link ReadBuffer}.
  *
  * <p>The end of the stream is an {@link EOFException}. After any exception the reader may be in the
  * middle of a value, and the stream must be closed.
@@ -144,7 +145,7 @@ public final class RespReader {
   // ---------------------------------------------------------------- the parts of a value
 
   public Header header() throws IOException {
-    String line = line();
+    StringBuilder line = readLine();
     return line.isEmpty() ? new Header(' ', "") : new Header(line.charAt(0), line.substring(1));
   }
 
@@ -174,6 +175,10 @@ public final class RespReader {
    * server sends these to a replica that waits for its data.
    */
   public String line() throws IOException {
+    return readLine().toString();
+  }
+
+  private StringBuilder readLine() throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = next(); next != '\n'; next = next()) {
       if (next == '\r') {
@@ -185,7 +190,7 @@ public final class RespReader {
       }
       line.append((char) next);
     }
-    return line.toString();
+    return line;
   }
 
   private void expect(char end) throws IOException {

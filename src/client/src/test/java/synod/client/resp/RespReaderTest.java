@@ -32,7 +32,7 @@ final class RespReaderTest {
   }
 
   private static RespReader of(String wire) {
-    return new RespReader(new ByteArrayInputStream(bytes(wire)), MAX_BYTES);
+    return new RespReader(new ReadBuffer(new ByteArrayInputStream(bytes(wire)), 64), MAX_BYTES);
   }
 
   @ParameterizedTest
