@@ -17,6 +17,7 @@ final class CuratorRecipes implements Recipes {
   private static final byte[] VALUE = {'1'};
 
   private final CuratorFramework client;
+  private final InterProcessMutex exclusive;
   private final InterProcessReadWriteLock readWrite;
   private final DistributedBarrier barrier;
   private final int version;
@@ -24,12 +25,18 @@ final class CuratorRecipes implements Recipes {
   CuratorRecipes(int port) throws Exception {
     client = CuratorFrameworkFactory.newClient("127.0.0.1:" + port, new RetryNTimes(100, 200));
     client.start();
+    exclusive = new InterProcessMutex(client, "/exclusive");
     readWrite = new InterProcessReadWriteLock(client, "/read-write");
     barrier = new DistributedBarrier(client, "/barrier");
     for (String path : List.of("/guard", "/a", "/b")) {
       client.create().idempotent().forPath(path, VALUE);
     }
     version = client.checkExists().forPath("/guard").getVersion();
+  }
+
+  @Override
+  public Step lock() throws Exception {
+    return lock(exclusive);
   }
 
   @Override

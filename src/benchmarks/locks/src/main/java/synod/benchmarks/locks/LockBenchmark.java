@@ -58,7 +58,7 @@ final class LockBenchmark implements Benchmark {
     List<LockUsers> warm = new ArrayList<>();
     for (Library library : libraries) {
       LockUsers users = library.start().call();
-      users.turn(options.warmUp(60));
+      users.warmUp(options.warmUp(60));
       warm.add(users);
     }
     print(table, libraries, "warm", Rounds.run(rounds, warm, one -> one.turn(length)));

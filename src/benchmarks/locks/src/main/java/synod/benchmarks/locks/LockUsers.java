@@ -11,6 +11,9 @@ import synod.benchmarks.Cluster;
 
 /** Five clients of one library that share a lock, and their servers. */
 final class LockUsers {
+  /** The waiter has 20 to 80 ms to join the queue, and in the warm-up a tenth of that. */
+  private static final int MIN_WAIT_MS = 20;
+
   private final Cluster servers;
   private final IntUnaryOperator ports;
   private final List<LockClient> clients = new ArrayList<>();
@@ -41,7 +44,15 @@ final class LockUsers {
   }
 
   Times turn(Duration length) throws Exception {
-    return new Times(lockAlone(length.toNanos() / 2), handOver(length.toNanos() / 2));
+    return new Times(lockAlone(length.toNanos() / 2), handOver(length.toNanos() / 2, MIN_WAIT_MS));
+  }
+
+  /**
+   * The JVM compiles by the number of calls, and a {@link #turn} has only 20 hand-overs a second.
+   */
+  void warmUp(Duration length) throws Exception {
+    lockAlone(length.toNanos() / 2);
+    handOver(length.toNanos() / 2, MIN_WAIT_MS / 10);
   }
 
   /** Each client in turn, since one of them may be nearer to the leader. */
@@ -59,7 +70,7 @@ final class LockUsers {
   }
 
   /** From the call that releases the lock until the next client, which waits for it, has it. */
-  private Histogram handOver(long nanos) throws Exception {
+  private Histogram handOver(long nanos, int minWaitMs) throws Exception {
     Histogram times = new Histogram(3);
     int owner = 0;
     clients.get(owner).acquire().get();
@@ -67,7 +78,7 @@ final class LockUsers {
     while (System.nanoTime() < end) {
       int next = (owner + 1) % clients.size();
       Future<Long> acquired = clients.get(next).acquire();
-      Thread.sleep(ThreadLocalRandom.current().nextInt(20, 80));
+      Thread.sleep(ThreadLocalRandom.current().nextInt(minWaitMs, 4 * minWaitMs));
       long released = clients.get(owner).release().get();
       times.recordValue(acquired.get() - released);
       owner = next;

@@ -1,8 +1,12 @@
 package synod.benchmarks.locks;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import synod.benchmarks.Figures;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
@@ -19,6 +23,10 @@ final class RecipeComparison {
 
   private static final List<Row> ROWS =
       List.of(
+          new Row("lock and unlock", (users, time) -> users.alone(Recipes::lock, time)),
+          new Row(
+              "from an unlock until the waiter has the lock",
+              (users, time) -> users.handOver(Recipes::lock, Recipes::lock, time)),
           new Row("acquire and release a permit", (users, time) -> users.alone(PERMIT, time)),
           new Row(
               "from a release until the waiter has the permit",
@@ -63,21 +71,36 @@ final class RecipeComparison {
 
   static void print(RecipeUsers synod, RecipeUsers curator, Options options) throws Exception {
     List<RecipeUsers> both = List.of(synod, curator);
-    Duration warmUp = options.warmUp(60).dividedBy(ROWS.size());
-    for (Row row : ROWS) {
-      Rounds.one(0, both, users -> row.measurement().ms(users, warmUp));
+    measureAll(0, both, options.warmUp(60).dividedBy(ROWS.size()));
+    List<Map<Row, List<Double>>> rounds = new ArrayList<>();
+    while (rounds.size() < options.rounds(5)) {
+      rounds.add(measureAll(rounds.size(), both, options.turn(6).dividedBy(4)));
     }
-    Duration turn = options.turn(6).dividedBy(4);
     MarkdownTable table = MarkdownTable.print("ms, warm", List.of("Synod", "Curator", "ratio"));
     for (Row row : ROWS) {
-      List<Double> medians =
-          Rounds.run(options.rounds(5), both, users -> row.measurement().ms(users, turn)).stream()
-              .map(rounds -> Figures.of(rounds).median())
-              .toList();
-      table.row(
-          row.title(), List.of(medians.get(0), medians.get(1), medians.get(0) / medians.get(1)));
+      double ofSynod = median(rounds, row, both.indexOf(synod));
+      double ofCurator = median(rounds, row, both.indexOf(curator));
+      table.row(row.title(), List.of(ofSynod, ofCurator, ofSynod / ofCurator));
     }
     printTurns(synod, curator, options.turn(6));
+  }
+
+  /** Each round has all rows, so that the last row does not get warmer servers than the first. */
+  private static Map<Row, List<Double>> measureAll(int round, List<RecipeUsers> both, Duration turn)
+      throws Exception {
+    Map<Row, List<Double>> times = new HashMap<>();
+    for (Row row : ROWS) {
+      times.put(row, Rounds.one(round, both, users -> row.measurement().ms(users, turn)));
+    }
+    return times;
+  }
+
+  private static double median(List<Map<Row, List<Double>>> rounds, Row row, int library) {
+    return Figures.of(
+            rounds.stream()
+                .map(round -> Objects.requireNonNull(round.get(row)).get(library))
+                .toList())
+        .median();
   }
 
   private static void printTurns(RecipeUsers synod, RecipeUsers curator, Duration length)

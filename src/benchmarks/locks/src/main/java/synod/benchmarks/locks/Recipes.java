@@ -11,7 +11,10 @@ interface Recipes {
     void run() throws Exception;
   }
 
-  /** Takes one of the permits of a semaphore. The result releases it, as do those below. */
+  /** Takes an exclusive lock. The result releases it, as do those below. */
+  Step lock() throws Exception;
+
+  /** Takes one of the permits of a semaphore. */
   Step acquirePermit(String semaphore) throws Exception;
 
   Step lockToRead() throws Exception;

@@ -7,6 +7,7 @@ import synod.client.EphemeralEntry;
 import synod.client.FencedLock;
 import synod.client.FencedReadWriteLock;
 import synod.client.HeldLock;
+import synod.client.Lock;
 import synod.client.SynodClient;
 
 final class SynodRecipes implements Recipes {
@@ -14,16 +15,24 @@ final class SynodRecipes implements Recipes {
   private static final Duration TIME_TO_LIVE = Duration.ofSeconds(60);
 
   private final SynodClient client;
+  private final Lock exclusive;
   private final FencedReadWriteLock readWrite;
   private final Barrier barrier;
   private final long version;
 
   SynodRecipes(int port) {
     client = SynodClient.connect("127.0.0.1:" + port);
+    exclusive = client.lock("exclusive", TIME_TO_LIVE);
     readWrite = client.readWriteLock("read-write", TIME_TO_LIVE);
     barrier = client.barrier("barrier");
     client.compareAndSet("guard", 0, "1").join();
     version = client.get("guard").join().orElseThrow().version();
+  }
+
+  @Override
+  public Step lock() {
+    HeldLock lock = exclusive.acquire().join();
+    return () -> lock.release().join();
   }
 
   @Override
