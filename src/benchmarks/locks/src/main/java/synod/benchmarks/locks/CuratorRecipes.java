@@ -78,9 +78,7 @@ final class CuratorRecipes implements Recipes {
   /** A read of ZooKeeper may be stale, and the benchmark needs a waiter that waits. */
   @Override
   public void awaitBarrier() throws Exception {
-    while (client.checkExists().forPath("/barrier") == null) {
-      Thread.sleep(1);
-    }
+    client.getZookeeperClient().getZooKeeper().sync("/barrier");
     barrier.waitOnBarrier();
   }
 
