@@ -202,7 +202,11 @@ public final class RespConnection implements Closeable {
 
   /** Writes a command as clients send it. */
   public static void write(List<String> arguments, ByteArrayOutputStream request) {
-    RespWriter.write(arguments.stream().map(RawText::toBytes).toList(), request);
+    List<byte[]> words = new ArrayList<>(arguments.size());
+    for (String argument : arguments) {
+      words.add(RawText.toBytes(argument));
+    }
+    RespWriter.write(words, request);
   }
 
   /** Waits for the next reply, or the next message of a stream. */
