@@ -47,7 +47,7 @@ public interface CommandSender {
     do {
       RespReply reply =
           pattern.equals("*")
-              ? callSure("SCAN", cursor, "COUNT", "200")
+              ? callSure("SCAN", cursor, "COUNT", "500")
               : callSure("SCAN", cursor, "MATCH", pattern, "COUNT", "1000");
       List<RespReply> parts = reply.array();
       cursor = parts.get(0).raw();

@@ -2,6 +2,7 @@ package synod.tools.transfer.copy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import synod.base.Bytes;
@@ -26,7 +27,7 @@ public final class BackupKeys implements CommandSender {
       new CallLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, false);
 
   private final StoreReader state;
-  private int database;
+  private CallLimits limits = LIMITS;
 
   public BackupKeys(StoreReader state) {
     this.state = state;
@@ -66,7 +67,7 @@ public final class BackupKeys implements CommandSender {
 
   @Override
   public void select(int next) {
-    database = next;
+    limits = LIMITS.in(next);
   }
 
   @Override
@@ -75,10 +76,11 @@ public final class BackupKeys implements CommandSender {
   }
 
   private RespReply read(List<String> arguments) {
-    return converted(
-        state.read(
-            arguments.stream().map(argument -> Bytes.of(RawText.toBytes(argument))).toList(),
-            LIMITS.in(database)));
+    List<Bytes> words = new ArrayList<>(arguments.size());
+    for (int i = 0; i < arguments.size(); i++) {
+      words.add(Bytes.of(RawText.toBytes(arguments.get(i))));
+    }
+    return converted(state.read(words, limits));
   }
 
   private static RespReply converted(Reply reply) {

@@ -74,10 +74,14 @@ record SmallValues(Destination to) {
 
   /** A key that the store refuses to read counts as missing: {@code RESTORE} tells the reason. */
   private List<Pair> look(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+    List<Pair> pairs = new ArrayList<>();
+    if (lacksAll(dumps)) {
+      dumps.forEach(dump -> pairs.add(new Pair(dump, Optional.empty())));
+      return pairs;
+    }
     ExpiryTimes times = ExpiryTimes.ofStore();
     List<List<String>> commands = times.withDumps(dumps.stream().map(KeyDump::key).toList());
-    List<RespReply> replies = dumps.isEmpty() ? List.of() : to.store().call(commands);
-    List<Pair> pairs = new ArrayList<>();
+    List<RespReply> replies = to.store().call(commands);
     for (int i = 0; i < dumps.size(); i++) {
       KeyDump dump = dumps.get(i);
       RespReply time = replies.get(2 * i);
@@ -92,6 +96,14 @@ record SmallValues(Destination to) {
       }
     }
     return pairs;
+  }
+
+  /** Asks for all keys in one command. False also if the store refuses that command. */
+  private boolean lacksAll(List<KeyDump> dumps) throws ConsoleCommand.Failed {
+    List<String> exists = new ArrayList<>(List.of("EXISTS"));
+    dumps.forEach(dump -> exists.add(dump.key().name()));
+    return dumps.isEmpty()
+        || to.store().call(List.of(exists)).get(0).equals(new RespReply.Whole(0));
   }
 
   /** Whether a command with no argument but a key was refused for the length of that key. */

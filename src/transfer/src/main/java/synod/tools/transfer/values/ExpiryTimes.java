@@ -1,8 +1,8 @@
 package synod.tools.transfer.values;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.ErrorSentences;
@@ -97,9 +97,12 @@ public final class ExpiryTimes {
 
   /** Two commands for each key: {@link #command}, and {@code DUMP}. */
   public List<List<String>> withDumps(List<KeyReader.Entry> keys) {
-    return keys.stream()
-        .flatMap(key -> Stream.of(List.of(command, key.name()), List.of("DUMP", key.name())))
-        .toList();
+    List<List<String>> commands = new ArrayList<>(2 * keys.size());
+    for (KeyReader.Entry key : keys) {
+      commands.add(List.of(command, key.name()));
+      commands.add(List.of("DUMP", key.name()));
+    }
+    return commands;
   }
 
   /** The time in ms since 1970; 0 if the key does not expire. Empty if there is no such key. */

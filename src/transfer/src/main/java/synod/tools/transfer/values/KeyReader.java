@@ -1,9 +1,9 @@
 package synod.tools.transfer.values;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import synod.client.ErrorCode;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.keys.Sink;
@@ -69,6 +69,10 @@ public final class KeyReader {
     public boolean isLarge() {
       return bytes >= LARGE;
     }
+
+    private Entry withBytes(RespReply size) {
+      return new Entry(name, type, size.number());
+    }
   }
 
   // ---------------------------------------------------------------- sizes
@@ -99,36 +103,32 @@ public final class KeyReader {
   /** The same without the keys that the server refuses. */
   public List<Entry> describe(List<String> names, Unreadable refused) throws ConsoleCommand.Failed {
     List<RespReply> types = server.callEach("TYPE", names);
+    List<Entry> entries = new ArrayList<>(names.size());
+    List<List<String>> sizes = new ArrayList<>(names.size());
     for (int i = 0; i < names.size(); i++) {
+      String type = types.get(i).raw();
       if (types.get(i) instanceof RespReply.Failure failure) {
         refused.accept(
             names.get(i), new ConsoleCommand.Failed("TYPE: " + failure.message(), failure.code()));
+      } else if (!type.equals("none") && !type.isEmpty()) {
+        entries.add(new Entry(names.get(i), type, LARGE));
+        sizes.add(List.of(sizeCommand(type), names.get(i)));
       }
-    }
-    List<List<String>> sizes = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      sizes.add(List.of(sizeCommand(types.get(i).raw()), names.get(i)));
     }
     List<RespReply> lengths = server.call(sizes);
+    List<Integer> few = new ArrayList<>();
     List<List<String>> usages = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      boolean isFew = !sizes.get(i).get(0).equals("STRLEN") && lengths.get(i).number() <= MANY;
-      usages.add(
-          isFew
-              ? List.of("MEMORY", "USAGE", names.get(i), "SAMPLES", "0")
-              : List.of("EXISTS", names.get(i)));
-    }
-    List<RespReply> memory = server.call(usages);
-    List<Entry> entries = new ArrayList<>();
-    for (int i = 0; i < names.size(); i++) {
-      String type = types.get(i).raw();
-      long length = lengths.get(i).number();
-      boolean isMeasured = usages.get(i).get(0).equals("MEMORY");
-      long bytes = isMeasured ? memory.get(i).number() : type.equals("string") ? length : LARGE;
-      if (!type.equals("none") && !type.isEmpty()) {
-        entries.add(new Entry(names.get(i), type, bytes));
+    for (int i = 0; i < entries.size(); i++) {
+      Entry key = entries.get(i);
+      if (key.type().equals("string")) {
+        entries.set(i, key.withBytes(lengths.get(i)));
+      } else if (lengths.get(i).number() <= MANY) {
+        few.add(i);
+        usages.add(List.of("MEMORY", "USAGE", key.name(), "SAMPLES", "0"));
       }
     }
+    Iterator<RespReply> memory = server.call(usages).iterator();
+    few.forEach(i -> entries.set(i, entries.get(i).withBytes(memory.next())));
     return entries;
   }
 
@@ -278,17 +278,16 @@ public final class KeyReader {
       String command, String key, List<String> elements, Sink<List<String>> commands)
       throws ConsoleCommand.Failed {
     boolean hasPairs = command.equals("HSET") || command.equals("ZADD");
-    Predicate<List<String>> isFull =
-        arguments ->
-            (!hasPairs || arguments.size() % 2 == 0)
-                && (arguments.size() > 2 * MANY
-                    || arguments.stream().mapToLong(String::length).sum() > PIECE_BYTES);
     List<String> arguments = new ArrayList<>(List.of(command, key));
+    long bytes = key.length();
     for (String element : elements) {
       arguments.add(element);
-      if (isFull.test(arguments)) {
+      bytes += element.length();
+      boolean isFull = arguments.size() > 2 * MANY || bytes > PIECE_BYTES;
+      if (isFull && (!hasPairs || arguments.size() % 2 == 0)) {
         commands.accept(arguments);
         arguments = new ArrayList<>(List.of(command, key));
+        bytes = key.length();
       }
     }
     if (arguments.size() > 2) {

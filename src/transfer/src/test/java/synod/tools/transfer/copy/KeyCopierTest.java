@@ -125,6 +125,62 @@ final class KeyCopierTest extends TransferFixture {
         .strip();
   }
 
+  private static Server withStrings() {
+    return server()
+        .with("TYPE", new RespReply.Text("string"))
+        .with("STRLEN", new RespReply.Whole(1))
+        .with("PEXPIRETIME", NEVER)
+        .with("DUMP", dumped("x"));
+  }
+
+  @Test
+  void asksOnceForAllKeysThatTheStoreLacks() throws ConsoleCommand.Failed {
+    Server source = withStrings();
+    Server store = store().with("EXISTS a b", new RespReply.Whole(0));
+    KeyCopier copier = copier(source, store);
+    store.requests.clear();
+
+    copier.copy(List.of("a", "b"));
+
+    assertEquals(2, copier.tally().copied());
+    assertEquals(List.of("EXISTS a b", "MULTI"), store.requests.subList(0, 2));
+    assertEquals(
+        List.of("TYPE a", "STRLEN a", "PEXPIRETIME a", "DUMP a"),
+        source.requests.stream().filter(request -> request.endsWith(" a")).toList());
+  }
+
+  @Test
+  void comparesEachKeyIfTheStoreHasOneOrDoesNotTell() throws ConsoleCommand.Failed {
+    for (RespReply count : List.of(new RespReply.Whole(1), new RespReply.Failure("NOPERM no"))) {
+      Server store =
+          store().with("EXISTS", count).with("PEXPIRETIME b", NEVER).with("DUMP b", dumped("x"));
+      KeyCopier copier = copier(withStrings(), store);
+
+      copier.copy(List.of("a", "b"));
+
+      assertEquals(1, copier.tally().same());
+      assertEquals(1, copier.tally().copied());
+    }
+  }
+
+  @Test
+  void givesEachKeyItsOwnSize() throws ConsoleCommand.Failed {
+    Server source =
+        server()
+            .withKey("gone", "none", 0)
+            .withKey("many", "hash", 1500)
+            .withKey("text", "string", 7)
+            .withKey("few", "list", 2)
+            .with("MEMORY USAGE few SAMPLES 0", new RespReply.Whole(90));
+
+    assertEquals(
+        List.of(
+            new KeyReader.Entry("many", "hash", KeyReader.LARGE),
+            new KeyReader.Entry("text", "string", 7),
+            new KeyReader.Entry("few", "list", 90)),
+        new KeyReader(source).describe(List.of("gone", "many", "text", "few")));
+  }
+
   @Test
   void exportsNoHeldJobWhoseKeyHasBecomeAString(@TempDir Path directory) throws Exception {
     RespReply one = new RespReply.Whole(1);
@@ -216,13 +272,7 @@ final class KeyCopierTest extends TransferFixture {
   @Test
   void exportsManyValuesWithOnlyOneInMemory(@TempDir Path directory)
       throws IOException, ConsoleCommand.Failed {
-    Server store =
-        server()
-            .with("SCAN", items(new RespReply.Text("0"), texts("a", "b", "c")))
-            .with("TYPE", new RespReply.Text("string"))
-            .with("STRLEN", new RespReply.Whole(1))
-            .with("PEXPIRETIME", NEVER)
-            .with("DUMP", dumped("x"));
+    Server store = withStrings().with("SCAN", items(new RespReply.Text("0"), texts("a", "b", "c")));
 
     assertEquals("SET a x SET b x SET c x", exported(store, directory));
     assertEquals(1, store.maxValues);
@@ -315,6 +365,16 @@ final class KeyCopierTest extends TransferFixture {
       boolean hasPairs = command.equals("HSET") || command.equals("ZADD");
       assertEquals(hasPairs ? List.of(4, 4) : List.of(4, 3, 3), lengths, command);
     }
+  }
+
+  @Test
+  void countsTheBytesOfEachCommandAnew() throws ConsoleCommand.Failed {
+    List<String> thirds = Collections.nCopies(7, "x".repeat(KeyReader.LARGE / 3 + 1));
+    List<Integer> lengths = new ArrayList<>();
+
+    KeyReader.write("RPUSH", "k", thirds, arguments -> lengths.add(arguments.size() - 2));
+
+    assertEquals(List.of(3, 3, 1), lengths);
   }
 
   @Test
