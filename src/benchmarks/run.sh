@@ -30,6 +30,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   sizes [KIND...]      doubles a script, pipeline, transaction or value; needs valkey-server
   width [PATTERN]      processor time of 200 uses of commands beside Valkey; needs valkey-server
   bytes [PATTERN]      memory for an element of each type beside Valkey; needs valkey-server
+  transfer [strings|hashes]  processor time of import and export; needs valkey-server
   churn                resources of three replicas while clients come and go for --seconds (1800)
   counts [java|kernel]  the work for a request; kernel needs root and perf
   jmh [ARGUMENT...]    single parts of a replica; the arguments are those of JMH
@@ -46,10 +47,11 @@ A USE is alone, crowd or pipelines (each command by itself, beside 4,000 connect
 writes), or caches, subscribe, pops, groups or channels. The default is all.
 
 Options of each benchmark except all, bytes, counts, hits, jmh and scripts:
-  --seconds N   length of a turn (not for young and width)
-  --warm-up N   seconds of load before the first turn (not for start, young and queues)
+  --seconds N   length of a turn (not for young, width and transfer)
+  --warm-up N   seconds of load before the first turn (not for start, young, queues and transfer)
   --rounds N    turns of each store (not for disk and queues)
-  --keys N      size of the large data set of redis and disk (900000), and of scale
+  --keys N      size of the large data set of redis and disk (900000), and of scale;
+                the values of transfer (1000000), each with the bytes of --value (16)
   --calls N     commands that a script of overload calls (1000)
   --rtt N       round-trip time between zones in ms (10)
   --against DIRECTORY
@@ -119,7 +121,7 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes | hits | sizes | overload | everyday | width | bytes) need valkey-server ;;
+  shapes | hits | sizes | overload | everyday | width | bytes | transfer) need valkey-server ;;
   zones) need valkey-server gcc ip ;;
   links)
     need gcc ip
@@ -140,7 +142,7 @@ case $benchmark in
     launch harness "${client[@]}" synod.benchmarks.stores.Main "$@"
     ;;
   redis | disk | hits | scale | shapes | zones | queues | endless | sizes | churn | young | \
-    overload | everyday | handshakes | width | bytes)
+    overload | everyday | handshakes | width | bytes | transfer)
     build redis
     launch redis "${client[@]}" synod.benchmarks.redis.Main "$@"
     ;;

@@ -21,6 +21,7 @@ final class Main {
           case "sizes" -> new Sizes();
           case "width" -> (workspace, options) -> new Width(options).run(workspace);
           case "bytes" -> new ElementBytes();
+          case "transfer" -> new TransferCosts();
           case "young" -> new YoungReplicas();
           case "handshakes" -> new Handshakes();
           case "hits" -> new HitRate();
