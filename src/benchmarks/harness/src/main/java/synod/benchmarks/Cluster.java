@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /** The server processes of one store. Each server keeps its data when it is started again. */
 public final class Cluster {
   public static final int SIZE = 5;
+  public static final List<Integer> ALL = IntStream.range(0, SIZE).boxed().toList();
   public static final String HEAP = "-Xmx512m";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -1,13 +1,22 @@
 package synod.benchmarks;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A replicated key-value store with its usual client library. Its cluster is not yet started. */
 public interface Store {
   Cluster cluster();
 
-  /** Opens at most one connection for each client. May throw while the cluster is starting. */
-  Driver connect(int clients) throws Exception;
+  /**
+   * Opens at most one connection for each client. May throw while the cluster is starting.
+   *
+   * @param servers get the connections in turn, unless the library {@link #alwaysUsesLeader}
+   */
+  Driver connect(int clients, List<Integer> servers) throws Exception;
+
+  default boolean alwaysUsesLeader() {
+    return false;
+  }
 
   /**
    * Connections to a store. Clients are numbered from 0, and have one operation in flight each. The

@@ -21,7 +21,7 @@ import synod.benchmarks.Workspace;
 
 /** The servers have etcd's defaults, except for a larger quota: etcd keeps old versions. */
 public final class EtcdStore implements Store {
-  /** Each of them balances its requests over all servers. */
+  /** Each of them balances its requests over its servers. */
   private static final int CONNECTIONS = 4;
 
   private final List<String> urls;
@@ -62,15 +62,16 @@ public final class EtcdStore implements Store {
   }
 
   @Override
-  public Driver connect(int clients) {
+  public Driver connect(int clients, List<Integer> servers) {
     return new EtcdDriver(
-        urls, Stream.generate(this::newClient).limit(Math.min(clients, CONNECTIONS)).toList());
+        urls,
+        Stream.generate(() -> newClient(servers)).limit(Math.min(clients, CONNECTIONS)).toList());
   }
 
   /** etcd closes a connection that pings while it waits for its turn. */
-  private Client newClient() {
+  private Client newClient(List<Integer> servers) {
     return Client.builder()
-        .endpoints(urls.toArray(String[]::new))
+        .endpoints(servers.stream().map(urls::get).toArray(String[]::new))
         .keepaliveWithoutCalls(false)
         .build();
   }

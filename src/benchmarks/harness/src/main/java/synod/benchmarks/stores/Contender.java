@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import synod.benchmarks.Checkout;
+import synod.benchmarks.Cluster;
 import synod.benchmarks.Load;
 import synod.benchmarks.Options;
 import synod.benchmarks.Store;
@@ -78,11 +79,19 @@ final class Contender {
   }
 
   static List<String> names(List<Contender> contenders) {
-    return contenders.stream().map(one -> one.checkout.title(one.name)).toList();
+    return contenders.stream().map(Contender::title).toList();
+  }
+
+  String title() {
+    return checkout.title(name);
   }
 
   boolean isBaseline() {
     return checkout.isBaseline();
+  }
+
+  boolean isBaselineOf(Contender other) {
+    return isBaseline() && name.equals(other.name);
   }
 
   /** A store with empty directories. */
@@ -96,17 +105,18 @@ final class Contender {
   double start(Store store) throws Exception {
     long began = System.nanoTime();
     store.cluster().start();
-    Driver first = connect(store, 1);
+    Driver first = connect(store, 1, Cluster.ALL);
     double seconds = (System.nanoTime() - began) / 1e9;
     first.close();
     return seconds;
   }
 
   /** Returns when a put has succeeded. */
-  Driver connect(Store store, int clients) throws IOException, InterruptedException {
+  Driver connect(Store store, int clients, List<Integer> servers)
+      throws IOException, InterruptedException {
     // Libraries find their plug-ins through this loader, and their threads inherit it.
     Thread.currentThread().setContextClassLoader(type.getClassLoader());
-    return store.cluster().await(() -> tryPut(store.connect(clients)));
+    return store.cluster().await(() -> tryPut(store.connect(clients, servers)));
   }
 
   private static Driver tryPut(Driver driver) throws Exception {

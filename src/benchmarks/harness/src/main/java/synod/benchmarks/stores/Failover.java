@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import synod.benchmarks.Benchmark;
+import synod.benchmarks.Cluster;
 import synod.benchmarks.Figures;
 import synod.benchmarks.Load;
 import synod.benchmarks.MarkdownTable;
@@ -40,7 +41,7 @@ final class Failover implements Benchmark {
 
   private static Duration killLeader(Contender contender, Store store, Options options)
       throws Exception {
-    Driver driver = contender.connect(store, Workload.PUT_16.clients);
+    Driver driver = contender.connect(store, Workload.PUT_16.clients, Cluster.ALL);
     Load load = Load.start(driver, Workload.PUT_16, TIMEOUT_OF_A_PUT);
     // The leader of the last round catches up meanwhile.
     Thread.sleep(options.warmUp(15).toMillis());

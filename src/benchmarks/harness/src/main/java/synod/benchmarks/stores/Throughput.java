@@ -6,36 +6,32 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import synod.benchmarks.Cluster;
 import synod.benchmarks.Figures;
-import synod.benchmarks.Load;
 import synod.benchmarks.MarkdownTable;
 import synod.benchmarks.Options;
 import synod.benchmarks.Rounds;
 import synod.benchmarks.Store;
-import synod.benchmarks.Store.Driver;
 import synod.benchmarks.Turn;
 import synod.benchmarks.Workload;
+import synod.benchmarks.stores.Clients.Route;
 
-/** Warm stores take turns. The last store is compared with the best of the others. */
+/**
+ * Warm stores take turns, each with its clients at the leader and spread over the servers. The last
+ * store is compared with the best rate that another one has on either route.
+ */
 final class Throughput {
   private static final double MAX_STOLEN_CORES = 0.1;
   private static final int MAX_REPEATS = 3;
-  private static final int WARM_UP_PASSES = 3;
+  private static final int WARM_UP_PASSES = 4;
 
   private final List<Contender> contenders;
   private final Options options;
-  private final List<Running> stores = new ArrayList<>();
+  private final List<Clients> columns = new ArrayList<>();
   private final Map<Workload, List<Round>> results = new EnumMap<>(Workload.class);
 
-  private record Running(Cluster cluster, Driver driver) {
-    Turn turn(Workload workload, Duration length) throws Exception {
-      return Load.turn(cluster, driver, workload, length);
-    }
-  }
-
-  /** One turn of each store. */
+  /** One turn of each column. */
   private record Round(List<Turn> turns) {
     double stolenCores() {
       return Figures.of(turns, Turn::stolenCores).max();
@@ -46,10 +42,10 @@ final class Throughput {
     }
   }
 
-  /** The rate of the last store, divided by the best rate among the stores at these positions. */
-  private record Comparison(String title, List<Integer> others) {
+  /** The rate of one column, divided by the best rate among other columns. */
+  private record Comparison(String title, int column, List<Integer> others) {
     double ratio(List<Double> rates) {
-      return rates.getLast() / Figures.of(others, rates::get).max();
+      return rates.get(column) / Figures.of(others, rates::get).max();
     }
   }
 
@@ -58,18 +54,17 @@ final class Throughput {
     this.options = options;
   }
 
-  void run(List<Workload> workloads) throws Exception {
+  void run(List<Workload> workloads, List<Route> routes) throws Exception {
     for (Contender contender : contenders) {
-      stores.add(startAndWarmUp(contender, workloads));
+      columns.addAll(startAndWarmUp(contender, workloads, routes));
     }
-    List<String> columns = new ArrayList<>(Contender.names(contenders));
-    String last = columns.getLast();
+    List<String> titles = new ArrayList<>(titles());
     for (Comparison comparison : comparisons()) {
-      columns.add(last + " to " + comparison.title());
-      columns.add("in single rounds");
+      titles.add(columns.get(comparison.column()).title() + " to " + comparison.title());
+      titles.add("in single rounds");
     }
-    columns.add("most stolen cores");
-    MarkdownTable rates = MarkdownTable.print("operations a second", columns);
+    titles.add("most stolen cores");
+    MarkdownTable rates = MarkdownTable.print("operations a second", titles);
     for (Workload workload : workloads) {
       List<Round> rounds = new ArrayList<>();
       while (rounds.size() < options.rounds(5)) {
@@ -82,51 +77,71 @@ final class Throughput {
     print("CPU of all servers in µs", turns -> Figures.of(turns, Turn::cpuMicros).mean());
     print("MB of a server", turns -> Figures.of(turns, t -> t.usage().residentMb()).mean());
     print("failed operations", turns -> turns.stream().mapToLong(Turn::failures).sum());
+    MarkdownTable.print("since the start", titles())
+        .row("changes of the leader", Rounds.one(0, columns, Clients::leaderChanges));
   }
 
-  private Running startAndWarmUp(Contender contender, List<Workload> workloads) throws Exception {
+  private List<String> titles() {
+    return columns.stream().map(Clients::title).toList();
+  }
+
+  private List<Clients> startAndWarmUp(
+      Contender contender, List<Workload> workloads, List<Route> routes) throws Exception {
     Store store = contender.newStore();
     store.cluster().start();
-    Driver driver = contender.connect(store, Workload.PUT_256.clients);
-    Contender.fill(driver);
-    Running running = new Running(store.cluster(), driver);
-    // Each load makes a JVM compile other code, so the warm-up goes through all of them.
+    List<Clients> own = new ArrayList<>();
+    for (Route route : store.alwaysUsesLeader() ? List.of(Route.LEADER) : routes) {
+      own.add(new Clients(contender, store, route));
+    }
+    own.getFirst().fill();
+    // Each load and route makes a JVM compile other code, so the warm-up goes through all of them.
     Duration each = options.warmUp(120).dividedBy((long) WARM_UP_PASSES * workloads.size());
     for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
       for (Workload workload : workloads) {
-        running.turn(workload, each);
+        own.get(pass % own.size()).turn(workload, each);
       }
     }
-    return running;
+    return own;
   }
 
   private Round undisturbedRound(int number, Workload workload) throws Exception {
     for (int repeats = 0; ; repeats++) {
       Round round =
-          new Round(Rounds.one(number, stores, store -> store.turn(workload, options.turn(4))));
+          new Round(Rounds.one(number, columns, column -> column.turn(workload, options.turn(4))));
       if (round.stolenCores() <= MAX_STOLEN_CORES || repeats == MAX_REPEATS) {
         return round;
       }
     }
   }
 
-  /** Compares the last store with the best other one, and with its own baseline. */
+  /** Compares each route of the last store with the best other store, and with its own baseline. */
   private List<Comparison> comparisons() {
-    int last = contenders.size() - 1;
+    Contender last = contenders.getLast();
     List<Integer> rivals =
-        IntStream.range(0, last).filter(i -> !contenders.get(i).isBaseline()).boxed().toList();
+        columnsOf(column -> !column.contender().equals(last) && !column.contender().isBaseline());
     List<Comparison> comparisons = new ArrayList<>();
-    if (!rivals.isEmpty()) {
-      comparisons.add(new Comparison("the best other", rivals));
+    for (int own : columnsOf(column -> column.contender().equals(last))) {
+      comparisons.add(new Comparison("the best other", own, rivals));
+      comparisons.add(new Comparison("the baseline", own, baselineOf(columns.get(own))));
     }
-    if (last > 0 && contenders.get(last - 1).isBaseline()) {
-      comparisons.add(new Comparison("the baseline", List.of(last - 1)));
-    }
+    comparisons.removeIf(comparison -> comparison.others().isEmpty());
     return comparisons;
   }
 
+  private List<Integer> baselineOf(Clients own) {
+    return columnsOf(column ->
+        column.contender().isBaselineOf(own.contender()) && column.route() == own.route());
+  }
+
+  private List<Integer> columnsOf(Predicate<Clients> condition) {
+    return IntStream.range(0, columns.size())
+        .filter(column -> condition.test(columns.get(column)))
+        .boxed()
+        .toList();
+  }
+
   private List<Object> rateCells(List<Round> rounds) {
-    List<Double> means = ofEachStore(rounds, turns -> Figures.of(turns, Turn::rate).mean());
+    List<Double> means = ofEachColumn(rounds, turns -> Figures.of(turns, Turn::rate).mean());
     List<Object> cells = new ArrayList<>(means);
     for (Comparison comparison : comparisons()) {
       cells.add(comparison.ratio(means));
@@ -137,13 +152,13 @@ final class Throughput {
   }
 
   private void print(String title, Function<List<Turn>, Number> figure) {
-    MarkdownTable table = MarkdownTable.print(title, Contender.names(contenders));
-    results.forEach((workload, rounds) -> table.row(workload.title, ofEachStore(rounds, figure)));
+    MarkdownTable table = MarkdownTable.print(title, titles());
+    results.forEach((workload, rounds) -> table.row(workload.title, ofEachColumn(rounds, figure)));
   }
 
-  private <T> List<T> ofEachStore(List<Round> rounds, Function<List<Turn>, T> figure) {
-    return IntStream.range(0, stores.size())
-        .mapToObj(store -> rounds.stream().map(round -> round.turns().get(store)).toList())
+  private <T> List<T> ofEachColumn(List<Round> rounds, Function<List<Turn>, T> figure) {
+    return IntStream.range(0, columns.size())
+        .mapToObj(column -> rounds.stream().map(round -> round.turns().get(column)).toList())
         .map(figure)
         .toList();
   }

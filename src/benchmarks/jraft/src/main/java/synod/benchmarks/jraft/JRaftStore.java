@@ -31,7 +31,12 @@ public final class JRaftStore implements Store {
   }
 
   @Override
-  public Driver connect(int clients) throws Exception {
+  public boolean alwaysUsesLeader() {
+    return true;
+  }
+
+  @Override
+  public Driver connect(int clients, List<Integer> servers) throws Exception {
     return new JRaftDriver(addresses, Math.min(clients, CONNECTIONS)).atLeader();
   }
 }

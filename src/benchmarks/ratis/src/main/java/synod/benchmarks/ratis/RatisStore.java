@@ -49,7 +49,12 @@ public final class RatisStore implements Store {
   }
 
   @Override
-  public Driver connect(int clients) {
+  public boolean alwaysUsesLeader() {
+    return true;
+  }
+
+  @Override
+  public Driver connect(int clients, List<Integer> servers) {
     return new RatisDriver(
         group, Stream.generate(this::newClient).limit(Math.min(clients, CONNECTIONS)).toList());
   }

@@ -30,7 +30,7 @@ final class DiskCosts implements Benchmark {
       throws Exception {
     synod.start();
     Cluster cluster = synod.cluster();
-    Driver driver = synod.connect(Workload.PUT_64.clients);
+    Driver driver = synod.connect(Workload.PUT_64.clients, Cluster.ALL);
     MarkdownTable table = MarkdownTable.print("what", List.of(synod.title()));
 
     Load.turn(cluster, driver, Workload.PUT_64, options.warmUp(90));

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
-import synod.benchmarks.Cluster;
 import synod.benchmarks.Store.Driver;
 
-/** Plain {@code SET} and {@code GET}, on connections that are spread over all replicas. */
+/** Plain {@code SET} and {@code GET}. */
 final class LettuceDriver implements Driver {
   private final Servers servers;
   private final RedisClient lettuce = RedisClient.create();
   private final List<RedisAsyncCommands<byte[], byte[]>> connections = new ArrayList<>();
 
-  LettuceDriver(Servers servers, int count, @Nullable TrustManagerFactory authority) {
+  /** {@code connected}: the server of each connection. */
+  LettuceDriver(Servers servers, List<Integer> connected, @Nullable TrustManagerFactory authority) {
     this.servers = servers;
     ClientOptions.Builder options =
         ClientOptions.builder()
@@ -31,8 +31,8 @@ final class LettuceDriver implements Driver {
     }
     lettuce.setOptions(options.build());
     try {
-      for (int i = 0; i < count; i++) {
-        RedisURI uri = RedisURI.create("127.0.0.1", servers.port(i % Cluster.SIZE));
+      for (int server : connected) {
+        RedisURI uri = RedisURI.create("127.0.0.1", servers.port(server));
         uri.setSsl(authority != null);
         connections.add(lettuce.connect(ByteArrayCodec.INSTANCE, uri).async());
       }

@@ -27,7 +27,7 @@ import synod.benchmarks.Workspace;
 
 /** Five replicas with the default settings, started by {@code run-cluster.sh} as users do. */
 public sealed class SynodStore implements Store, Servers {
-  private static final int CONNECTIONS = 16;
+  private static final int CONNECTIONS = Cluster.SIZE;
 
   private final Checkout checkout;
   private final Placement network;
@@ -110,8 +110,6 @@ public sealed class SynodStore implements Store, Servers {
     environment.put("SYNOD_CONF", settings.toString());
     environment.put("SYNOD_RUN", settings.resolveSibling("run").toString());
     environment.remove("SYNOD_DATA");
-    // The compiler options of production, although the replicas share this machine.
-    environment.putIfAbsent("SYNOD_SHARED_CORES", "false");
     environment.putIfAbsent("SYNOD_JAVA_OPTS", layout.javaOptions());
     return launcher;
   }
@@ -213,7 +211,11 @@ public sealed class SynodStore implements Store, Servers {
   }
 
   @Override
-  public Driver connect(int clients) {
-    return new LettuceDriver(this, Math.min(clients, CONNECTIONS), authority);
+  public Driver connect(int clients, List<Integer> servers) {
+    List<Integer> connected =
+        IntStream.range(0, Math.min(clients, CONNECTIONS))
+            .mapToObj(connection -> servers.get(connection % servers.size()))
+            .toList();
+    return new LettuceDriver(this, connected, authority);
   }
 }

@@ -27,14 +27,17 @@ final class ZooKeeperDriver implements Driver {
   private final List<InetSocketAddress> servers;
   private final List<ZooKeeper> sessions = new ArrayList<>();
 
-  ZooKeeperDriver(List<InetSocketAddress> servers, int count) throws IOException {
+  /** {@code used}: the numbers of the servers that get sessions. */
+  ZooKeeperDriver(List<InetSocketAddress> servers, List<Integer> used, int count)
+      throws IOException {
     this.servers = servers;
+    List<InetSocketAddress> targets = used.stream().map(servers::get).toList();
     String addresses =
-        servers.stream()
+        targets.stream()
             .map(server -> server.getHostString() + ":" + server.getPort())
             .collect(Collectors.joining(","));
     for (int i = 0; i < count; i++) {
-      Rotation order = new Rotation(servers, i);
+      Rotation order = new Rotation(targets, i);
       sessions.add(
           new ZooKeeper(addresses, TIMEOUT_MS, event -> {}, false, order, new ZKClientConfig()));
     }

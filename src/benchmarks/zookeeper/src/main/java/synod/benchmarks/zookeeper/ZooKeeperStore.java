@@ -59,11 +59,12 @@ public final class ZooKeeperStore implements Store {
   }
 
   @Override
-  public Driver connect(int clients) throws Exception {
+  public Driver connect(int clients, List<Integer> servers) throws Exception {
     return new ZooKeeperDriver(
         ports.stream()
             .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .toList(),
+        servers,
         Math.min(clients, SESSIONS));
   }
 }
