@@ -26,6 +26,8 @@ import synod.transport.EventLoop;
  *       retried later.
  *   <li>A client that does not read gets further replies as long as they are smaller than their
  *       requests. So its writes take effect, and the smaller of the two waits in memory.
+ *   <li>A reply with a {@linkplain Receipts receipt} ends its buffer, which is flushed at once.
+ *       Otherwise a worker that has read its job would also have to acknowledge later replies.
  * </ol>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a listener notices each failed write
@@ -157,6 +159,7 @@ final class ConnectionWriter {
     boolean any = false;
     while (call != null
         && out.readableBytes() < bufferSize
+        && !receipts.areInBuffer()
         && !(any && (call.client().hasInvalidationsDue() || PushMessages.precede(call)))
         && !life.state().isClosing()
         && !hasYielded
@@ -347,9 +350,13 @@ final class ConnectionWriter {
     credit -= bytes;
     ChannelFuture written =
         channel.write(out).addListener(done -> sent(bytes, held, done.isSuccess()));
+    boolean hasReceipt = receipts.areInBuffer();
     receipts.follow(written);
     if (isLast) {
       written.addListener(done -> receipts.afterAll(() -> LingeringClose.begin(channel)));
+    }
+    if (hasReceipt) {
+      channel.flush();
     }
   }
 

@@ -18,7 +18,7 @@ import synod.transport.EventLoop;
  * <ol>
  *   <li>The server reads from the client while no request waits. It also reads while replies are
  *       blocked, since the client may read only after it has sent its whole pipeline.
- *   <li>One flush covers all replies that are ready.
+ *   <li>One flush covers all replies that are ready, up to one with a receipt.
  *   <li>Requests outlast the channel, until a guard drops them.
  * </ol>
  */

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static synod.fixtures.Waits.awaitUntil;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,26 @@ class ClosingWorkersTest extends ServerFixture {
     }
 
     awaitUntil("nothing is held", () -> ask("INFO clients").contains("held_pops:0"));
+    assertEquals("[]", ask("LRANGE jobs 0 -1"));
+  }
+
+  /** The later replies do not fit into the worker's window, so they are never acknowledged. */
+  @Test
+  void aWorkerThatLeavesLaterRepliesUnreadKeepsItsJob() throws IOException {
+    Socket narrow = new Socket();
+    narrow.setReceiveBufferSize(2048);
+    narrow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()));
+    try (RawClient worker = new RawClient(narrow)) {
+      ask("RPUSH jobs a");
+      tap.hold();
+      worker.send("BLPOP jobs 0\r\n" + RawClient.frame("ECHO", "e".repeat(10_000)).repeat(3));
+      awaitUntil("the pop has left", () -> tap.held() > 0);
+      awaitEndOfInput();
+      tap.releaseAll();
+
+      assertEquals("[jobs, a]", worker.reply());
+      awaitUntil("nothing is held", () -> ask("INFO clients").contains("held_pops:0"));
+    }
     assertEquals("[]", ask("LRANGE jobs 0 -1"));
   }
 
