@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *       its client, so in the usual order all work could finish just too late. Source: Maurer, Fail
  *       at Scale, 2015, "Adaptive LIFO".
  *   <li>Wherever the order could starve a client, one turn in sixteen goes to the longest wait.
+ *       Under overload that turn lapses if the longest wait has ended since the last one. Clients
+ *       are then timing out at that end of the queue, and the next one would not get its answer.
  * </ol>
  */
 public final class FairQueue<T> {
@@ -34,6 +36,9 @@ public final class FairQueue<T> {
   private boolean isOverloaded;
   private long virtualTime;
   private long taken;
+
+  /** Whether the longest wait has ended since the last of the turns that are kept for it. */
+  private boolean hasOldestEnded;
 
   // The ends of a list of all places, in the order in which they were added.
   private @Nullable Place<T> oldest;
@@ -115,6 +120,7 @@ public final class FairQueue<T> {
     order.remove(place);
     if (place.older == null) {
       oldest = place.newer;
+      hasOldestEnded = true;
     } else {
       place.older.newer = place.newer;
     }
@@ -134,10 +140,12 @@ public final class FairQueue<T> {
 
   /** Removes the client whose turn it is. The queue must not be empty. */
   public T take() {
-    boolean takesOldest = (ranksBySize || isOverloaded) && ++taken % OLDEST_EVERY == 0;
+    boolean isKept = (ranksBySize || isOverloaded) && ++taken % OLDEST_EVERY == 0;
+    boolean takesOldest = isKept && !(isOverloaded && hasOldestEnded);
     Place<T> next = takesOldest ? Objects.requireNonNull(oldest) : order.first();
     virtualTime = takesOldest || isOverloaded ? virtualTime : next.rank;
     remove(next);
+    hasOldestEnded &= !isKept;
     return next.owner;
   }
 }

@@ -72,6 +72,22 @@ final class FairQueueTest {
   }
 
   @Test
+  void underOverloadTheOldestGetsNoTurnWhileClientsTimeOutThere() {
+    FairQueue<String> queue = FairQueue.byTime();
+    queue.setOverloaded(true);
+    var impatient = Stream.generate(() -> add(queue, "impatient", 0)).limit(100).toList();
+    add(queue, "patient", 0);
+
+    for (FairQueue.Place<String> place : impatient) {
+      queue.remove(place);
+      add(queue, "new", 0);
+      assertEquals("new", queue.take());
+    }
+
+    assertEquals(2 * 16 - 100 % 16, turnsOf("patient", queue));
+  }
+
+  @Test
   void aPlaceThatWasTakenRemovesNoLaterOneOfItsClient() {
     FairQueue<String> queue = FairQueue.byTime();
     FairQueue.Place<String> taken = queue.add("a", 0, 1);
