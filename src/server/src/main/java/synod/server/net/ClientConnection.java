@@ -220,7 +220,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     writer.receipts().check();
     endAfterRequests();
     life.inputEnded();
-    departure.begin();
+    departure.begin(this::waitedNanos);
   }
 
   /** TLS has found invalid input. */
@@ -228,7 +228,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     if (life.takesInput()) {
       input.endWithError(cause);
       life.inputEnded();
-      departure.begin();
+      departure.begin(this::waitedNanos);
     }
   }
 
@@ -236,8 +236,13 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
   void socketFailed() {
     writer.receipts().close();
     if (state() == ConnectionState.GONE && hasWork()) {
-      departure.begin();
+      departure.begin(this::waitedNanos);
     }
+  }
+
+  private long waitedNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(
+        TcpState.of(life.channel()).map(TcpState::waitedMs).orElse(0L));
   }
 
   private boolean hasWork() {
@@ -251,7 +256,7 @@ final class ClientConnection implements Connection, ClientMemory.Owner {
     }
     life.channelEnded(hasWork);
     if (state() == ConnectionState.GONE) {
-      departure.begin();
+      departure.begin(this::waitedNanos);
       slices.job().requestLater();
     }
   }

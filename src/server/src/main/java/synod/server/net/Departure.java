@@ -1,6 +1,7 @@
 package synod.server.net;
 
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import synod.commands.Reply;
 import synod.gateway.WriteBudget;
@@ -94,12 +95,19 @@ final class Departure {
     this.overload = shared.overload();
   }
 
-  /** The client has left. A later reset calls it again. */
-  void begin() {
+  /**
+   * The client has left. A later reset calls it again.
+   *
+   * @param waited tells how many ns the kernel saw it wait for an answer. A busy replica may read a
+   *     request together with the end, and would take a timeout for a client that expects no reply
+   */
+  void begin(LongSupplier waited) {
     if (leaver == null) {
       long readAt = input.parsedInputReadAt();
       long oldest = requests.oldest().map(Call::arrivedAt).orElse(readAt);
-      leaver = overload.leaves(oldest - readAt < 0 ? oldest : readAt);
+      boolean hasWork = !requests.isIdle() || input.hasUnparsed();
+      long sentAt = hasWork ? connection.loop().now() - waited.getAsLong() : readAt;
+      leaver = overload.leaves(earlier(sentAt, earlier(oldest, readAt)));
       finishedBefore = requests.finished();
       progressBefore = writer.lastProgressAt();
       lossesBefore = losses();
@@ -111,6 +119,10 @@ final class Departure {
     report(leaver); // by the next sweep, the request that it has waited for may have run
     connection.unanswered().toList().forEach(Call::inputEnded);
     connection.wake();
+  }
+
+  private static long earlier(long one, long other) {
+    return one - other < 0 ? one : other;
   }
 
   /** Applies the rule to the request that starts next. */

@@ -17,6 +17,8 @@ import synod.transport.JavaSocket;
  * @param owesAnswer whether the peer has left a probe or a retransmission unanswered
  * @param sinceSentMs since data was last sent
  * @param sinceHeardMs since the peer last sent anything
+ * @param waitedMs from the peer's last data to its last segment, such as its FIN. It is 0 if data
+ *     was sent to the peer meanwhile, since that segment may only acknowledge the data
  * @param writtenBytes all that the kernel has taken, with the overhead of TLS; 0 if it does not
  *     tell
  * @param acknowledgedBytes the part of them that the peer has acknowledged. A reset keeps both
@@ -27,6 +29,7 @@ public record TcpState(
     boolean owesAnswer,
     long sinceSentMs,
     long sinceHeardMs,
+    long waitedMs,
     long writtenBytes,
     long acknowledgedBytes) {
   /** States of a connection in Linux's tcp_states.h. */
@@ -53,7 +56,7 @@ public record TcpState(
   private static final int BYTES_RETRANS = 208;
 
   public static final TcpState CLOSED =
-      new TcpState(Phase.OVER, false, true, Long.MAX_VALUE, Long.MAX_VALUE, 0, 0);
+      new TcpState(Phase.OVER, false, true, Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, 0);
 
   /** How far the connection has been closed. */
   public enum Phase {
@@ -93,7 +96,7 @@ public record TcpState(
           case CLOSED -> Phase.PEER_HAS_CLOSED;
           case RESET -> Phase.OVER;
         };
-    return new TcpState(phase, false, false, Long.MAX_VALUE, 0, 0, 0);
+    return new TcpState(phase, false, false, Long.MAX_VALUE, 0, 0, 0, 0);
   }
 
   private static TcpState of(ByteBuffer tcp) {
@@ -105,12 +108,16 @@ public record TcpState(
         };
     long unsent = unsigned(tcp, NOTSENT_BYTES);
     long sent = tcp.getLong(BYTES_SENT) - tcp.getLong(BYTES_RETRANS);
+    long sinceSent = unsigned(tcp, LAST_DATA_SENT);
+    long sinceData = unsigned(tcp, LAST_DATA_RECV);
+    long sinceHeard = Math.min(unsigned(tcp, LAST_ACK_RECV), sinceData);
     return new TcpState(
         phase,
         tcp.getInt(UNACKED) != 0 || unsent > 0,
         tcp.get(PROBES) != 0 || tcp.get(RETRANSMITS) != 0 || tcp.getInt(RETRANS) != 0,
-        unsigned(tcp, LAST_DATA_SENT),
-        Math.min(unsigned(tcp, LAST_ACK_RECV), unsigned(tcp, LAST_DATA_RECV)),
+        sinceSent,
+        sinceHeard,
+        sent == 0 || sinceSent >= sinceData ? sinceData - sinceHeard : 0,
         sent == 0 ? 0 : sent + unsent,
         tcp.getLong(BYTES_ACKED));
   }

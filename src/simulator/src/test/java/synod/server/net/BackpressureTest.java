@@ -1,6 +1,7 @@
 package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.server.RawClient.frame;
 
@@ -40,6 +41,33 @@ final class BackpressureTest extends SimulatedFixture {
 
   private boolean hasDropped() {
     return !ask("INFO", "stats").contains("guard_overload:0");
+  }
+
+  /** Each request is read together with its end, as after a wait in the queue of the port. */
+  private void leaveUnseen(int seconds, long afterMs) {
+    for (int round = 0; round < 2 * seconds; round++) {
+      machine.pause(400_000);
+      List<TestClient> clients = Stream.generate(this::connect).limit(10).toList();
+      clients.forEach(client -> client.call("SET", "k", VALUE.repeat(10)));
+      pass(afterMs);
+      clients.forEach(TestClient::close);
+      pass(500 - afterMs);
+    }
+  }
+
+  @Test
+  void clientsThatTimeOutBeforeTheyAreReadShowAnOverload() {
+    leaveUnseen(8, 300);
+
+    assertTrue(hasDropped());
+  }
+
+  @Test
+  void clientsThatCloseAtOnceLoseNothingInThatTime() {
+    leaveUnseen(8, 10);
+
+    assertFalse(hasDropped());
+    pass(10_000); // the backlog
   }
 
   @Test

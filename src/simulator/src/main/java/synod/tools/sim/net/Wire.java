@@ -54,6 +54,11 @@ public final class Wire {
   private boolean isAcknowledged = true;
   private OptionalLong silentSince = OptionalLong.empty();
   private long deliveredAt;
+
+  /** When the client's last data arrived, unless the server has written since. */
+  private OptionalLong waitsSince = OptionalLong.empty();
+
+  private long waited;
   private long unacknowledgedSince;
   private long writtenBytes;
   private long acknowledgedBytes;
@@ -130,7 +135,7 @@ public final class Wire {
     if (outbound.isReadable()) {
       reset();
     } else {
-      hasEndArrived = true;
+      endArrives();
       socket.mayRead();
     }
   }
@@ -198,11 +203,19 @@ public final class Wire {
       reset();
       return;
     }
+    waitsSince = room() > 0 ? OptionalLong.of(now()) : waitsSince;
     inbound.writeBytes(unsent, segment(room()));
     unsent.discardSomeReadBytes();
-    hasEndArrived = hasClientEnded && hasSentAll();
+    if (hasClientEnded && hasSentAll()) {
+      endArrives();
+    }
     socket.mayRead();
     planSend(1 + random.nextInt(20));
+  }
+
+  private void endArrives() {
+    waited = hasEndArrived ? waited : now() - waitsSince.orElse(now());
+    hasEndArrived = true;
   }
 
   private void planDelivery(long micros) {
@@ -286,6 +299,8 @@ public final class Wire {
 
   void serverHasWritten(int bytes) {
     writtenBytes += bytes;
+    waitsSince = OptionalLong.empty();
+    waited = 0;
     unacknowledgedSince = isAcknowledged ? now() : unacknowledgedSince;
     isAcknowledged = false;
     planDelivery(line.latency());
@@ -316,6 +331,7 @@ public final class Wire {
             || (silent > 0 && !isAcknowledged && now() - unacknowledgedSince > RETRANSMISSION),
         (now() - deliveredAt) / 1_000,
         silent / 1_000,
+        waited / 1_000,
         writtenBytes,
         acknowledgedBytes);
   }
