@@ -122,11 +122,17 @@ final class ImpatientLoad implements AutoCloseable {
     return times[times.length / 2] / 1e6;
   }
 
-  @Override
-  public void close() throws IOException {
+  /** Closes all connections, which may be as many as the server admits. */
+  void disconnect() throws IOException {
     for (SelectionKey key : selector.keys()) {
       key.channel().close();
     }
+    selector.selectNow(); // a registered channel keeps its socket until then
+  }
+
+  @Override
+  public void close() throws IOException {
+    disconnect();
     selector.close();
   }
 

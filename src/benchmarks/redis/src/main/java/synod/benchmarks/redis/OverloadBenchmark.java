@@ -30,6 +30,7 @@ final class OverloadBenchmark implements Benchmark {
   private static final int DEPTH = 4;
   private static final Duration RECOVERY = Duration.ofSeconds(3);
   private static final Duration SAMPLE = Duration.ofSeconds(2);
+  private static final Duration CAPACITY_SAMPLE = Duration.ofSeconds(4);
 
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
@@ -44,13 +45,9 @@ final class OverloadBenchmark implements Benchmark {
     for (Map.Entry<String, Servers> store : stores.entrySet()) {
       store.getValue().start();
       capacity(store.getValue(), request, options.warmUp(45));
-      double capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
       for (String form : options.names("pooled")) {
         String title = store.getKey() + ", " + form;
-        curves.put(title, measure(store.getValue(), title, capacity, connectionsOf(form), options));
-        // A server that was still warming up has shares that are too high.
-        capacity = capacity(store.getValue(), request, SAMPLE.multipliedBy(2));
-        System.out.println("\nThe capacity afterwards is " + Math.round(capacity) + " a second.");
+        curves.put(title, measure(store.getValue(), title, connectionsOf(form), options));
       }
       store.getValue().cluster().kill();
     }
@@ -103,30 +100,45 @@ final class OverloadBenchmark implements Benchmark {
     }
   }
 
-  /** Prints a table, and returns the answers in time at each load, as shares of the capacity. */
-  private static List<Double> measure(
-      Servers store, String title, double capacity, int connections, Options options)
+  /**
+   * Prints a table, and returns the answers in time at each load, as shares of the capacity. The
+   * speed of a machine drifts, so the capacity is measured before and after each load.
+   */
+  private static List<Double> measure(Servers store, String title, int connections, Options options)
       throws Exception {
     MarkdownTable table =
         MarkdownTable.print(
-            title + ": load / " + Math.round(capacity) + " a second",
-            List.of("in time / capacity", "in the second half", "ms before", "ms 3 s after"));
+            title + ": load / capacity",
+            List.of(
+                "capacity before",
+                "after",
+                "in time / capacity",
+                "in the second half",
+                "ms before",
+                "ms 3 s after"));
     var server = new InetSocketAddress(Placement.LOOPBACK.host(0), store.port(store.leader()));
     List<Double> shares = new ArrayList<>();
+    double after = capacity(store, request(options), CAPACITY_SAMPLE);
     for (double load : LOADS) {
+      double before = after;
       try (var clients = new ImpatientLoad(server, request(options), connections)) {
         long began = System.nanoTime();
-        clients.offer(LIGHT_LOAD * capacity, SAMPLE);
+        clients.offer(LIGHT_LOAD * before, SAMPLE);
         long rose = System.nanoTime();
-        clients.offer(load * capacity, load <= LIGHT_LOAD ? SAMPLE : options.turn(20));
+        clients.offer(load * before, load <= LIGHT_LOAD ? SAMPLE : options.turn(20));
         long fell = System.nanoTime();
-        clients.offer(LIGHT_LOAD * capacity, RECOVERY.plus(SAMPLE));
+        clients.offer(LIGHT_LOAD * before, RECOVERY.plus(SAMPLE));
         long ended = System.nanoTime();
         clients.offer(0, ImpatientLoad.TIMEOUT);
+        clients.disconnect();
+        after = capacity(store, request(options), CAPACITY_SAMPLE);
+        double capacity = (before + after) / 2;
         shares.add(clients.answersInTime(rose, fell) / capacity);
         table.row(
             "" + load,
             List.of(
+                before,
+                after,
                 shares.getLast(),
                 clients.answersInTime(rose + (fell - rose) / 2, fell) / capacity,
                 clients.medianMs(began, rose),
