@@ -7,7 +7,6 @@ x-replica: &replica
   entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
   environment:
     SYNOD_CONF: /tmp/synod.conf
-    SYNOD_SHARED_CORES: "true"
     SETTINGS: |
       # The names replica-N exist only in the network 'replicas', which no client joins.
       replicas = [

@@ -20,13 +20,12 @@ import redis.clients.jedis.Response;
 
 /**
  * The launcher starts these replicas with the JVM options of production. Most other tests run
- * without the optimizing compiler. One replica has the options for own cores and one those for
- * shared cores, and both must compute the same state as a third without that compiler.
+ * without the optimizing compiler. Two replicas have it, and each leads in turn. Both must compute
+ * the same state as a third without that compiler.
  */
 @Tag("full")
 class OptimizedReplicasIT {
-  private static final int OWN_CORES = 1;
-  private static final int SHARED_CORES = 2;
+  private static final List<Integer> OPTIMIZED = List.of(1, 2);
   private static final int PIPELINES = 300;
   private static final int JOBS_OF_A_PIPELINE = 10;
 
@@ -51,12 +50,9 @@ class OptimizedReplicasIT {
   @Test
   void optimizedCodeComputesTheSameStateAndOutlivesItsLeader(@TempDir Path directory) {
     processes.startThree(directory);
-    restartAsAServer(OWN_CORES, "SYNOD_SHARED_CORES=false");
-    restartAsAServer(SHARED_CORES, "SYNOD_SHARED_CORES=true");
-    assertTrue(jcmd(OWN_CORES, "VM.command_line").contains("Tier4InvocationThreshold=600"));
-    assertTrue(jcmd(SHARED_CORES, "VM.command_line").contains("PerMethodTrapLimit=0"));
+    OPTIMIZED.forEach(this::restartAsAServer);
 
-    for (int leader : List.of(SHARED_CORES, OWN_CORES)) {
+    for (int leader : OPTIMIZED) {
       processes.makeLeader(leader);
       Await.until(
           "replica " + leader + " runs optimized code",
@@ -68,15 +64,16 @@ class OptimizedReplicasIT {
     }
     Stores.areEqual(processes);
 
-    processes.process(OWN_CORES).kill();
-    runJobs(processes.awaitLeader(processes.others(OWN_CORES)));
+    processes.process(OPTIMIZED.getLast()).kill();
+    runJobs(processes.awaitLeader(processes.others(OPTIMIZED.getLast())));
   }
 
-  private void restartAsAServer(int id, String variable) {
+  private void restartAsAServer(int id) {
     processes.process(id).terminate();
-    processes.launchAsAServer("-Xmx192m", variable);
+    processes.launchAsAServer("-Xmx192m");
     processes.start(id);
     processes.awaitServing(id);
+    assertTrue(jcmd(id, "VM.command_line").contains("Tier4InvocationThreshold=600"));
   }
 
   /** Checks that each job runs once, and in order. */

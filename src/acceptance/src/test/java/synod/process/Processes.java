@@ -19,7 +19,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -273,12 +272,6 @@ public final class Processes implements ClientPorts, AutoCloseable {
             + " SYNOD_NO_ARCHIVE=1 SYNOD_JAVA_OPTS=$1; exec \"$0\" replica \"${@: -1}\"";
     Path script = Path.of(System.getProperty("synod.home", "."), "run-cluster.sh");
     launchWith("bash", "-c", line, script.toAbsolutePath().toString(), javaOptions);
-  }
-
-  /** As above, with a variable such as {@code NAME=VALUE} in the launcher's environment. */
-  void launchAsAServer(String javaOptions, String variable) {
-    launchAsAServer(javaOptions);
-    launcher = Stream.concat(Stream.of(variable), launcher.stream()).toList();
   }
 
   public void start(int id, Path configuration) {

@@ -78,7 +78,7 @@ record HeapOptions(String given, LongSupplier machine) {
       return replicasOnHost(settings, own) == 1 ? ALONE : halfAmong(settings.replicas().size());
     }
 
-    static long replicasOnHost(Settings settings, Settings.Member own) {
+    private static long replicasOnHost(Settings settings, Settings.Member own) {
       return settings.replicas().stream().filter(one -> shareAHost(own, one)).count();
     }
 

@@ -28,8 +28,7 @@ final class Jvm {
   }
 
   /** The options of a replica: its heap, small stacks, no files in /tmp. */
-  static List<String> replica(
-      Installation installation, HeapOptions.Share share, CompilerOptions compilers) {
+  static List<String> replica(Installation installation, HeapOptions.Share share) {
     List<String> options = new ArrayList<>(heap(installation).options(share));
     options.addAll(
         List.of(
@@ -63,7 +62,7 @@ final class Jvm {
             "-Dlogback.configurationFile=" + installation.home().resolve("conf/logback.xml"),
             "-Dsynod.logs=" + installation.run().resolve("logs"),
             "-Dsynod.called=" + installation.command()));
-    options.addAll(compilers.options());
+    options.addAll(CompilerOptions.all());
     if (hasHugePages()) {
       options.add("-XX:+UseTransparentHugePages");
     }
@@ -78,9 +77,7 @@ final class Jvm {
   static List<String> replicaLine(
       Installation installation, HeapOptions.Share share, String id, List<String> properties)
       throws IOException {
-    CompilerOptions compilers =
-        CompilerOptions.of(installation, id, Runtime.getRuntime().availableProcessors());
-    List<String> line = new ArrayList<>(replica(installation, share, compilers));
+    List<String> line = new ArrayList<>(replica(installation, share));
     if (OperatingSystem.hasShell()) {
       line.add(heap(installation).adviceWhenFull(share));
     }

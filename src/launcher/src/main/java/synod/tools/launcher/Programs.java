@@ -239,9 +239,7 @@ record Programs(Installation installation) {
 
   /** For a program that has all keys in memory, and so may take the heap of a replica. */
   private List<String> large(String... defaults) {
-    List<String> options =
-        new ArrayList<>(
-            Jvm.replica(installation, HeapOptions.Share.ALONE, CompilerOptions.OWN_CORES));
+    List<String> options = new ArrayList<>(Jvm.replica(installation, HeapOptions.Share.ALONE));
     options.addAll(List.of(defaults));
     options.addAll(Jvm.userOptions(installation));
     return options;

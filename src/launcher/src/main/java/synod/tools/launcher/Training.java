@@ -160,11 +160,7 @@ final class Training implements AutoCloseable {
 
   private List<String> replicaOptions() {
     List<String> options =
-        new ArrayList<>(
-            Jvm.replica(
-                installation,
-                memory -> Math.min(memory / 2, TRAINING_HEAP),
-                CompilerOptions.SHARED_CORES));
+        new ArrayList<>(Jvm.replica(installation, memory -> Math.min(memory / 2, TRAINING_HEAP)));
     options.addAll(layout);
     return options;
   }
