@@ -89,12 +89,15 @@ show_progress() {
 
 say() { printf '%s\n' "$1" >&2; }
 
-# The JVM crashes on a class-data archive that is cut short or changed. ArchiveIndex records the checksum.
-is_intact() {
+# The JVM crashes on a class-data archive that is cut short or changed, and runs the old classes of one
+# that was made from another jar. ArchiveIndex records both checksums.
+is_usable() {
   [ -s "$1" ] || return 1
   # The image has no cksum. Its layers are read-only, and were verified by their digests.
   [ "${1%/*}" != "$here/lib/archives" ] || command -v cksum >/dev/null || return 0
-  grep -qsxF "cksum ${1##*/} $(cksum 2>/dev/null <"$1")" "${1%/*}/fits"
+  for file in "$jar" "$1"; do
+    grep -qsxF "cksum ${file##*/} $(cksum 2>/dev/null <"$file")" "${1%/*}/fits" || return 1
+  done
 }
 
 # Becomes the JVM that does a command. Its heap begins small, and grows for the large values of a
@@ -111,7 +114,7 @@ launch() {
   archive=$archive/console.jsa
   case "${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
     *-Xshare* | *SharedArchiveFile*) ;; # it would refuse both
-    *) ! is_intact "$archive" || set -- "-XX:AOTCache=$archive" "$@" ;;
+    *) ! is_usable "$archive" || set -- "-XX:AOTCache=$archive" "$@" ;;
   esac
   [ ! -t 0 ] || set -- -Dsynod.input=terminal "$@"
   if [ -t 1 ]; then

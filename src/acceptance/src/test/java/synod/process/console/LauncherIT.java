@@ -11,6 +11,8 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -198,14 +200,30 @@ class LauncherIT {
       Files.write(archive, whole);
     }
     assertFalse(launch(0, List.of("archives")).contains("preparing"));
-    String script = copy.resolve("run-cluster.sh").toString();
-    assertTrue(
-        execute(0, List.of("sh", "-x", script, "version"), "")
-            .matches("(?s).*exec [^\\n]*console.jsa.*"));
+    assertTrue(consoleUsesItsArchive());
 
     Files.write(copy.resolve("target/console.jsa"), new byte[] {1});
     String made = launch(0, List.of("archives"));
     assertTrue(made.matches("preparing quick starts .*JDK\\)\n.*done in .*\n"), made);
+  }
+
+  /** The JVM would run the classes of the earlier build. */
+  @Test
+  void theConsolesArchiveIsLeftOutAfterABuild() throws IOException, InterruptedException {
+    launch(0, List.of("archives"));
+    assertTrue(consoleUsesItsArchive());
+
+    try (FileSystem jar = FileSystems.newFileSystem(copy.resolve("target/synod.jar"))) {
+      Files.writeString(jar.getPath("new.txt"), "of a later build");
+    }
+
+    assertFalse(consoleUsesItsArchive());
+  }
+
+  private boolean consoleUsesItsArchive() throws IOException, InterruptedException {
+    String script = copy.resolve("run-cluster.sh").toString();
+    return execute(0, List.of("sh", "-x", script, "version"), "")
+        .matches("(?s).*exec [^\\n]*console.jsa.*");
   }
 
   private boolean startsWith(String option, String... environment)

@@ -15,12 +15,12 @@ import synod.system.PrivateFiles;
 
 /**
  * The file {@code fits} beside the {@link ClassArchives}. Its first line says what they were made
- * for. Each further line has the name, size and CRC-32 of one archive.
+ * for. For each archive, a further line has its name, size and CRC-32.
  *
  * <p>The JVM maps an archive without checking it, and crashes on one that is cut short or changed.
- * {@code run-cluster.sh} must check the launcher's own archive before any Java runs, so the last
- * line has the output of {@code cksum} for it. {@code -XX:+VerifySharedSpaces} would not do: the
- * JVM then exits on some changed bytes.
+ * {@code run-cluster.sh} must check the launcher's own archive before any Java runs, so two lines
+ * have the output of {@code cksum} for that archive and for its jar. {@code
+ * -XX:+VerifySharedSpaces} would not do: the JVM then exits on some changed bytes.
  */
 record ArchiveIndex(Path directory, List<String> lines) {
   private static final String FILE = "fits";
@@ -37,22 +37,23 @@ record ArchiveIndex(Path directory, List<String> lines) {
   }
 
   /** Records the archives as they are now, including the absence of one. */
-  static void write(Path directory, String madeFor, List<String> names) throws IOException {
-    List<String> lines = new ArrayList<>(List.of(madeFor));
+  static void write(Path directory, List<String> madeFor, List<String> names) throws IOException {
+    List<String> lines = new ArrayList<>(madeFor);
     for (String name : names) {
       lines.add(describe(directory, name));
     }
-    cksum(directory, ClassArchives.CONSOLE).ifPresent(lines::add);
+    cksum(directory.resolve(ClassArchives.CONSOLE)).ifPresent(lines::add);
     PrivateFiles.write(directory.resolve(FILE), String.join("\n", lines) + "\n");
   }
 
-  /** Empty without the archive, or on a system without that program. The script then uses none. */
-  private static Optional<String> cksum(Path directory, String name) {
+  /**
+   * Empty without the file, or on a system without that program. The script then uses no archive.
+   */
+  static Optional<String> cksum(Path file) {
     try {
-      Process cksum =
-          new ProcessBuilder("cksum").redirectInput(directory.resolve(name).toFile()).start();
+      Process cksum = new ProcessBuilder("cksum").redirectInput(file.toFile()).start();
       String sum = new String(cksum.getInputStream().readAllBytes(), UTF_8).strip();
-      return Optional.of("cksum " + name + " " + sum)
+      return Optional.of("cksum " + file.getFileName() + " " + sum)
           .filter(line -> cksum.onExit().join().exitValue() == 0);
     } catch (IOException missing) {
       return Optional.empty();

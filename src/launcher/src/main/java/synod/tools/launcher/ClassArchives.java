@@ -15,10 +15,11 @@ import synod.storage.files.DurableFiles;
  * Class-data archives hold the classes that a short life of one of two replicas has loaded, so that
  * five replicas do not parse and verify them five times. Synod starts without them as well.
  *
- * <p>An archive fits one JDK, one build, one place and one layout of objects. The JVM ignores any
- * other without a word, and starts at half the speed. A damaged one crashes it. Therefore an {@link
- * ArchiveIndex} says what they were made for, and what they held. {@code run-cluster.sh} starts the
- * launcher itself with the archive {@code console.jsa}.
+ * <p>An archive fits one JDK, one build, one place and one layout of objects. The JVM ignores most
+ * others without a word, and starts at half the speed. But Java 25.0.3 runs the classes of another
+ * build, and a damaged archive crashes it. Therefore an {@link ArchiveIndex} says what they were
+ * made for, and what they held. {@code run-cluster.sh} starts the launcher itself with the archive
+ * {@code console.jsa}.
  */
 final class ClassArchives {
   static final String REPLICA = "replica.jsa";
@@ -131,7 +132,8 @@ final class ClassArchives {
     // A whole line, because the journal of systemd holds a part of one back.
     System.out.println("preparing quick starts (class-data archives, once for each build and JDK)");
     long began = System.nanoTime();
-    String madeFor = wanted(); // a build may replace the jar meanwhile
+    List<String> madeFor = new ArrayList<>(List.of(wanted())); // a build may replace the jar
+    ArchiveIndex.cksum(installation.jar()).ifPresent(madeFor::add);
     ArchiveIndex.delete(directory);
     for (Path old : DurableFiles.list(directory)) {
       String name = String.valueOf(old.getFileName());
