@@ -20,7 +20,8 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   shapes [young|warm]  typical pipelines beside five Valkeys; needs valkey-server
   zones                the same with a delay between the servers; also needs root, gcc and ip
   links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
-  overload [pooled|pipelined]  answers in time against the offered load; needs valkey-server
+  overload [synod] [pooled] [pipelined]
+                       answers in time against the offered load; without synod, also of valkey-server
   everyday [USE...]    what libraries and dashboards send unasked; needs valkey-server
   queues [bullmq|sidekiq|latency]  job queues beside Redis; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
@@ -121,7 +122,8 @@ case $benchmark in
   redis) need redis-server redis-cli redis-benchmark ;;
   disk) need redis-cli ;;
   scale) need valkey-server valkey-benchmark ;;
-  shapes | hits | sizes | overload | everyday | width | bytes | transfer) need valkey-server ;;
+  overload) [[ " $* " = *' synod '* ]] || need valkey-server ;;
+  shapes | hits | sizes | everyday | width | bytes | transfer) need valkey-server ;;
   zones) need valkey-server gcc ip ;;
   links)
     need gcc ip

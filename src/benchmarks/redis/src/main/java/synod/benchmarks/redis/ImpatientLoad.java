@@ -101,6 +101,10 @@ final class ImpatientLoad implements AutoCloseable {
     }
   }
 
+  long answersInTime() {
+    return all.stream().filter(one -> one.took <= TIMEOUT.toNanos()).count();
+  }
+
   /** The answers a second that have come in time, between two values of the monotonic clock. */
   double answersInTime(long from, long to) {
     long count =

@@ -31,12 +31,24 @@ final class OverloadBenchmark implements Benchmark {
   private static final Duration RECOVERY = Duration.ofSeconds(3);
   private static final Duration SAMPLE = Duration.ofSeconds(2);
   private static final Duration CAPACITY_SAMPLE = Duration.ofSeconds(4);
+  private static final List<String> COLUMNS =
+      List.of(
+          "capacity before",
+          "after",
+          "in time / capacity",
+          "in the second half",
+          "run too late / capacity",
+          "ms before",
+          "ms 3 s after");
 
   @Override
   public void run(Workspace workspace, Options options) throws Exception {
     List<String> request = request(options);
     Map<String, Servers> stores = new LinkedHashMap<>();
-    stores.put("Valkey", RedisServers.valkeyInMemory(workspace));
+    List<String> forms = new ArrayList<>(options.names());
+    if (!forms.remove("synod")) {
+      stores.put("Valkey", RedisServers.valkeyInMemory(workspace));
+    }
     for (Checkout checkout : workspace.checkouts()) {
       var three = new SynodStore.Layout(Placement.LOOPBACK, false, 3, Cluster.HEAP);
       stores.put(checkout.title("Synod"), new SynodStore(workspace, checkout, three));
@@ -45,7 +57,7 @@ final class OverloadBenchmark implements Benchmark {
     for (Map.Entry<String, Servers> store : stores.entrySet()) {
       store.getValue().start();
       capacity(store.getValue(), request, options.warmUp(45));
-      for (String form : options.names("pooled")) {
+      for (String form : forms.isEmpty() ? List.of("pooled") : forms) {
         String title = store.getKey() + ", " + form;
         curves.put(title, measure(store.getValue(), title, connectionsOf(form), options));
       }
@@ -106,45 +118,69 @@ final class OverloadBenchmark implements Benchmark {
    */
   private static List<Double> measure(Servers store, String title, int connections, Options options)
       throws Exception {
-    MarkdownTable table =
-        MarkdownTable.print(
-            title + ": load / capacity",
-            List.of(
-                "capacity before",
-                "after",
-                "in time / capacity",
-                "in the second half",
-                "ms before",
-                "ms 3 s after"));
-    var server = new InetSocketAddress(Placement.LOOPBACK.host(0), store.port(store.leader()));
+    MarkdownTable table = MarkdownTable.print(title + ": load / capacity", COLUMNS);
     List<Double> shares = new ArrayList<>();
     double after = capacity(store, request(options), CAPACITY_SAMPLE);
     for (double load : LOADS) {
-      double before = after;
-      try (var clients = new ImpatientLoad(server, request(options), connections)) {
-        long began = System.nanoTime();
-        clients.offer(LIGHT_LOAD * before, SAMPLE);
-        long rose = System.nanoTime();
-        clients.offer(load * before, load <= LIGHT_LOAD ? SAMPLE : options.turn(20));
-        long fell = System.nanoTime();
-        clients.offer(LIGHT_LOAD * before, RECOVERY.plus(SAMPLE));
-        long ended = System.nanoTime();
-        clients.offer(0, ImpatientLoad.TIMEOUT);
-        clients.disconnect();
+      int rounds = load > 1 ? options.rounds(1) : 1;
+      double sum = 0;
+      for (int round = 0; round < rounds; round++) {
+        double before = after;
+        Turn turn = offer(store, connections, new Offer(load, before), options);
         after = capacity(store, request(options), CAPACITY_SAMPLE);
         double capacity = (before + after) / 2;
-        shares.add(clients.answersInTime(rose, fell) / capacity);
+        sum += turn.inTime() / capacity;
         table.row(
             "" + load,
             List.of(
                 before,
                 after,
-                shares.getLast(),
-                clients.answersInTime(rose + (fell - rose) / 2, fell) / capacity,
-                clients.medianMs(began, rose),
-                clients.medianMs(fell + RECOVERY.toNanos(), ended)));
+                turn.inTime() / capacity,
+                turn.inSecondHalf() / capacity,
+                turn.tooLate() / capacity,
+                turn.msBefore(),
+                turn.msAfter()));
       }
+      shares.add(sum / rounds);
     }
     return shares;
+  }
+
+  private record Offer(double load, double capacity) {}
+
+  /** The first three are requests for each second of the load. */
+  private record Turn(
+      double inTime, double inSecondHalf, double tooLate, double msBefore, double msAfter) {}
+
+  /** Offers a load between two light ones. */
+  private static Turn offer(Servers store, int connections, Offer offer, Options options)
+      throws Exception {
+    var server = new InetSocketAddress(Placement.LOOPBACK.host(0), store.port(store.leader()));
+    Duration length = offer.load() <= LIGHT_LOAD ? SAMPLE : options.turn(20);
+    long ranBefore = scriptsRun(store, options);
+    try (var clients = new ImpatientLoad(server, request(options), connections)) {
+      long began = System.nanoTime();
+      clients.offer(LIGHT_LOAD * offer.capacity(), SAMPLE);
+      long rose = System.nanoTime();
+      clients.offer(offer.load() * offer.capacity(), length);
+      long fell = System.nanoTime();
+      clients.offer(LIGHT_LOAD * offer.capacity(), RECOVERY.plus(SAMPLE));
+      long ended = System.nanoTime();
+      clients.offer(0, ImpatientLoad.TIMEOUT);
+      clients.disconnect();
+      long tooLate = scriptsRun(store, options) - ranBefore - clients.answersInTime();
+      return new Turn(
+          clients.answersInTime(rose, fell),
+          clients.answersInTime(rose + (fell - rose) / 2, fell),
+          tooLate * 1e9 / (fell - rose),
+          clients.medianMs(began, rose),
+          clients.medianMs(fell + RECOVERY.toNanos(), ended));
+    }
+  }
+
+  private static long scriptsRun(Servers store, Options options) throws Exception {
+    try (BlockingClient client = store.open(store.leader())) {
+      return Long.parseLong(client.call("HGET", "counter", "n")) / options.calls();
+    }
   }
 }
