@@ -21,7 +21,7 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   zones                the same with a delay between the servers; also needs root, gcc and ip
   links [synod|etcd]   full links and catch-up beside the physical limit; needs root, gcc and ip
   overload [synod] [pooled] [pipelined]
-                       answers in time against the offered load; without synod, also of valkey-server
+                       answers in time under load; needs valkey-server unless only synod runs
   everyday [USE...]    what libraries and dashboards send unasked; needs valkey-server
   queues [bullmq|sidekiq|latency]  job queues beside Redis; needs redis-server, npm and Sidekiq 6
   hits                 the hit rate of a cache beside that of Valkey; needs valkey-server
