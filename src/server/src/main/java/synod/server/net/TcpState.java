@@ -18,7 +18,8 @@ import synod.transport.JavaSocket;
  * @param sinceSentMs since data was last sent
  * @param sinceHeardMs since the peer last sent anything
  * @param waitedMs from the peer's last data to its last segment, such as its FIN. It is 0 if data
- *     was sent to the peer meanwhile, since that segment may only acknowledge the data
+ *     was sent to the peer meanwhile, since that segment may only acknowledge the data. The kernel
+ *     keeps no time of a reset, and the {@code close_notify} of TLS is data
  * @param writtenBytes all that the kernel has taken, with the overhead of TLS; 0 if it does not
  *     tell
  * @param acknowledgedBytes the part of them that the peer has acknowledged. A reset keeps both
