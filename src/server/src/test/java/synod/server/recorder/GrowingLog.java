@@ -48,6 +48,10 @@ final class GrowingLog {
 
   private int level;
   private long time = 1000;
+
+  /** The time of day minus the time of the log. */
+  private long dayOffset = BEGINNING;
+
   private Run run = new Run(new Ballot(1, LEADER), true);
   private boolean knowsTimeOfDay = true;
   private boolean acknowledges = true;
@@ -88,6 +92,7 @@ final class GrowingLog {
     GrowingLog copy = new GrowingLog(level, same);
     copy.gateways.putAll(gateways);
     copy.time = time;
+    copy.dayOffset = dayOffset;
     copy.run = run;
     copy.knowsTimeOfDay = knowsTimeOfDay;
     copy.acknowledges = acknowledges;
@@ -143,6 +148,13 @@ final class GrowingLog {
     run = new Run(new Ballot(run.stamper().round() + 1, LEADER), true);
   }
 
+  /** The next slot opens a run after an outage, of which the leader counts only a part. */
+  void electAfterOutage(long countedMs, long uncountedMs) {
+    time += countedMs;
+    dayOffset += uncountedMs;
+    elect();
+  }
+
   /** Appends a batch of another ballot, whose clock is so many ms ahead. It breaks the run. */
   void appendStray(long aheadMs, List<Numbered> commands) {
     Run other = new Run(new Ballot(run.stamper().round(), new ReplicaId(2)), false);
@@ -163,7 +175,7 @@ final class GrowingLog {
   }
 
   private Batch batch(long at, Run of, Bytes commands) {
-    long timeOfDay = knowsTimeOfDay ? BEGINNING + at : 0;
+    long timeOfDay = knowsTimeOfDay ? dayOffset + at : 0;
     return new Batch(level, at, timeOfDay, level < Level.RUNS ? Run.NONE : of, commands);
   }
 

@@ -60,6 +60,7 @@ final class LogScript {
       case "random" -> new RandomSlots(log, templates, random).append(Integer.parseInt(rest));
       case "pass" -> log.pass(Long.parseLong(rest));
       case "elect" -> log.elect();
+      case "outage" -> log.electAfterOutage(Long.parseLong(words[0]), Long.parseLong(words[1]));
       case "gap" -> log.appendGap();
       case "stray" ->
           log.appendStray(Long.parseLong(words[0]), numbered(commands(1, after(1, rest))));
@@ -67,6 +68,8 @@ final class LogScript {
       case "database" -> limits = limits.in(Integer.parseInt(rest));
       case "cache" -> send(calls(rest).stream().map(this::ofCaches).toList());
       case "pops" -> send(calls(rest).stream().map(this::ofPops).toList());
+      case "clients" -> send(calls(rest).stream().map(Requests::ofClients).toList());
+      case "sessions" -> ofSessions(words[0], after(1, rest));
       case "replica" -> replica = Integer.parseInt(rest);
       case "restart" -> log.restart(replica);
       case "setting" ->
@@ -213,6 +216,11 @@ final class LogScript {
   private void inSession(long number, String template) {
     Command call = new Command.Call(calls(template).get(0), limits);
     send(List.of(new SessionRequest.Execute(new Numbered(new CommandId(1, number, 1), call))));
+  }
+
+  private void ofSessions(String scope, String template) {
+    SessionRequests requests = new SessionRequests(log, replica, limits, scope);
+    log.send(calls(template).stream().map(requests::numbered).toList());
   }
 
   private void ask(long ahead) {

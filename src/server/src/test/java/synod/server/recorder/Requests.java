@@ -102,6 +102,20 @@ final class Requests {
         new Command.Call(call, limits));
   }
 
+  /** Takes one order of the line {@code clients}: see {@code recorder/README.txt}. */
+  static Command ofClients(List<Bytes> words) {
+    return switch (words.getFirst().utf8()) {
+      case "pause", "notice" ->
+          new Command.OfClients.Pause(
+              Long.parseLong(words.get(1).utf8()),
+              words.get(2).utf8().equals("write"),
+              words.getFirst().utf8().equals("pause"));
+      case "unpause" -> new Command.OfClients.Unpause();
+      case "kill" -> new Command.OfClients.Kill(new ReplicaId(1), words);
+      default -> throw new IllegalArgumentException("no order for clients: " + words);
+    };
+  }
+
   /** Takes the arguments of the line {@code grant}: see {@code recorder/README.txt}. */
   static Optional<ScriptGrant> grant(String... words) {
     return switch (words[0]) {
