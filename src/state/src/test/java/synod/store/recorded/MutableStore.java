@@ -248,6 +248,7 @@ final class MutableStore {
 
     @Override
     public Void visitCase(CaseTree tree, Void nothing) {
+      scan(tree.getGuard(), nothing);
       return tree.getBody() == null
           ? scan(tree.getStatements(), nothing)
           : scan(tree.getBody(), nothing);
