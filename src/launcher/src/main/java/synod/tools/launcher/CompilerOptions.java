@@ -21,11 +21,11 @@ final class CompilerOptions {
           // A loop of the start needs no optimizing compiler.
           "-XX:Tier4BackEdgeThreshold=150000",
           // While that compiler has a queue, new code gathers no profile, and is nearly twice as
-          // fast. It asks again only every 16,384 calls. So replicas that share their cores do not
+          // fast. It asks again only every 4,096 calls. So replicas that share their cores do not
           // all wait in profiled code.
           "-XX:Tier3DelayOn=0",
           "-XX:Tier3DelayOff=0",
-          "-XX:Tier2InvokeNotifyFreqLog=14");
+          "-XX:Tier2InvokeNotifyFreqLog=12");
 
   private static final List<String> INLINING =
       List.of(
