@@ -143,13 +143,18 @@ class TestStoreTest {
     assertTrue(next.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).token() > held.token());
   }
 
+  /** The store is stopped, since a renewal after the leap would still find the lock. */
   @Test
-  void anOwnerGivesUpBeforeAClockThatChronySlewsCanEndItsLock(TestStore store, SynodClient synod) {
-    HeldLock held = synod.lock("report", Duration.ofMinutes(120)).acquire().join();
+  void anOwnerGivesUpBeforeAClockThatChronySlewsCanEndItsLock() {
+    try (TestStore store = TestStore.start(1)) {
+      HeldLock held = store.client().lock("report", Duration.ofMinutes(120)).acquire().join();
+      store.stop(1);
+      assertTrue(held.isHeld());
 
-    store.advance(Duration.ofMinutes(110));
+      store.advance(Duration.ofMinutes(110));
 
-    assertFalse(held.isHeld());
+      assertFalse(held.isHeld());
+    }
   }
 
   @Test
