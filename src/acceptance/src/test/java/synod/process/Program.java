@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import synod.system.ProcessTable;
 
 /**
  * A program of the tests as a process of its own.
@@ -58,7 +59,16 @@ public record Program(Process process, Path output) implements AutoCloseable {
 
   /** SIGSTOP: it keeps its ports and connections and says nothing. */
   public void pause() {
+    pause(process);
+  }
+
+  /**
+   * Returns once the process has stopped. {@code kill} only wakes one of its threads, and the
+   * others go on until that thread gets a processor.
+   */
+  static void pause(Process process) {
     signal("STOP", process);
+    Await.closely("it stops", () -> ProcessTable.isPaused(process.toHandle()), process::toString);
   }
 
   public void resume() {

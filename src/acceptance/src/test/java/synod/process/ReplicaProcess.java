@@ -178,7 +178,7 @@ public final class ReplicaProcess implements AutoCloseable {
 
   /** SIGSTOP: it keeps its ports and connections and says nothing. */
   public void pause() {
-    Program.signal("STOP", process);
+    Program.pause(process);
   }
 
   public void resume() {
