@@ -66,12 +66,25 @@ final class CompilerOptions {
           "sun.invoke.",
           "sun.util.");
 
+  /**
+   * The JDK creates each lambda that captures a value through these methods. Their callers are
+   * shared among lambdas, and with the options above may never gather a profile. The optimizing
+   * compiler would then treat the calls as rare, and allocate each such lambda in native code.
+   */
+  private static final List<String> ALWAYS_INLINED =
+      List.of(
+          "java.lang.invoke.DirectMethodHandle::allocateInstance",
+          "java.lang.invoke.DirectMethodHandle::constructorMethod");
+
   private CompilerOptions() {}
 
   static List<String> all() {
     List<String> options = new ArrayList<>(THRESHOLDS);
     options.addAll(INLINING);
     options.add("-XX:CompileCommand=quiet");
+    for (String method : ALWAYS_INLINED) {
+      options.add("-XX:CompileCommand=inline," + method);
+    }
     // The optimizing compiler gives up at once, and leaves the method to the first compiler.
     // The command "exclude" would leave it to the interpreter.
     for (String prefix : ONLY_AT_THE_START) {
