@@ -120,7 +120,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     members.stream()
         .filter(member -> !member.equals(self))
         .forEach(peer -> send(new Envelope<>(self, peer, LongSlots.NOTICE)));
-    links.flush(members);
+    links.keepAlive(members);
   }
 
   TraceRecorder trace() {

@@ -10,7 +10,6 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,10 +34,10 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /**
    * The connection closes after this time without a message. Replicas ping several times a second.
    */
-  private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final int IDLE_TIMEOUT_SECONDS = 30;
 
   /** A replica sends its greeting with the first packet, or right after the handshake of TLS. */
-  private static final long GREETING_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final int GREETING_TIMEOUT_SECONDS = 5;
 
   private final TcpNetwork network;
   private final Channel channel;
@@ -68,7 +67,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   private @Nullable ByteBuf pieces;
 
-  private long lastHeard = System.nanoTime();
+  private int silentChecks;
 
   IncomingConnection(TcpNetwork network, Channel channel) {
     this.network = network;
@@ -96,7 +95,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    lastHeard = System.nanoTime();
+    silentChecks = 0;
     ReplicaId from = sender;
     if (refused) {
       return;
@@ -243,10 +242,16 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
   /** Called once a second: sends a sign of life, or closes the connection. */
   void check() {
-    long timeout = sender == null ? GREETING_TIMEOUT_NANOS : IDLE_TIMEOUT_NANOS;
-    if (refused || System.nanoTime() - lastHeard > timeout) {
+    int timeout = sender == null ? GREETING_TIMEOUT_SECONDS : IDLE_TIMEOUT_SECONDS;
+    if (refused || ++silentChecks > timeout) {
       channel.close();
-    } else if (announced.isPresent()) {
+    } else {
+      sendSignOfLife();
+    }
+  }
+
+  void sendSignOfLife() {
+    if (!refused && announced.isPresent()) {
       channel.writeAndFlush(echo());
     }
   }

@@ -59,7 +59,7 @@ final class OutgoingConnection {
 
   private static final long QUICK_RECONNECT_MS = 10;
 
-  private static final long PEER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final int PEER_TIMEOUT_SECONDS = 3;
 
   private final EventLoop loop;
   private final Sockets sockets;
@@ -99,6 +99,7 @@ final class OutgoingConnection {
   private boolean connecting;
   private boolean closed;
   private long lastSignOfLife;
+  private int silentChecks;
   private boolean hasEnded;
 
   /** The attempts since the last sign of life, at most {@link #QUICK_ATTEMPTS}. */
@@ -240,7 +241,8 @@ final class OutgoingConnection {
       if (!asGuest && isConnectionRefused(attempt.cause()) && attempts < QUICK_ATTEMPTS) {
         attempts = QUICK_ATTEMPTS;
         // A firewall can refuse too, but the link falls silent first.
-        hasEnded = System.nanoTime() - lastSignOfLife < PEER_TIMEOUT_NANOS;
+        long silence = System.nanoTime() - lastSignOfLife;
+        hasEnded = silence < TimeUnit.SECONDS.toNanos(PEER_TIMEOUT_SECONDS);
         listener.stopped(peer.id());
       }
       reconnect();
@@ -290,7 +292,7 @@ final class OutgoingConnection {
     offered = offer.isPresent() ? Bytes.of(bytes) : null;
     opened.writeAndFlush(greeting);
     channel = opened;
-    lastSignOfLife = System.nanoTime();
+    signOfLife();
     if (offer.isEmpty()) {
       begin(Standing.OLD, Optional.empty());
     }
@@ -378,9 +380,14 @@ final class OutgoingConnection {
 
   /** Called once a second: closes the connection if the peer shows no sign of life. */
   void check() {
-    if (System.nanoTime() - lastSignOfLife > PEER_TIMEOUT_NANOS) {
+    if (++silentChecks > PEER_TIMEOUT_SECONDS) {
       abort();
     }
+  }
+
+  private void signOfLife() {
+    lastSignOfLife = System.nanoTime();
+    silentChecks = 0;
   }
 
   /** Discards all bytes that have not left this machine, and connects again. */
@@ -409,7 +416,7 @@ final class OutgoingConnection {
   private final class ReplyHandler extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-      lastSignOfLife = System.nanoTime();
+      signOfLife();
       Bytes greeting = offered;
       offered = null;
       if (greeting != null && Challenge.isIn(frame)) {

@@ -299,10 +299,15 @@ public final class TcpNetwork implements Network, AutoCloseable {
     envelopes.forEach(sent -> peers.to(sent.to()).ifPresent(OutgoingConnection::flush));
   }
 
-  /** Writes the messages for these replicas now, and not at the end of the event loop's pass. */
-  public void flush(List<ReplicaId> replicas) {
+  /**
+   * Writes the messages for these replicas, and a sign of life to all, from within a task that
+   * blocks the event loop. Otherwise the peers would open new connections, which carry nothing
+   * until this replica has answered their handshakes.
+   */
+  public void keepAlive(List<ReplicaId> replicas) {
     if (loop.inEventLoop()) {
       replicas.forEach(replica -> peers.to(replica).ifPresent(OutgoingConnection::flush));
+      List.copyOf(incoming).forEach(IncomingConnection::sendSignOfLife);
     }
   }
 
@@ -441,6 +446,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
 
   // ---------------------------------------------------------------- timer and end
 
+  /**
+   * The connections measure a peer's silence in checks. The clock would also count the time in
+   * which this replica read nothing, such as a long slot just before the check.
+   */
   private void check() {
     peers.check(
         incoming.stream()

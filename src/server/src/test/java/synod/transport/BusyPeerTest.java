@@ -1,0 +1,89 @@
+package synod.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import synod.paxos.Envelope;
+
+/** The event loop of replica 2 is blocked for longer than the timeout of a connection. */
+class BusyPeerTest extends NetworkFixture {
+  private static final Duration BEYOND_A_CHECK = Duration.ofMillis(1_200);
+  private static final Duration BEYOND_THE_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STEP = Duration.ofMillis(100);
+
+  private final Recorder atOne = new Recorder();
+  private final Recorder atTwo = new Recorder();
+  private TcpNetwork one;
+  private TcpNetwork two;
+  private int probes;
+
+  @BeforeEach
+  void open() {
+    one = open(1, "c", atOne);
+    two = open(2, "c", atTwo);
+  }
+
+  /** The first task makes a check overdue, so that it runs right after the second. */
+  @Test
+  void bothConnectionsOutlastLongSlots() throws InterruptedException {
+    List<String> before = List.of(connectionToOne(), connectionToTwo());
+    Runnable notice = () -> two.keepAlive(List.of(ONE));
+    EventLoopThread loop = loops.get(1);
+    CountDownLatch ended = new CountDownLatch(1);
+
+    loop.run(() -> {
+      loop.after(
+          Duration.ZERO,
+          () -> {
+            work(BEYOND_THE_TIMEOUT, notice);
+            ended.countDown();
+          });
+      work(BEYOND_A_CHECK, notice);
+    });
+    ended.await();
+
+    assertEquals(before, List.of(connectionToOne(), connectionToTwo()));
+  }
+
+  @Test
+  void theConnectionToASilentPeerIsReplaced() throws InterruptedException {
+    String before = connectionToTwo();
+
+    loops.get(1).await(() -> work(BEYOND_THE_TIMEOUT, () -> {}));
+
+    assertNotEquals(before, connectionToTwo());
+  }
+
+  private static void work(Duration length, Runnable atEachStep) {
+    for (long end = System.nanoTime() + length.toNanos(); System.nanoTime() < end; ) {
+      atEachStep.run();
+      LockSupport.parkNanos(STEP.toNanos());
+    }
+  }
+
+  private String connectionToOne() throws InterruptedException {
+    return connectionOf(two, envelope(2, 1, "probe " + ++probes), atOne);
+  }
+
+  private String connectionToTwo() throws InterruptedException {
+    return connectionOf(one, envelope(1, 2, "probe " + ++probes), atTwo);
+  }
+
+  /** Returns the name of the connection on which the probe arrives. */
+  private static String connectionOf(TcpNetwork from, Envelope<?> probe, Recorder receiver)
+      throws InterruptedException {
+    Envelope<?> received;
+    String position;
+    do {
+      received = sendUntilReceived(from, probe, receiver);
+      position = next(receiver.positions);
+    } while (!received.equals(probe));
+    return position.replaceAll(".* |\\..*", "");
+  }
+}
