@@ -2,14 +2,19 @@ package synod.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static synod.fixtures.Waits.awaitUntil;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import synod.paxos.Envelope;
+import synod.paxos.flow.Link;
 
 /** The event loop of replica 2 is blocked for longer than the timeout of a connection. */
 class BusyPeerTest extends NetworkFixture {
@@ -35,18 +40,18 @@ class BusyPeerTest extends NetworkFixture {
     List<String> before = List.of(connectionToOne(), connectionToTwo());
     Runnable notice = () -> two.keepAlive(List.of(ONE));
     EventLoopThread loop = loops.get(1);
-    CountDownLatch ended = new CountDownLatch(1);
+    BlockingQueue<String> ended = new LinkedBlockingQueue<>();
 
     loop.run(() -> {
       loop.after(
           Duration.ZERO,
           () -> {
             work(BEYOND_THE_TIMEOUT, notice);
-            ended.countDown();
+            ended.add("the second task");
           });
       work(BEYOND_A_CHECK, notice);
     });
-    ended.await();
+    next(ended);
 
     assertEquals(before, List.of(connectionToOne(), connectionToTwo()));
   }
@@ -54,10 +59,21 @@ class BusyPeerTest extends NetworkFixture {
   @Test
   void theConnectionToASilentPeerIsReplaced() throws InterruptedException {
     String before = connectionToTwo();
+    Optional<Link> link = linkToTwo();
+    Semaphore silence = new Semaphore(0);
 
-    loops.get(1).await(() -> work(BEYOND_THE_TIMEOUT, () -> {}));
+    loops.get(1).run(silence::acquireUninterruptibly);
+    try {
+      awaitUntil(() -> "replica 1 gives up its link", () -> !linkToTwo().equals(link));
+    } finally {
+      silence.release();
+    }
 
     assertNotEquals(before, connectionToTwo());
+  }
+
+  private Optional<Link> linkToTwo() {
+    return loops.get(0).call(() -> one.linkTo(TWO));
   }
 
   private static void work(Duration length, Runnable atEachStep) {
