@@ -225,7 +225,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     network.connectionsChanged();
     connection = greeting.connection();
     context.pipeline().replace(LengthFieldBasedFrameDecoder.class, "frames", framing(maxFrame()));
-    check();
+    sendSignOfLife();
   }
 
   /**

@@ -33,6 +33,7 @@ import synod.paxos.flow.Link;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a channel that fails is closed
 public final class TcpNetwork implements Network, AutoCloseable {
+  /** The connections count these checks as seconds. */
   private static final long CHECK_MS = 1000;
 
   /** For each replica. Old connections may remain for a while after their peer has died. */
