@@ -161,6 +161,15 @@ final class BacklogsIT {
     assertEquals(later, jedis.llen("redisson_delay_queue:{items}"));
   }
 
+  /** The followers begin the slot when the leader has ended it, and need their links for that. */
+  @Test
+  void aSlotMayLastLongerThanTheTimeoutOfALink() {
+    String script = "for i = 1, 4e8 do end return redis.call('incr', 'runs')";
+
+    assertEquals(1L, jedis.eval(script));
+    assertEquals(2L, jedis.incr("runs"));
+  }
+
   // ---------------------------------------------------------------- limits
 
   @Test

@@ -120,7 +120,7 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     members.stream()
         .filter(member -> !member.equals(self))
         .forEach(peer -> send(new Envelope<>(self, peer, LongSlots.NOTICE)));
-    links.keepAlive(members);
+    links.flush(members);
   }
 
   TraceRecorder trace() {
@@ -283,6 +283,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
   @Override
   public void lost(Envelope<?> envelope) {
     trace.lost(envelope);
+  }
+
+  @Override
+  public boolean isBusy(ReplicaId peer) {
+    return longSlots.isBusy(peer);
   }
 
   @Override

@@ -147,8 +147,8 @@ final class RemoteLinks implements Links, AutoCloseable {
   }
 
   @Override
-  public void keepAlive(List<ReplicaId> replicas) {
-    network.keepAlive(replicas);
+  public void flush(List<ReplicaId> replicas) {
+    network.flush(replicas);
   }
 
   @Override

@@ -225,7 +225,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     network.connectionsChanged();
     connection = greeting.connection();
     context.pipeline().replace(LengthFieldBasedFrameDecoder.class, "frames", framing(maxFrame()));
-    sendSignOfLife();
+    channel.writeAndFlush(echo());
   }
 
   /**
@@ -245,13 +245,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     int timeout = sender == null ? GREETING_TIMEOUT_SECONDS : IDLE_TIMEOUT_SECONDS;
     if (refused || ++silentChecks > timeout) {
       channel.close();
-    } else {
-      sendSignOfLife();
-    }
-  }
-
-  void sendSignOfLife() {
-    if (!refused && announced.isPresent()) {
+    } else if (announced.isPresent()) {
       channel.writeAndFlush(echo());
     }
   }

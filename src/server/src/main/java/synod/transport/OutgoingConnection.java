@@ -378,9 +378,15 @@ final class OutgoingConnection {
     }
   }
 
-  /** Called once a second: closes the connection if the peer shows no sign of life. */
+  /**
+   * Called once a second: closes the connection if the peer shows no sign of life. A busy peer
+   * shows none, but its kernel still answers. A new connection would carry nothing until that peer
+   * answers the handshake, not even the busy notices of this replica.
+   */
   void check() {
-    if (++silentChecks > PEER_TIMEOUT_SECONDS) {
+    if (listener.isBusy(peer.id()) && !isUnanswered()) {
+      signOfLife();
+    } else if (++silentChecks > PEER_TIMEOUT_SECONDS) {
       abort();
     }
   }

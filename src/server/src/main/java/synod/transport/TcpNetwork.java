@@ -63,6 +63,11 @@ public final class TcpNetwork implements Network, AutoCloseable {
     /** A message was dropped: there is no connection, or its queue is full. */
     default void lost(Envelope<?> envelope) {}
 
+    /** Whether the peer has announced that it will answer nothing for a while. */
+    default boolean isBusy(ReplicaId peer) {
+      return false;
+    }
+
     /** The process of the peer has ended: its machine refuses connections. */
     default void stopped(ReplicaId peer) {}
   }
@@ -300,15 +305,10 @@ public final class TcpNetwork implements Network, AutoCloseable {
     envelopes.forEach(sent -> peers.to(sent.to()).ifPresent(OutgoingConnection::flush));
   }
 
-  /**
-   * Writes the messages for these replicas, and a sign of life to all, from within a task that
-   * blocks the event loop. Otherwise the peers would open new connections, which carry nothing
-   * until this replica has answered their handshakes.
-   */
-  public void keepAlive(List<ReplicaId> replicas) {
+  /** Writes the messages for these replicas, from within a task that blocks the event loop. */
+  public void flush(List<ReplicaId> replicas) {
     if (loop.inEventLoop()) {
       replicas.forEach(replica -> peers.to(replica).ifPresent(OutgoingConnection::flush));
-      List.copyOf(incoming).forEach(IncomingConnection::sendSignOfLife);
     }
   }
 

@@ -20,7 +20,6 @@ import synod.paxos.flow.Link;
 class BusyPeerTest extends NetworkFixture {
   private static final Duration BEYOND_A_CHECK = Duration.ofMillis(1_200);
   private static final Duration BEYOND_THE_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration STEP = Duration.ofMillis(100);
 
   private final Recorder atOne = new Recorder();
   private final Recorder atTwo = new Recorder();
@@ -38,7 +37,7 @@ class BusyPeerTest extends NetworkFixture {
   @Test
   void bothConnectionsOutlastLongSlots() throws InterruptedException {
     List<String> before = List.of(connectionToOne(), connectionToTwo());
-    Runnable notice = () -> two.keepAlive(List.of(ONE));
+    atOne.peersAreBusy = true;
     EventLoopThread loop = loops.get(1);
     BlockingQueue<String> ended = new LinkedBlockingQueue<>();
 
@@ -46,10 +45,10 @@ class BusyPeerTest extends NetworkFixture {
       loop.after(
           Duration.ZERO,
           () -> {
-            work(BEYOND_THE_TIMEOUT, notice);
+            work(BEYOND_THE_TIMEOUT);
             ended.add("the second task");
           });
-      work(BEYOND_A_CHECK, notice);
+      work(BEYOND_A_CHECK);
     });
     next(ended);
 
@@ -76,10 +75,9 @@ class BusyPeerTest extends NetworkFixture {
     return loops.get(0).call(() -> one.linkTo(TWO));
   }
 
-  private static void work(Duration length, Runnable atEachStep) {
+  private static void work(Duration length) {
     for (long end = System.nanoTime() + length.toNanos(); System.nanoTime() < end; ) {
-      atEachStep.run();
-      LockSupport.parkNanos(STEP.toNanos());
+      LockSupport.parkNanos(end - System.nanoTime());
     }
   }
 

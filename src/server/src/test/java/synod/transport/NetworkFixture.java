@@ -61,6 +61,13 @@ abstract class NetworkFixture {
     /** For each piece, whether it was the last one. */
     final BlockingQueue<Boolean> pieces = new LinkedBlockingQueue<>();
 
+    volatile boolean peersAreBusy;
+
+    @Override
+    public boolean isBusy(ReplicaId peer) {
+      return peersAreBusy;
+    }
+
     @Override
     public void received(Envelope<?> envelope, long connection, long position) {
       // First, since a test that has received the message reads its position at once.

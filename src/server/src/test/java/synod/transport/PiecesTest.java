@@ -104,7 +104,7 @@ class PiecesTest extends NetworkFixture {
 
         EventLoopThread loop = loops.get(0);
         loop.run(() -> IntStream.range(0, count).forEach(i -> one.send(toTwo(PING))));
-        loop.run(() -> one.keepAlive(List.of(TWO)));
+        loop.run(() -> one.flush(List.of(TWO)));
         if (stops) {
           one.close();
         } else {

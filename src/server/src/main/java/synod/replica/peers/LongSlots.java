@@ -70,6 +70,11 @@ public final class LongSlots implements BusyReplicas {
     return isNotice;
   }
 
+  /** Whether the last message of the peer was a {@link #NOTICE} that has not expired. */
+  public boolean isBusy(ReplicaId peer) {
+    return clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
+  }
+
   public void forget(ReplicaId peer) {
     if (!busyUntil.isEmpty()) {
       busyUntil.remove(peer);
@@ -88,7 +93,7 @@ public final class LongSlots implements BusyReplicas {
 
   @Override
   public boolean mayMissPongs(ReplicaId peer) {
-    return hasJustBeenBusy() || clock.getAsLong() < busyUntil.getOrDefault(peer, Long.MIN_VALUE);
+    return hasJustBeenBusy() || isBusy(peer);
   }
 
   @Override

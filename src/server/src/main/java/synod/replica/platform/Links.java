@@ -45,10 +45,10 @@ public interface Links {
   default void reconnectElectors() {}
 
   /**
-   * Sends the messages queued for these replicas now, and keeps the connections open, while a long
-   * slot blocks the event loop.
+   * Sends the messages queued for these replicas now, without waiting for the event loop to become
+   * free.
    */
-  default void keepAlive(List<ReplicaId> replicas) {}
+  default void flush(List<ReplicaId> replicas) {}
 
   /** Returns the link to a peer, while there is a connection. Only the event loop may call it. */
   default Optional<Link> linkTo(ReplicaId peer) {
