@@ -38,8 +38,9 @@ usage: src/benchmarks/run.sh BENCHMARK [ARGUMENT...]
   scripts              how long costly Lua scripts run until their limits end them
   all                  each command of docs/reference/performance.md and of README.md here
 
-A STORE is zookeeper, jraft or synod (the default is these three), or ratis, synod-tls or etcd,
-which needs the program etcd. The last store is compared with the best of the others.
+A STORE is zookeeper, jraft or synod (the default is these three), or ratis, synod-tls,
+synod-consolidated (its client batches system calls) or etcd, which needs the program etcd. The last
+store is compared with the best of the others.
 
 A PART is valkey or three (the default is both, with nine million keys), one (a single replica with
 40 million) or full (three replicas that may take 4 GiB each).

@@ -28,6 +28,7 @@ final class Contender {
       Map.of(
           "synod", "redis.SynodStore",
           "synod-tls", "redis.SynodStore$WithTls",
+          "synod-consolidated", "redis.SynodStore$WithFlushConsolidation",
           "zookeeper", "zookeeper.ZooKeeperStore",
           "etcd", "etcd.EtcdStore",
           "jraft", "jraft.JRaftStore",

@@ -6,23 +6,36 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import synod.benchmarks.Store.Driver;
 
 /** Plain {@code SET} and {@code GET}. */
 final class LettuceDriver implements Driver {
+  /** As in SOFAJRaft's client. */
+  private static final int MAX_FLUSHES = 1024;
+
   private final Servers servers;
-  private final RedisClient lettuce = RedisClient.create();
+  private final RedisClient lettuce;
   private final List<RedisAsyncCommands<byte[], byte[]>> connections = new ArrayList<>();
 
   /** {@code connected}: the server of each connection. */
-  LettuceDriver(Servers servers, List<Integer> connected, @Nullable TrustManagerFactory authority) {
+  LettuceDriver(
+      Servers servers,
+      List<Integer> connected,
+      @Nullable TrustManagerFactory authority,
+      ClientResources resources) {
     this.servers = servers;
+    this.lettuce = RedisClient.create(resources);
     ClientOptions.Builder options =
         ClientOptions.builder()
             .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS);
@@ -40,6 +53,18 @@ final class LettuceDriver implements Driver {
       close();
       throw e;
     }
+  }
+
+  /** By default, Lettuce makes one system call for each request. */
+  static ClientResources withFlushConsolidation() {
+    NettyCustomizer customizer =
+        new NettyCustomizer() {
+          @Override
+          public void afterChannelInitialized(Channel channel) {
+            channel.pipeline().addFirst(new FlushConsolidationHandler(MAX_FLUSHES, true));
+          }
+        };
+    return ClientResources.builder().nettyCustomizer(customizer).build();
   }
 
   @Override
@@ -60,5 +85,6 @@ final class LettuceDriver implements Driver {
   @Override
   public void close() {
     lettuce.shutdown(Duration.ZERO, Duration.ofSeconds(1));
+    lettuce.getResources().shutdown(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 }

@@ -1,5 +1,6 @@
 package synod.benchmarks.redis;
 
+import io.lettuce.core.resource.ClientResources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -41,6 +42,18 @@ public sealed class SynodStore implements Store, Servers {
   public static final class WithTls extends SynodStore {
     public WithTls(Workspace workspace, Checkout checkout) throws Exception {
       super(workspace, checkout, new Layout(Placement.LOOPBACK, true, Cluster.SIZE, Cluster.HEAP));
+    }
+  }
+
+  /** Its clients send simultaneous requests in one system call, as those of SOFAJRaft do. */
+  public static final class WithFlushConsolidation extends SynodStore {
+    public WithFlushConsolidation(Workspace workspace, Checkout checkout) throws Exception {
+      super(workspace, checkout);
+    }
+
+    @Override
+    ClientResources clientResources() {
+      return LettuceDriver.withFlushConsolidation();
     }
   }
 
@@ -216,6 +229,10 @@ public sealed class SynodStore implements Store, Servers {
         IntStream.range(0, Math.min(clients, CONNECTIONS))
             .mapToObj(connection -> servers.get(connection % servers.size()))
             .toList();
-    return new LettuceDriver(this, connected, authority);
+    return new LettuceDriver(this, connected, authority, clientResources());
+  }
+
+  ClientResources clientResources() {
+    return ClientResources.create();
   }
 }
