@@ -58,7 +58,7 @@ final class SimulatedCluster {
   }
 
   void idle() {
-    world.timeline().run(TIMEOUT_MICROS);
+    world.timeline().run(world.timeline().now() + TIMEOUT_MICROS);
   }
 
   SimulatedReplica leader() {
