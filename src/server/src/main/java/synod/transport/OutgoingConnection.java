@@ -381,7 +381,8 @@ final class OutgoingConnection {
   /**
    * Called once a second: closes the connection if the peer shows no sign of life. A busy peer
    * shows none, but its kernel still answers. A new connection would carry nothing until that peer
-   * answers the handshake, not even the busy notices of this replica.
+   * answers the handshake, not even the busy notices of this replica. Without epoll, a partition
+   * from a busy peer shows only when its notice has expired.
    */
   void check() {
     if (listener.isBusy(peer.id()) && !isUnanswered()) {

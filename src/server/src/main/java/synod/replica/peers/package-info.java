@@ -8,6 +8,9 @@
  * read-only script. The peers do not suspect it until another message comes, for at most 20 s after
  * the last notice ({@code LongSlots}). For that time they also keep their links to it. Timeouts for
  * a slot of more than 2 MiB grow with its size.
+ *
+ * <p>Notices travel only on links that were up when the slot began. A peer that was paused or cut
+ * off at that time may suspect the busy replica.
  */
 @NullMarked
 package synod.replica.peers;
