@@ -82,8 +82,9 @@ class DirectoryLockTest {
   }
 
   private String inAnotherProcess() throws IOException {
-    Process process =
-        ChildJvm.start(List.of("-Xshare:auto", "-XX:TieredStopAtLevel=1"), Taker.class, data);
+    // A JVM prints its warnings to the stream that carries the answer.
+    List<String> options = List.of("-Xshare:auto", "-XX:TieredStopAtLevel=1", "-XX:-PrintWarnings");
+    Process process = ChildJvm.start(options, Taker.class, data);
     return new String(process.getInputStream().readAllBytes(), UTF_8).strip();
   }
 

@@ -68,7 +68,7 @@ class WindowsIT {
         new Shell(
             1,
             "java -jar target/synod.jar: Windows cannot pause a process: try 'cut' or 'kill' instead"),
-        wine.checkout().run(launcher("pause", "1")));
+        wine.run(launcher("pause", "1")));
   }
 
   private void runJavaPrograms() throws Exception {
@@ -93,9 +93,8 @@ class WindowsIT {
 
     assertContains(
         "locked, with fencing token",
-        wine.checkout()
-            .succeed(
-                Wine.java("-cp", "target/synod.jar;target/synod-testing.jar", "Example.java")));
+        wine.succeed(
+            Wine.java("-cp", "target/synod.jar;target/synod-testing.jar", "Example.java")));
   }
 
   /**
@@ -105,10 +104,8 @@ class WindowsIT {
   private void watchInATerminal() throws Exception {
     assertContains("quorum 3 of 3", synod("top", "once"));
     StringBuilder shell = new StringBuilder("cd '" + wine.file("") + "'; unset TERM; export");
-    wine.checkout()
-        .variables()
-        .forEach((name, value) -> shell.append(" " + name + "='" + value + "'"));
-    String launcher = String.join(" ", launcher());
+    wine.variables().forEach((name, value) -> shell.append(" " + name + "='" + value + "'"));
+    String launcher = "'" + String.join("' '", launcher()) + "'";
     try (Tmux terminal =
         Tmux.open(
             wine.file("tmux"), shell + "; " + launcher + " top; " + launcher + " console; cat")) {
@@ -158,7 +155,7 @@ class WindowsIT {
   }
 
   private String synod(String... words) throws Exception {
-    return wine.checkout().succeed(launcher(words));
+    return wine.succeed(launcher(words));
   }
 
   private static List<String> launcher(String... words) {

@@ -18,21 +18,20 @@ class WindowsQuickTestsIT {
     Wine wine = new Wine(prefix);
     try {
       String output =
-          wine.checkout()
-              .succeed(
-                  Wine.java(
-                      "-ea",
-                      "-Dtests.fork=" + Integer.getInteger("tests.fork", 0),
-                      "-cp",
-                      wine.linkClassPath(),
-                      QuickTests.class.getName(),
-                      "synod.system",
-                      "synod.storage",
-                      "synod.backup",
-                      "synod.config",
-                      "synod.tools.offline",
-                      "synod.tools.launcher",
-                      "synod.tools.console"));
+          wine.succeed(
+              Wine.java(
+                  "-ea",
+                  "-Dtests.fork=" + Integer.getInteger("tests.fork", 0),
+                  "-cp",
+                  wine.copyClassPath(),
+                  QuickTests.class.getName(),
+                  "synod.system",
+                  "synod.storage",
+                  "synod.backup",
+                  "synod.config",
+                  "synod.tools.offline",
+                  "synod.tools.launcher",
+                  "synod.tools.console"));
 
       assertTrue(output.contains("synod.storage on Windows"), output);
     } finally {

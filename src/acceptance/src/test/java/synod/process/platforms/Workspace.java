@@ -18,7 +18,7 @@ record Workspace(Path directory, Map<String, String> variables) {
   static final Path HOME = Path.of(System.getProperty("synod.home", ".")).toAbsolutePath();
   private static final long TIMEOUT_MINUTES = 30;
 
-  /** Skips the test if this JVM has not been fetched. */
+  /** Skips the test if this JVM, or Wine, has not been fetched. */
   static Path jvm(String name) {
     Path jvm = HOME.resolve("target/jvms").resolve(name);
     assumeTrue(
