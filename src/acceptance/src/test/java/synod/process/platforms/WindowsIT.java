@@ -98,7 +98,7 @@ class WindowsIT {
   }
 
   /**
-   * The console of Wine 8 stores escape sequences as text, so the layout of the view cannot be
+   * The console of Wine stores escape sequences as text, so the layout of the view cannot be
    * checked.
    */
   private void watchInATerminal() throws Exception {
