@@ -6,7 +6,7 @@
 
   <groupId>synod</groupId>
   <artifactId>synod-parent</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Synod, all modules</name>
   <description>A durable, linearizable key-value store for the JVM, replicated by Multi-Paxos.</description>

@@ -158,7 +158,7 @@ spec:
                   matchLabels: { app.kubernetes.io/name: synod }
       containers:
         - name: synod
-          image: synod:0.8.0
+          image: synod:0.9.0
           command: [sh, -c]
           args:
             - |

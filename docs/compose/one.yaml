@@ -1,7 +1,7 @@
 # One replica of Synod in the place of a Redis: see operate/containers.md#docker-compose.
 services:
   redis:
-    image: synod:0.8.0
+    image: synod:0.9.0
     pull_policy: never # 'docker load' brings the image
     entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
     command: [replica, "1"]

@@ -2,7 +2,7 @@
 name: synod
 
 x-replica: &replica
-  image: synod:0.8.0
+  image: synod:0.9.0
   pull_policy: never # 'docker load' brings the image
   entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
   environment:

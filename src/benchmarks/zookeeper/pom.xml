@@ -6,7 +6,7 @@
   <parent>
     <groupId>synod</groupId>
     <artifactId>synod-benchmarks</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
 
   <artifactId>synod-benchmarks-zookeeper</artifactId>
