@@ -41,6 +41,7 @@ package synod.base;
  *       messages. The report of a poll creates no consumer. A pause refuses the writes of
  *       clients. Sessions have owners. Versions count the commands. Downtime shortens no lock.
  *       {@code XREAD} gives all entries.</td></tr>
+ *   <tr><td>15</td><td>The rules of version 0.9.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
@@ -243,13 +244,13 @@ public final class Level {
    * store.SnapshotWriter} have their own format numbers: write a new format only once the log has
    * reached the new level.
    */
-  public static final int NEWEST = 14;
+  public static final int NEWEST = 15;
 
   /**
    * The level of the last release, and the lowest at which this version serves or speaks with its
    * peers. Lower levels are only replayed: a leader raises them with its first no-op.
    */
-  public static final int OLDEST_SPOKEN = 13;
+  public static final int OLDEST_SPOKEN = 14;
 
   private Level() {}
 

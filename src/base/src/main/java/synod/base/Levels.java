@@ -11,8 +11,8 @@ public record Levels(int oldest, int newest) {
 
   /** What an operator must do about a replica whose newest level is below those of this version. */
   public static final String OUTDATED =
-      "runs a version before 0.7.0: stop all replicas once and start them with this version, or"
-          + " first upgrade all to 0.7.0";
+      "runs a version before 0.8.0: stop all replicas once and start them with this version, or"
+          + " first upgrade all to 0.8.0";
 
   /** Whether replicas of the two versions can work together. */
   public boolean overlap(Levels others) {

@@ -71,7 +71,7 @@ class LogsTest {
 
   @Test
   void aRefusedPeerIsShownHoweverManyLinesFollow(@TempDir Path directory) throws IOException {
-    String refusal = "replica 1 is refused: it runs a version before 0.7.0";
+    String refusal = "replica 1 is refused: it runs a version before 0.8.0";
     Path log = Files.write(directory.resolve("log"), List.of(refusal, ELECTED, LED));
 
     assertEquals(List.of(refusal, LED), Logs.tailWithRefusals(log, 0, 1));
