@@ -15,9 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.base.Level;
 import synod.commands.LockMode;
-import synod.tools.sim.script.Knob;
 
 /** The semaphore {@code s} has two permits, and {@code rw} is a read-write lock. */
 final class SharedLockClientTest extends ClientFixture {
@@ -107,32 +105,6 @@ final class SharedLockClientTest extends ClientFixture {
   }
 
   @Test
-  void aSemaphoreWorksBeforeTheUpgradeIsFinished() {
-    startAnew(worldSettings().with(Knob.LEVEL, Level.OLDEST_SPOKEN));
-    var requests = holdersAnd(1);
-    assertEquals(List.of(true, true, false), areDone(requests));
-    assertEquals(Optional.empty(), semaphore().tryAcquire().join());
-
-    requests.get(0).join().close();
-    pass(100);
-
-    assertTrue(requests.get(2).getNow(null).isHeld());
-    assertEquals(List.of("s/1", "s/2"), keys());
-  }
-
-  @Test
-  void aWaiterThatCannotQueueAsksForAFreedPermitFirst() {
-    startAnew(worldSettings().with(Knob.LEVEL, Level.OLDEST_SPOKEN));
-    var requests = holdersAnd(1);
-
-    requests.get(0).join().close();
-    pass(100);
-
-    assertTrue(requests.get(2).isDone());
-    assertEquals(requests.size(), sent("SYNOD ACQUIRE").size());
-  }
-
-  @Test
   void aSemaphoreHasAsManyPermitsAsTheStoreAllows() {
     int most = LockMode.MAX_PERMITS;
 
@@ -143,33 +115,11 @@ final class SharedLockClientTest extends ClientFixture {
   }
 
   @Test
-  void aWaiterJoinsTheQueueOnceTheStoreAllowsIt() {
+  void aRefusedRequestFailsAndTakesNoPermit() {
     refuse(request -> request.contains("ACQUIRE"), "NOPERM no permissions for 'synod|acquire'");
-    var requests = holdersAnd(1);
-    assertEquals(0, store().lockWaiters());
 
-    refuse(request -> false, "");
-    pass(TIME_TO_LIVE.toMillis() / 2);
-    assertEquals(1, store().lockWaiters());
-    requests.get(0).join().close();
-    pass(50);
-
-    assertTrue(requests.get(2).getNow(null).isHeld());
-  }
-
-  @Test
-  void aWaiterThatTheQueueHasPassedJoinsItBeforeItsNextInterval() {
-    refuse(request -> request.contains("ACQUIRE"), "ERR the upgrade is not finished");
-    var requests = holdersAnd(1);
-    refuse(request -> false, "");
-    pass(1_000);
-    CompletableFuture<HeldLock> queued = askForPermit();
-
-    requests.get(0).join().close();
-    pass(100);
-
-    assertTrue(queued.isDone());
-    assertEquals(1, store().lockWaiters());
+    assertTrue(askForPermit().isCompletedExceptionally());
+    assertEquals(List.of(), keys());
   }
 
   // ---------------------------------------------------------------- read-write locks
@@ -248,14 +198,5 @@ final class SharedLockClientTest extends ClientFixture {
     assertThrows(IllegalMonitorStateException.class, lock.writeLock()::lockInterruptibly);
 
     assertEquals(List.of(), sent("WRITE"));
-  }
-
-  @Test
-  void aReadWriteLockNamesTheMissingUpgrade() {
-    startAnew(worldSettings().with(Knob.LEVEL, Level.OLDEST_SPOKEN));
-
-    var refusal = assertThrows(NotDoneException.class, readWrite().readLock()::lock);
-
-    assertTrue(refusal.getMessage().contains("upgrade finish"), refusal::getMessage);
   }
 }

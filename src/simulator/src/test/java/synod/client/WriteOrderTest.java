@@ -121,20 +121,8 @@ final class WriteOrderTest extends ClientFixture {
   }
 
   @Test
-  void aReplicaThatDoesNotKnowAfterGetsTheWritesWithoutIt() {
-    refuse(
-        request -> request.contains(" AFTER "),
-        "ERR unknown command 'AFTER', with args beginning with: '1' 'SYNOD'");
-    append("abc").join();
-    append("def").join();
-
-    assertEquals("abcdef", value());
-    assertEquals(2, sent(" AFTER ").size());
-  }
-
-  @Test
   void theWritesRunBeforeAnUpgradeIsFinished() {
-    startAtLevel(Level.ORDERED_NUMBERS - 1);
+    startAtLevel(Level.OLDEST_SPOKEN);
     append("abc").join();
 
     assertEquals("abc", value());

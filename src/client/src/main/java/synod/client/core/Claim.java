@@ -1,8 +1,6 @@
 package synod.client.core;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Asks the store for a lock in any {@link LockMode}, with one request at a time. A claim that waits
@@ -31,10 +29,9 @@ public final class Claim {
   private final Deadline deadline;
   private final Backoff backoff = new Backoff();
   private Optional<Request> request = Optional.empty();
-  private Optional<PermitSearch> search = Optional.empty();
 
-  /** The owner in whose name the store may have a lock or an entry in a queue. */
-  private Optional<Owner> inStore = Optional.empty();
+  /** Whether the store may have a lock or an entry in a queue for the owner. */
+  private boolean mayBeInStore;
 
   /** Empty unless the last request has confirmed an entry in the queue. */
   private Optional<Entry> entry = Optional.empty();
@@ -68,10 +65,6 @@ public final class Claim {
     return owner;
   }
 
-  boolean waits() {
-    return waits;
-  }
-
   /** Limits the wait of this claim. */
   public Claim endingAfter(long nanos) {
     if (!isOver) {
@@ -92,35 +85,33 @@ public final class Claim {
     mustAskAgain = request.isPresent();
     if (!isOver && request.isEmpty()) {
       next.stop();
-      search.filter(PermitSearch::isRecent).ifPresentOrElse(PermitSearch::search, this::ask);
+      ask();
     }
   }
 
   private void ask() {
     entry = Optional.empty();
-    setInStore(Optional.of(owner));
+    mayBeInStore = true;
     Request.Kind kind = hasJoined ? Request.Kind.QUEUE_RENEWAL : Request.Kind.COMMAND;
-    send(kind, owner.acquire(waits), this::answered);
-  }
-
-  void send(Request.Kind kind, List<byte[]> words, Consumer<Outcome> then) {
-    request = Optional.of(lock.request(kind, words, outcome -> ended(outcome, then)));
+    request = Optional.of(lock.request(kind, owner.acquire(waits), this::ended));
     core.send(request.get());
   }
 
-  private void ended(Outcome outcome, Consumer<Outcome> then) {
+  private void ended(Outcome outcome) {
     Request last = request.orElseThrow();
     request = Optional.empty();
     if (!isOver) {
-      then.accept(outcome);
+      answered(outcome);
     } else if (last.copies > 1 || last.kind.isRenewal()) {
       // A repeat, or a request on the other connection, may have followed the first release.
-      inStore.ifPresent(core.locks::undo);
+      undo();
     }
   }
 
-  void setInStore(Optional<Owner> some) {
-    inStore = some;
+  private void undo() {
+    if (mayBeInStore) {
+      core.locks.undo(owner);
+    }
   }
 
   private void answered(Outcome outcome) {
@@ -130,19 +121,14 @@ public final class Claim {
         case LockReply.Taken taken when waits -> waitAfter(taken, sentAt);
         case LockReply.Taken _ -> finish(Optional.empty());
       }
-    } else if (!hasJoined && PermitSearch.replaces(lock, outcome)) {
-      search = search.or(() -> Optional.of(new PermitSearch(core, this)));
-      search.orElseThrow().begin();
     } else {
-      if (!waits && !(outcome instanceof Outcome.Unknown)) {
-        setInStore(Optional.empty());
-      }
+      mayBeInStore = waits || outcome instanceof Outcome.Unknown;
       retryOrFail(outcome);
     }
   }
 
   /** A wait without a deadline outlasts every outage, and a full store. */
-  void retryOrFail(Outcome failure) {
+  private void retryOrFail(Outcome failure) {
     if (failure.isPermanent() || !waits) {
       fail(failure);
     } else {
@@ -157,19 +143,13 @@ public final class Claim {
     if (taken.isForever()) {
       core.warn("The client waits for the lock " + lock.name() + ", but that key never expires");
     }
-    endSearch();
     hasJoined = true;
     entry = Optional.of(new Entry(sentAt, taken.version()));
     core.renewals.open();
     core.renewals.handOvers().watch(this, taken.version());
-    waitFor(sentAt + lock.interval() - core.timers.elapsed());
-  }
-
-  /** Asks again after this delay at the latest. */
-  void waitFor(long delay) {
     backoff.reset();
     deadline.enforce();
-    next.start(mustAskAgain ? 0 : delay);
+    next.start(mustAskAgain ? 0 : sentAt + lock.interval() - core.timers.elapsed());
   }
 
   /** The change of this version has given a key of the lock the name of this owner. */
@@ -194,7 +174,7 @@ public final class Claim {
 
   // ---------------------------------------------------------------- the end
 
-  void finish(Optional<Ownership> granted) {
+  private void finish(Optional<Ownership> granted) {
     stop();
     listener.ended(granted);
   }
@@ -209,7 +189,7 @@ public final class Claim {
     if (!isOver) {
       stop();
       request.filter(open -> !open.mayHaveEffect()).ifPresent(core::withdraw);
-      inStore.ifPresent(core.locks::undo);
+      undo();
     }
   }
 
@@ -217,13 +197,7 @@ public final class Claim {
     isOver = true;
     deadline.stop();
     next.stop();
-    endSearch();
     core.locks.claims.remove(this);
     core.renewals.handOvers().remove(this);
-  }
-
-  private void endSearch() {
-    search.ifPresent(PermitSearch::end);
-    search = Optional.empty();
   }
 }

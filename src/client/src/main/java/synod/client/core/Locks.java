@@ -42,7 +42,7 @@ public final class Locks {
     return claim;
   }
 
-  Owner newOwner(LockTerms terms) {
+  private Owner newOwner(LockTerms terms) {
     return new Owner(terms, terms.candidate() + "#" + new UUID(clientId, ++lastOwner));
   }
 

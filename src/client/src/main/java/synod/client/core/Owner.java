@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 /** One attempt to have a lock. No other attempt of any client has the same name. */
 record Owner(LockTerms terms, String name) {
-  /** Exclusive locks use the commands that replicas of the last release know too. */
+  /** An exclusive lock uses {@code SYNOD LOCK}, whose reply tells if the key never expires. */
   List<byte[]> acquire(boolean waits) {
     List<byte[]> words = terms.words(terms.isShared() ? "ACQUIRE" : "LOCK", name);
     words.addAll(Request.words(terms.mode().words().toArray()));

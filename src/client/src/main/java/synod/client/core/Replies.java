@@ -25,11 +25,6 @@ public final class Replies {
       return is("BUSY") || is("UNKNOWN");
     }
 
-    /** Version 0.7 takes the option {@code AFTER} of {@code SYNOD DO} for the command. */
-    boolean rejectsAfter() {
-      return text.startsWith("ERR unknown command 'AFTER'");
-    }
-
     /** The replica does not let this client in. */
     boolean deniesAccess() {
       return is("NOAUTH") || is("WRONGPASS") || is("DENIED");

@@ -56,18 +56,14 @@ final class Requests {
 
   private boolean isDelayed;
 
-  /** False once the replica of this connection has turned out to be too old to keep the order. */
-  private boolean isOrdered = true;
-
   /**
    * One sending of a request. After {@link #moveTo}, two copies can be in flight.
    *
    * @param connection the value of {@link #disconnects}
    * @param at by the monotonic clock
    * @param notBefore the {@link Request#sentAt} that holds for the reply to this copy
-   * @param isOrdered whether it may name the command before it
    */
-  private record Copy(Link link, long connection, long at, long notBefore, boolean isOrdered) {}
+  private record Copy(Link link, long connection, long at, long notBefore) {}
 
   Requests(Link link, Timers timers, long timeout) {
     this.link = link;
@@ -162,8 +158,8 @@ final class Requests {
     request.copies++;
     countInFlight(request, 1);
 
-    boolean follows = isOrdered && request.kind == Request.Kind.COMMAND;
-    Copy copy = new Copy(link, disconnects, timers.now(), request.sentAt, follows);
+    boolean follows = request.kind == Request.Kind.COMMAND;
+    Copy copy = new Copy(link, disconnects, timers.now(), request.sentAt);
     link.send(
         request.kind.isNumbered ? session.numbered(request, follows) : request.words,
         reply -> answered(request, copy, reply));
@@ -185,7 +181,6 @@ final class Requests {
     inFlight = 0;
     bytesInFlight = 0;
     isDraining = false;
-    isOrdered = true;
     session.unconfirm();
     for (Request request : open) {
       request.busySince = Long.MAX_VALUE;
@@ -208,11 +203,6 @@ final class Requests {
     }
     if (reply instanceof Failure failure && failure.asksForRetry()) {
       retryLater(request, failure);
-    } else if (reply instanceof Failure failure && failure.rejectsAfter() && copy.isOrdered) {
-      request.copies--;
-      isOrdered = false;
-      isDraining = true;
-      unsent.add(request);
     } else if (reply instanceof Failure failure && failure.is("EXPIRED")) {
       request.copies--;
       if (session.has(request)) {
