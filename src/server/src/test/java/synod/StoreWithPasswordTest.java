@@ -1,6 +1,7 @@
 package synod;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static synod.fixtures.Waits.awaitUntil;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -38,7 +39,7 @@ class StoreWithPasswordTest {
   private static final String SET_PASSWORD = "ACL SETUSER default >secret";
   private static final String LOG_IN = "AUTH default secret";
 
-  private final List<Integer> ports = FreePorts.find(9);
+  private final List<Integer> ports = FreePorts.find(12);
   private final Map<Integer, Synod> running = new TreeMap<>();
 
   @TempDir Path directory;
@@ -54,16 +55,16 @@ class StoreWithPasswordTest {
 
   private Settings settings(int id, int size, boolean joins) throws BadSettings {
     String replicas =
-        List.of(1, 2, 3).subList(0, size).stream()
+        List.of(1, 2, 3, 4).subList(0, size).stream()
             .map(one ->
                 "{ id = "
                     + one
                     + ", host = 127.0.0.1, artery-port = "
                     + ports.get(one - 1)
                     + ", link-port = "
-                    + ports.get(one + 2)
+                    + ports.get(one + 3)
                     + ", client-port = "
-                    + ports.get(one + 5)
+                    + ports.get(one + 7)
                     + " }")
             .collect(Collectors.joining(", ", "replicas = [", "]"));
     return Settings.parse(
@@ -76,7 +77,7 @@ class StoreWithPasswordTest {
   }
 
   private String ask(int id, String request) {
-    try (RawClient client = new RawClient(ports.get(id + 5))) {
+    try (RawClient client = new RawClient(ports.get(id + 7))) {
       var unused = client.send(LOG_IN + "\r\n").reply();
       return client.send(request + "\r\n").reply();
     } catch (IOException closed) {
@@ -105,6 +106,51 @@ class StoreWithPasswordTest {
     Files.move(hidden, key);
 
     awaitUntil("it has the data", () -> ask(2, "SYNOD STALE GET card").contains("4111"));
+  }
+
+  /** Replica 1 hides its key before replica 2 can read it. */
+  private void startUnprovenPair() throws Exception {
+    start(1, 2, false);
+    Files.delete(data(1).resolve(LinkKey.FILE));
+    start(2, 2, false);
+    awaitOk(2, "SET card 4111");
+  }
+
+  @Test
+  void theFirstUserIsRefusedUntilAllMembersCanReadTheKeys() throws Exception {
+    startUnprovenPair();
+
+    for (int id = 1; id <= 2; id++) {
+      for (String request :
+          List.of(SET_PASSWORD, "ACL SETUSER shop", "ACL SETUSER default -keys")) {
+        String refusal = ask(id, request);
+        assertTrue(refusal.matches("-ERR .*replica " + (3 - id) + ".*tls.certificates.*"), refusal);
+      }
+      assertEquals("+OK", ask(id, "SET card 4112"));
+    }
+
+    running.remove(1).close();
+    start(1, 2, false);
+
+    awaitOk(2, SET_PASSWORD);
+    awaitOk(1, "SET card 4113");
+  }
+
+  @Test
+  void neitherAStoppedMemberNorAnUnprovenNewcomerPreventsTheFirstUser() throws Exception {
+    for (int id = 1; id <= 3; id++) {
+      start(id, 3, false);
+    }
+    for (int id = 1; id <= 3; id++) {
+      awaitOk(id, "SYNOD READY VOTER");
+    }
+    running.remove(3).close();
+    awaitOk(1, "SET card 4111");
+    Files.delete(data(1).resolve(LinkKey.FILE));
+    start(4, 4, true);
+    awaitUntil("it is a newcomer", () -> ask(1, "SYNOD MEMBERS").contains("newcomer.4"));
+
+    assertEquals("+OK", ask(1, SET_PASSWORD));
   }
 
   /** The test takes the Artery port of a stopped replica, and awaits the answers to its tokens. */

@@ -218,9 +218,6 @@ public final class Level {
   /** {@code XREAD} gives all entries, and {@code XREADGROUP} as many as one command can. */
   public static final int WHOLE_STREAM_READS = 14;
 
-  /** Without certificates, all peers of a store with a password must prove their system user. */
-  public static final int PEER_PROOFS = 14;
-
   /** A numbered command can name one of its session that must have an outcome first. */
   public static final int ORDERED_NUMBERS = 14;
 

@@ -343,6 +343,11 @@ final class MessageRouter implements Network, TcpNetwork.Listener, RoleContext.F
     return links.hasEnded(peer);
   }
 
+  /** See {@link Links#wouldRefuseWithPassword}. */
+  boolean wouldRefuseWithPassword(ReplicaId peer) {
+    return links.wouldRefuseWithPassword(peer);
+  }
+
   /** Replicas that are not members and ask this one for the log. */
   Map<ReplicaId, Epoch.Address> newcomers() {
     return links.guests();

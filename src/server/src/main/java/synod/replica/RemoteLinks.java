@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.config.Listen;
 import synod.config.Settings;
 import synod.paxos.Envelope;
@@ -75,10 +74,8 @@ final class RemoteLinks implements Links, AutoCloseable {
 
   /** Any stored user counts as a password: it may have rights that the user default lacks. */
   private static Demand demand(Settings settings, KvStateMachine state) {
-    if (settings.server().password().isEmpty() && state.users().isEmpty()) {
-      return Demand.NONE;
-    }
-    return state.level() >= Level.PEER_PROOFS ? Demand.OF_ALL : Demand.OF_NEW;
+    boolean isOpen = settings.server().password().isEmpty() && state.users().isEmpty();
+    return isOpen ? Demand.NONE : Demand.OF_ALL;
   }
 
   private TransportSettings transportSettings() {
@@ -138,7 +135,7 @@ final class RemoteLinks implements Links, AutoCloseable {
   @Override
   public boolean isGenuine(Envelope<?> envelope, Bytes seal) {
     return trust.hasSealed(envelope.from(), codec.encodeCbor(envelope), seal.array())
-        || !trust.demandsSeals();
+        || !trust.demandsProofs();
   }
 
   @Override
@@ -195,6 +192,11 @@ final class RemoteLinks implements Links, AutoCloseable {
   @Override
   public boolean hasEnded(ReplicaId peer) {
     return network.hasEnded(peer);
+  }
+
+  @Override
+  public boolean wouldRefuseWithPassword(ReplicaId peer) {
+    return network.wouldRefuseWithPassword(peer);
   }
 
   @Override

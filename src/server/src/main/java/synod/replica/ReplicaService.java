@@ -455,6 +455,11 @@ final class ReplicaService implements Replica, AutoCloseable {
   }
 
   @Override
+  public List<ReplicaId> unprovenMembers() {
+    return parts.membership().others().stream().filter(router::wouldRefuseWithPassword).toList();
+  }
+
+  @Override
   public void change(Epoch wanted, Set<ReplicaId> needed, Consumer<ChangeOutcome> then) {
     ticker.wake();
     roles.gateway().tell(new ControlMessage.ChangeMembers(wanted, needed, then));

@@ -53,7 +53,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** The handshake, once the challenge has been sent. */
   private @Nullable Transcript transcript;
 
-  private Standing standing = Standing.OLD;
+  private Standing standing = Standing.NOT_OFFERED;
   private long connection;
 
   /** The frames since the greeting. A trace identifies a message by its position. */
@@ -263,6 +263,11 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   /** What the {@link #sender} has said about itself. */
   Optional<Greeting.Sender> announced() {
     return announced;
+  }
+
+  /** Whether this replica has connected, and was admitted without a proof. */
+  boolean isUnproven(ReplicaId replica) {
+    return replica.equals(sender) && standing != Standing.PROVEN;
   }
 
   /** Whether the other end has not said yet which replica it is. */

@@ -83,7 +83,10 @@ final class OutgoingConnection {
   /** The greeting with an offer, until the peer has answered it. */
   private @Nullable Bytes offered;
 
-  private Standing standing = Standing.OLD;
+  private Standing standing = Standing.NOT_OFFERED;
+
+  /** The result of the last complete handshake. Unlike {@link #standing}, it outlasts the link. */
+  private boolean isUnproven;
 
   private boolean hostResolves = true;
 
@@ -171,6 +174,11 @@ final class OutgoingConnection {
   /** Whether the peer has closed the connection and refused the next, and was not heard since. */
   boolean hasEnded() {
     return hasEnded;
+  }
+
+  /** Whether the peer gave no proof on the last connection. False before the first one. */
+  boolean isUnproven() {
+    return isUnproven;
   }
 
   /** Connects now, unless there is a connection. */
@@ -280,7 +288,7 @@ final class OutgoingConnection {
     held = new LinkWriter(opened, frames, listener, settings.maxQueue());
     long connection = held.connection();
     accepted = false;
-    standing = Standing.OLD;
+    standing = Standing.NOT_OFFERED;
     ByteBuf greeting = opened.alloc().buffer();
     Greeting own =
         asGuest
@@ -294,7 +302,7 @@ final class OutgoingConnection {
     channel = opened;
     signOfLife();
     if (offer.isEmpty()) {
-      begin(Standing.OLD, Optional.empty());
+      begin(Standing.NOT_OFFERED, Optional.empty());
     }
   }
 
@@ -335,6 +343,7 @@ final class OutgoingConnection {
   /** Begins to send messages, unless the peer lacks a proof that it needs. */
   private void begin(Standing found, Optional<PairKey> key) {
     standing = found;
+    isUnproven = found != Standing.PROVEN;
     if (closeIfDistrusted()) {
       return;
     }
@@ -433,7 +442,7 @@ final class OutgoingConnection {
       long now = Clock.MACHINE.nowMs();
       Optional<Signal> echo = Signal.in(frame);
       if (greeting != null && echo.isPresent()) {
-        begin(Standing.OLD, Optional.empty());
+        begin(Standing.NOT_OFFERED, Optional.empty());
       }
       if (echo.isPresent()) {
         long position = echo.get().valueAs(Signal.Kind.ECHO);

@@ -21,10 +21,10 @@ public final class PeerTrust implements AutoCloseable {
   /** A disk that hangs takes one thread for each key on it. */
   private static final int MAX_READS = 32;
 
-  /** Which peers must be proven. The ordinals are on the wire, and a later one demands more. */
+  /** Which peers must be proven. The ordinals are on the wire. */
   public enum Demand {
     NONE,
-    /** Those that offer a handshake. The last release has none, and may still return. */
+    /** The last release sends it below level 14. It counts as {@link #OF_ALL}. */
     OF_NEW,
     OF_ALL
   }
@@ -37,10 +37,10 @@ public final class PeerTrust implements AutoCloseable {
             + LinkKey.FILE
             + ": run all replicas as one user that sees all data directories, or set"
             + " tls.certificates"),
-    /** It has offered no handshake. */
-    OLD(
+    /** There was no handshake, as on each connection between two machines. */
+    NOT_OFFERED(
         "the store has a password, and the peer does not prove that it runs as the same user: run"
-            + " this version on this machine, or set tls.certificates");
+            + " it on this machine, or set tls.certificates");
 
     private final String refusal;
 
@@ -62,7 +62,7 @@ public final class PeerTrust implements AutoCloseable {
   private final Map<ReplicaId, PairKey> seals = new ConcurrentHashMap<>();
 
   /** An empty or outdated directory does not tell of the password, but a proven peer does. */
-  private Demand heard = Demand.NONE;
+  private boolean hasHeardDemand;
 
   private PeerTrust(Optional<LinkKey> key, Optional<Supplier<Demand>> own) {
     this.key = key;
@@ -115,16 +115,22 @@ public final class PeerTrust implements AutoCloseable {
 
   /** A proven peer has this {@link #ownDemand}. */
   void heard(Demand demand) {
-    if (own.isPresent() && demand.compareTo(heard) > 0) {
-      heard = demand;
-    }
+    hasHeardDemand |= own.isPresent() && demand != Demand.NONE;
   }
 
-  /** Asked for each message, since a slot can set a password or end an upgrade. */
+  /** Whether unproven peers are refused, and messages without a valid {@link #seal} dropped. */
+  public boolean demandsProofs() {
+    return hasHeardDemand || ownDemand() != Demand.NONE;
+  }
+
+  /** Asked for each message, since a slot can set a password. */
   boolean refuses(Standing peer) {
-    Demand least = peer == Standing.OLD ? Demand.OF_ALL : Demand.OF_NEW;
-    return peer != Standing.PROVEN
-        && (heard.compareTo(least) >= 0 || ownDemand().compareTo(least) >= 0);
+    return peer != Standing.PROVEN && demandsProofs();
+  }
+
+  /** Whether unproven peers are accepted now, and would be refused if the store had a password. */
+  boolean acceptsUntilPassword() {
+    return own.isPresent() && !demandsProofs();
   }
 
   // ---------------------------------------------------------------- messages beside the links
@@ -143,11 +149,6 @@ public final class PeerTrust implements AutoCloseable {
   /** Whether the message has the {@link #seal} of this peer. */
   public boolean hasSealed(ReplicaId peer, byte[] message, byte[] seal) {
     return seal(peer, message).filter(right -> MessageDigest.isEqual(right, seal)).isPresent();
-  }
-
-  /** Whether a message without a valid seal must be dropped. */
-  public boolean demandsSeals() {
-    return refuses(Standing.OLD);
   }
 
   @Override

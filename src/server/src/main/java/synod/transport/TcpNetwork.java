@@ -424,6 +424,16 @@ public final class TcpNetwork implements Network, AutoCloseable {
     return peers.to(peer).filter(OutgoingConnection::hasEnded).isPresent();
   }
 
+  /**
+   * Whether a peer is accepted only as long as the store has no password: see {@link PeerTrust}.
+   * Only the event loop may call it.
+   */
+  public boolean wouldRefuseWithPassword(ReplicaId peer) {
+    return trust().acceptsUntilPassword()
+        && (peers.to(peer).filter(OutgoingConnection::isUnproven).isPresent()
+            || incoming.stream().anyMatch(connection -> connection.isUnproven(peer)));
+  }
+
   /** The refused replicas with the reason. Any thread may call it. */
   public Map<ReplicaId, String> refusals() {
     return compatibility.refusals();

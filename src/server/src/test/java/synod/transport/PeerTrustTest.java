@@ -104,7 +104,7 @@ class PeerTrustTest extends NetworkFixture {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void bothEndsNameTheCauseIfAKeyIsUnreadable(int hidden) throws Exception {
-    TcpNetwork one = open(1, demanding(hidden == 1 ? hiddenKey(1) : key(1), Demand.OF_NEW), atOne);
+    TcpNetwork one = open(1, demanding(hidden == 1 ? hiddenKey(1) : key(1), Demand.OF_ALL), atOne);
     TcpNetwork two = open(2, demanding(hidden == 2 ? hiddenKey(2) : key(2), Demand.NONE), atTwo);
 
     awaitRefusal(one, TWO, CANNOT_READ);
@@ -139,8 +139,8 @@ class PeerTrustTest extends NetworkFixture {
   }
 
   @Test
-  void anOldPeerLosesItsOpenLinksAtTheEndOfTheUpgrade() throws Exception {
-    AtomicReference<Demand> demand = new AtomicReference<>(Demand.OF_NEW);
+  void aPeerWithoutAHandshakeLosesItsOpenLinksWithThePassword() throws Exception {
+    AtomicReference<Demand> demand = new AtomicReference<>(Demand.NONE);
     TcpNetwork one = open(1, PeerTrust.demanding(key(1), demand::get), atOne);
     TcpNetwork old = open(2, PeerTrust.withoutKey(), atTwo);
     assertTalk(one, old);

@@ -1,5 +1,6 @@
 package synod.replica.api;
 
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -29,6 +30,12 @@ public interface ReplicatedStore {
 
   /** The last slot that this replica has applied. */
   long applied();
+
+  /**
+   * The members that the first password or user would cut off, since they have not proven that they
+   * run as this replica's system user. Empty once the store has one.
+   */
+  List<ReplicaId> unprovenMembers();
 
   /** Replicates and applies a command. The callback is called exactly once. */
   default void write(Command command, Consumer<Outcome> then) {

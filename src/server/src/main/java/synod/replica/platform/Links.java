@@ -93,6 +93,14 @@ public interface Links {
     return false;
   }
 
+  /**
+   * Whether the links to a peer would end if the store had a password or a user. Only the event
+   * loop may call it.
+   */
+  default boolean wouldRefuseWithPassword(ReplicaId peer) {
+    return false;
+  }
+
   /** The replicas whose connections are refused, with the reason. */
   default Map<ReplicaId, String> refusals() {
     return Map.of();

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import synod.acl.Selector;
 import synod.acl.User;
@@ -15,6 +16,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
+import synod.paxos.ReplicaId;
 import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Client;
@@ -107,6 +109,11 @@ public final class AclCommands {
   }
 
   private void setUser(Call call, String name, int attempt) {
+    List<ReplicaId> unproven = replica.unprovenMembers();
+    if (!unproven.isEmpty()) {
+      call.answer(wouldCutOff(unproven));
+      return;
+    }
     Optional<Bytes> before = access.users().stored(name);
     User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
@@ -120,6 +127,16 @@ public final class AclCommands {
           Optional<Bytes> after = Optional.of(Bytes.utf8(stored));
           replace(call, new Command.ChangeUser(Bytes.utf8(name), before, after), attempt);
         });
+  }
+
+  /** Without a quorum, no command could delete the user again. */
+  private static Reply wouldCutOff(List<ReplicaId> unproven) {
+    return Reply.error(
+        "a user or a password would cut the links to replica "
+            + unproven.stream().map(ReplicaId::toString).collect(Collectors.joining(", "))
+            + ", since the replicas cannot read each other's data directories. First set"
+            + " tls.certificates at all replicas, or run them as one system user that sees all"
+            + " data directories");
   }
 
   /**
