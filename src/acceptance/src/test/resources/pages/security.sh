@@ -53,6 +53,8 @@ with=PASSWORD=second into "$admin" {{security.md#the-first-password: GENPASS .. 
   {{security.md#a-user-for-an-application}} {{security.md#users-for-people}}
 same 6 "$(grep -cx OK $said)"
 same yes "$(REDISCLI_AUTH=second $redis --user viewer GET shop:open)"
+with=NEW=next,OLD=second into "$admin" {{security.md#change-a-password}}
+same 2 "$(grep -cx OK $said)"
 
 # All passwords are lost.
 fifth=$(${admin/10.0.0.1/10.0.0.5} INFO server | sed -n 's/^process_id:\([0-9]*\).*/\1/p')

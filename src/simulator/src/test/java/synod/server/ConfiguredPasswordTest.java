@@ -1,13 +1,17 @@
 package synod.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
 import synod.server.call.ServerSettings.Access;
 import synod.server.call.ServerSettings.Monitoring;
@@ -106,6 +110,90 @@ final class ConfiguredPasswordTest extends SimulatedFixture {
 
     assertTrue(accepts("first"));
     assertEquals(false, accepts("second"));
+  }
+
+  private String askAt(int replica, String request) {
+    return connect(machine(replica), Line.FAST.local()).ask(request);
+  }
+
+  private void change(int replica, String password, String rules) {
+    TestClient client = connect(machine(replica), Line.FAST.local());
+    assertEquals("+OK", client.ask("AUTH " + password));
+    assertEquals("+OK", client.ask("ACL SETUSER default " + rules));
+  }
+
+  private void assertOnly(String... valid) {
+    for (int replica = 1; replica <= 3; replica++) {
+      for (String password : List.of("old", "new")) {
+        boolean isAccepted = askAt(replica, "AUTH " + password).equals("+OK");
+        assertEquals(List.of(valid).contains(password), isAccepted, password + " at " + replica);
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "at replica {0}")
+  @ValueSource(ints = {2, 3})
+  void anAddedPasswordWorksBesideItUntilItIsRemoved(int replica) {
+    restartWith("old", "SET card 4111");
+
+    change(replica, "old", ">new");
+    assertOnly("old", "new");
+
+    restart(Optional.of("new"));
+    assertOnly("old", "new");
+
+    change(replica, "new", "<old");
+    assertOnly("new");
+
+    restart(Optional.of("old"));
+    assertOnly("new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"resetpass >new", ">new <old", "<old >new", "nopass >new"})
+  void oneCommandCanReplaceIt(String rules) {
+    restartWith("old", "ACL SETUSER default " + rules);
+
+    assertOnly("new");
+  }
+
+  @Test
+  void aRotationCanBeUndoneAfterTheSettingHasChanged() {
+    restartWith("old", "ACL SETUSER default >new");
+    restart(Optional.of("new"));
+
+    change(2, "old", "<new");
+
+    assertOnly("old");
+  }
+
+  @Test
+  void itStaysBesideAnAddedPasswordEvenWithoutARecord() {
+    restartWith("old", "ACL SETUSER default nopass");
+
+    change(2, "old", ">new");
+
+    assertOnly("old", "new");
+  }
+
+  @Test
+  void aRemovalEndsEachHashOfThePassword() {
+    restartWith("old", "SET card 4111");
+    TestClient client = connectLocally();
+    client.ask("AUTH old");
+    String shown = client.ask("ACL LIST").replaceAll(".*(#\\S+).*", "$1");
+
+    change(3, "old", shown + " >new");
+    change(3, "new", "<old");
+
+    assertOnly("new");
+  }
+
+  @Test
+  void theStateNeverHasItsCheapHash() {
+    restartWith("old", "ACL SETUSER default >new");
+
+    assertFalse(replica.state().users().get("default").utf8().contains("#1:"));
   }
 
   @Test

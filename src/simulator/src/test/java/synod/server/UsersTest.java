@@ -64,7 +64,7 @@ final class UsersTest extends SimulatedFixture {
     assertEquals("+OK", client.ask("AUTH first"));
     assertEquals("+OK", client.ask("ACL SETUSER default -keys"));
     assertEquals("+OK", client.ask("AUTH default first"));
-    assertEquals("+OK", client.ask("ACL SETUSER default >second"));
+    assertEquals("+OK", client.ask("ACL SETUSER default resetpass >second"));
     assertEquals(WRONG, client.ask("AUTH first"));
     assertEquals("+OK", client.ask("AUTH second"));
   }

@@ -115,18 +115,28 @@ public final class AclCommands {
       return;
     }
     Optional<Bytes> before = access.users().stored(name);
-    User user = access.users().toChange(name);
     Set<String> commands = table.withSubcommands().keySet();
     List<Bytes> rules = UserRules.withWholeSelectors(call.from(3));
-    Optional<String> recorded = access.users().recorded().filter(any -> name.equals(User.DEFAULT));
+    User user = toChange(name, rules);
     logins.hash(
         call,
-        () -> withRecord(withRules(user, rules, commands), recorded, rules),
+        () -> access.users().toStore(withRules(user, rules, commands)),
         changed -> {
           String stored = changed.withGeneration(generationAfter(user)).stored();
           Optional<Bytes> after = Optional.of(Bytes.utf8(stored));
           replace(call, new Command.ChangeUser(Bytes.utf8(name), before, after), attempt);
         });
+  }
+
+  /**
+   * A rule that adds or removes one password finds the configured one among the others, as in
+   * Redis. Other rules leave that password to the settings.
+   */
+  private User toChange(String name, List<Bytes> rules) {
+    User stored = access.users().asStored(name);
+    return name.equals(User.DEFAULT) && rules.stream().anyMatch(Passwords::isAboutOne)
+        ? access.users().withConfiguredPassword(stored)
+        : stored;
   }
 
   /** Without a quorum, no command could delete the user again. */
@@ -151,17 +161,11 @@ public final class AclCommands {
   private User withRules(User before, List<Bytes> rules, Set<String> commands) {
     User user = before;
     for (Bytes rule : rules) {
-      user = user.with(passwords.seal(rule, user.login().passwords()), commands);
+      for (String sealed : passwords.seal(rule, user.login().passwords())) {
+        user = user.with(sealed, commands);
+      }
     }
     return user;
-  }
-
-  /** The {@link ConfiguredPassword} stays, unless the rules replace or remove it. */
-  private static User withRecord(User user, Optional<String> recorded, List<Bytes> rules) {
-    boolean stays =
-        user.login().needsNoPassword()
-            && rules.stream().noneMatch(rule -> rule.utf8().equalsIgnoreCase("nopass"));
-    return recorded.filter(any -> stays).map(hash -> user.with("#" + hash, Set.of())).orElse(user);
   }
 
   private void replace(Call call, Command.ChangeUser change, int attempt) {

@@ -49,7 +49,7 @@ public final class ConfiguredPassword implements AutoCloseable {
    *     it, and otherwise at once
    */
   public void record(Runnable serve) {
-    if (users.toChange(User.DEFAULT).login().needsNoPassword() && users.recorded().isEmpty()) {
+    if (users.defaultWithoutRecord().login().needsNoPassword() && users.recorded().isEmpty()) {
       attempt(serve);
     } else {
       serve.run();
@@ -58,7 +58,7 @@ public final class ConfiguredPassword implements AutoCloseable {
   }
 
   private void attempt(Runnable then) {
-    User user = users.toChange(User.DEFAULT);
+    User user = users.defaultWithoutRecord();
     if (password.isEmpty() || !user.login().needsNoPassword()) {
       then.run();
     } else if (replica.level() < Level.RECORDED_PASSWORD) {

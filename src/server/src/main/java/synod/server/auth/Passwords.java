@@ -79,6 +79,11 @@ public final class Passwords {
     return hash(digest(Bytes.utf8(password)), 1);
   }
 
+  /** The hash that {@code ACL SETUSER} stores for a password. Takes a tenth of a second. */
+  String hashToStore(String password) {
+    return hash(digest(Bytes.utf8(password)), ITERATIONS);
+  }
+
   /** The hash of a {@link ConfiguredPassword} for the state. Takes a tenth of a second. */
   String record(String digest, byte[] salt) {
     return hash(digest, OF_RECORD, salt);
@@ -109,12 +114,18 @@ public final class Passwords {
     }
   }
 
+  /** Whether a rule of {@code ACL SETUSER} adds or removes one password. */
+  static boolean isAboutOne(Bytes rule) {
+    return rule.utf8().matches("(?s)[><#!].*");
+  }
+
   /**
-   * Replaces the password in a rule of {@code ACL SETUSER} by its salted hash. Other rules stay.
+   * Replaces the password in a rule of {@code ACL SETUSER} by its salted hash. Other rules stay. A
+   * removal becomes one rule for each hash of the password: copied hashes have other salts.
    *
    * @param hashes of the user
    */
-  String seal(Bytes rule, List<String> hashes) {
+  List<String> seal(Bytes rule, List<String> hashes) {
     String text = rule.utf8();
     if (text.matches("[#!][0-9a-f]{64}")) {
       return seal(text.charAt(0) == '#', text.substring(1), hashes);
@@ -123,19 +134,20 @@ public final class Passwords {
       Bytes password = Bytes.of(Arrays.copyOfRange(rule.array(), 1, rule.size()));
       return seal(text.charAt(0) == '>', digest(password), hashes);
     }
-    return text;
+    return List.of(text);
   }
 
-  private String seal(boolean adds, String digest, List<String> hashes) {
-    Optional<String> known = find(hashes, digest);
+  private List<String> seal(boolean adds, String digest, List<String> hashes) {
     if (adds) {
-      return "#" + known.orElseGet(() -> hash(digest, ITERATIONS));
+      return List.of("#" + find(hashes, digest).orElseGet(() -> hash(digest, ITERATIONS)));
     }
-    return "!"
-        + known.orElseThrow(() ->
-            UserRules.error(
-                "<(redacted)",
-                "The password you are trying to remove from the user does not exist"));
+    List<String> known =
+        hashes.stream().filter(hash -> find(List.of(hash), digest).isPresent()).toList();
+    if (known.isEmpty()) {
+      throw UserRules.error(
+          "<(redacted)", "The password you are trying to remove from the user does not exist");
+    }
+    return known.stream().map(hash -> "!" + hash).toList();
   }
 
   /** A cheap keyed hash that identifies the check of a password against the hashes of a user. */

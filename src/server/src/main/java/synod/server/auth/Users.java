@@ -113,11 +113,24 @@ public final class Users implements StoreEvents.Listener {
     }
   }
 
-  /** The configured password holds until {@code ACL SETUSER} sets one. */
-  private User withConfiguredPassword(User user) {
+  /** The configured password holds until {@code ACL SETUSER} changes the passwords. */
+  User withConfiguredPassword(User user) {
     return configured.isPresent() && withoutRecord(user).login().needsNoPassword()
         ? user.with("resetpass", Set.of()).with("#" + configured.get(), Set.of())
         : user;
+  }
+
+  /**
+   * Replaces the cheap hash of {@link #withConfiguredPassword} by one that is fit for the state.
+   * That takes a tenth of a second. Any thread may call it.
+   */
+  User toStore(User user) {
+    return configured
+        .filter(user.login().passwords()::contains)
+        .map(cheap ->
+            user.with("!" + cheap, Set.of())
+                .with("#" + passwords.hashToStore(configuredPassword.orElseThrow()), Set.of()))
+        .orElse(user);
   }
 
   private static Optional<String> recordOf(User user) {
@@ -174,10 +187,15 @@ public final class Users implements StoreEvents.Listener {
     return version;
   }
 
-  /** The user that a change begins with: the stored one without {@link #recorded}, or a new one. */
-  User toChange(String name) {
+  /** The stored user default without {@link #recorded}. */
+  User defaultWithoutRecord() {
+    return withoutRecord(asStored(User.DEFAULT));
+  }
+
+  /** The user as the state has it, or a new one. */
+  User asStored(String name) {
     return stored(name)
-        .map(rules -> withoutRecord(User.parse(name, rules.utf8())))
+        .map(rules -> User.parse(name, rules.utf8()))
         .orElseGet(() -> name.equals(User.DEFAULT) ? INITIAL_DEFAULT : User.create(name));
   }
 
