@@ -130,7 +130,7 @@ become_owner() {
   if [ -z "${SYNOD_RUN:-}" ] && [ -h "$here/run" ] && [ "$(id -u)" = 0 ]; then
     owner=$(stat -L -c %U "$here/run")
     case ${1:-} in
-      '' | start | join | bootstrap | stop | restart | kill | pause | resume | logs | clean | replica | restore | recover | demo | bench)
+      '' | start | join | bootstrap | preflight | stop | restart | kill | pause | resume | logs | clean | replica | restore | recover | demo | bench)
         [ "$owner" = root ] || exec runuser -u "$owner" -- "$0" "$@"
         ;;
       *) [ "$owner" = root ] || SYNOD_RUN=/root/.local/state/synod && export SYNOD_RUN ;;
@@ -144,7 +144,7 @@ find_trial() {
   if [ -z "${SYNOD_RUN:-}" ] && [ -h "$here/run" ] && [ -w "$here/run" ] &&
     { [ ! -d "$here/run/data" ] || [ -d "$here/run/trial/pids" ]; }; then
     case ${1:-} in
-      bootstrap | replica | restore | recover | migrate) ;;
+      bootstrap | preflight | replica | restore | recover | migrate) ;;
       *) export SYNOD_RUN="$here/run/trial" ;;
     esac
   fi
@@ -213,7 +213,7 @@ main() {
   find_java
   case "${1:-} ${2:-}" in
     'restart --rolling') is_there || build_for "$@" ;;
-    ' ' | 'start '* | 'restart '* | 'join '* | 'certificates '* | 'simulate '* | 'compare '* | 'check '* | 'migrate '*)
+    ' ' | 'start '* | 'restart '* | 'join '* | 'preflight '* | 'certificates '* | 'simulate '* | 'compare '* | 'check '* | 'migrate '*)
       is_new || build_for "$@"
       ;;
     *) is_there || build_for "$@" ;;

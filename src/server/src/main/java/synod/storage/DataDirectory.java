@@ -242,6 +242,16 @@ public final class DataDirectory implements AutoCloseable {
     return open(path, owner, new Options(true, 0, why -> {}));
   }
 
+  /**
+   * Checks the identity of a directory that may be in use. A missing one passes.
+   *
+   * @throws StoreException if it is of another replica, cluster or format
+   */
+  public static void requireOwner(Path path, Owner owner) {
+    Identity.read(path)
+        .ifPresent(last -> DirectoryCheck.requireSameOwner(path, last.owner(), owner));
+  }
+
   /** Whether a replica has ever opened this directory. */
   public static boolean exists(Path path) {
     return Files.exists(path.resolve(Identity.FILE));

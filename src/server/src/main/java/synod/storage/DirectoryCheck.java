@@ -149,8 +149,7 @@ record DirectoryCheck(
     }
   }
 
-  private static void requireSameOwner(
-      Path data, DataDirectory.Owner last, DataDirectory.Owner now) {
+  static void requireSameOwner(Path data, DataDirectory.Owner last, DataDirectory.Owner now) {
     if (!last.replica().equals(now.replica())) {
       throw new StoreException(
           String.format(

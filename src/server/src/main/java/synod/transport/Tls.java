@@ -106,6 +106,16 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
+   * Makes only the checks of {@link #forReplicas}.
+   *
+   * @throws CertificateFileException if a replica would not start with these files
+   */
+  public static void checkForReplicas(PemFiles files, String host, boolean hasPeers) {
+    require(
+        context -> hasPeers ? refusalByPeer(context, host) : Optional.empty(), files.load(), files);
+  }
+
+  /**
    * Reads the certificates for the client port. Clients may know other authorities and names than
    * the replica, so only a renewal has to pass the checks that these files pass.
    *

@@ -38,7 +38,7 @@ class WholeLineIT {
       start 1; stop 1; restart 1; join 1; bootstrap 1; replica 1; kill 1; pause 1; resume 1
       clean --yes; console script; exec flushall; logs 1; explain a; history 1; costs 1; metrics 1
       bench 1; config set store.max-memory 9MiB; reload 1; cache add 0; certificates new
-      import new; export new old; backups old; restore old 1; check old; help start
+      import new; export new old; backups old; restore old 1; check old; help start; preflight 1
       """;
 
   private static final String OF_CONSOLE =

@@ -90,6 +90,7 @@ public final class Main {
       case "start" -> start(ids(operands), waits);
       case "join" -> join(ids(operands), waits);
       case "bootstrap" -> bootstrap(operands.get(0));
+      case "preflight" -> preflight(operands);
       case "stop" -> stop(ids(operands));
       case "restart" -> {
         return options.flag("--rolling") ? restartInTurn() : restart(ids(operands), waits);
@@ -201,11 +202,7 @@ public final class Main {
 
   /** Checks all names of replicas, so that a wrong one is refused before any replica is touched. */
   private List<String> ids(List<String> names) throws Refused {
-    List<String> ids = new ArrayList<>();
-    for (String name : names) {
-      ids.add(replicas().member(id(name)).id().toString());
-    }
-    return ids.stream().distinct().toList();
+    return members(names).stream().map(member -> member.id().toString()).toList();
   }
 
   private String id(String name) throws Refused {
@@ -233,10 +230,32 @@ public final class Main {
     new ClassArchives(installation, replicas.share(ids.get(0))).prepareInBackground();
   }
 
-  /** Stops nothing if the configuration would not let it start again. */
+  private void preflight(List<String> names) throws Refused, IOException {
+    Settings settings = installation.settingsToStart();
+    settings.warnings().forEach(warning -> System.err.println("warning: " + warning));
+    Preflight preflight = new Preflight(installation, settings);
+    List<Settings.Member> members = names.isEmpty() ? preflight.ofThisMachine() : members(names);
+    preflight.require(members);
+    for (Settings.Member member : members) {
+      System.out.println(
+          "replica " + member.id() + ": Java, settings, certificates and memory are in order");
+    }
+  }
+
+  private List<Settings.Member> members(List<String> names) throws Refused {
+    List<Settings.Member> members = new ArrayList<>();
+    for (String name : names) {
+      members.add(replicas().member(id(name)));
+    }
+    return members.stream().distinct().toList();
+  }
+
+  /** Stops nothing that could not start again. */
   private int restart(List<String> wanted, boolean waits) throws Refused, IOException {
-    int replicaCount = settingsToStart().replicas().size();
-    boolean restartsAll = wanted.isEmpty() || wanted.size() == replicaCount;
+    Settings settings = settingsToStart();
+    new Preflight(installation, settings)
+        .require(wanted.isEmpty() ? settings.replicas() : members(wanted));
+    boolean restartsAll = wanted.isEmpty() || wanted.size() == settings.replicas().size();
     if (!restartsAll && configured().losesQuorumWithout(wanted)) {
       System.err.println(
           "warning: there is no quorum without replica "
@@ -249,7 +268,9 @@ public final class Main {
   }
 
   private int restartInTurn() throws Refused, IOException {
-    new Replicas(installation, installation.settingsToStart(), startLimit).needAll();
+    Settings settings = installation.settingsToStart();
+    new Replicas(installation, settings, startLimit).needAll();
+    new Preflight(installation, settings).require(settings.replicas());
     return configured().run("rolling");
   }
 

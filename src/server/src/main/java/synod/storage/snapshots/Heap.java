@@ -14,14 +14,18 @@ import synod.storage.files.Job;
 public final class Heap {
   public static final long BYTES = Runtime.getRuntime().maxMemory();
 
-  /** For what is allocated between two questions, and for the work of the collector. */
-  private static final long MARGIN = Math.max(16L << 20, BYTES / 12);
+  private static final long MARGIN = margin(BYTES);
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final int POLLS_PER_COLLECTION = 50;
   private static final int MAX_POLLS = 1200;
 
   private Heap() {}
+
+  /** For what is allocated between two questions, and for the work of the collector. */
+  private static long margin(long heap) {
+    return Math.max(16L << 20, heap / 12);
+  }
 
   /** True as well if the JVM ignores the request to collect garbage: then nothing is known. */
   public static boolean hasRoomFor(long bytes) {
@@ -49,15 +53,26 @@ public final class Heap {
   /** A state takes more than its snapshot, and must leave room for the other parts of the heap. */
   public static void requireRoomForSnapshot(long bytes) {
     if (!hasRoomFor(bytes)) {
-      throw new StoreException(
-          String.format(
-              Locale.ROOT,
-              "a snapshot of %d MiB does not fit into the heap of %d MiB, and nothing is lost: start"
-                  + " this replica with SYNOD_JAVA_OPTS=-Xmx%dm",
-              bytes >> 20,
-              BYTES >> 20,
-              Math.min(3 * (bytes >> 20) + 256, 2 * (bytes >> 20) + 768)));
+      throw tooSmall(bytes, BYTES);
     }
+  }
+
+  /** The same for the empty heap of another process. */
+  public static void requireRoomForSnapshot(long bytes, long heap) {
+    if (bytes + margin(heap) > heap) {
+      throw tooSmall(bytes, heap);
+    }
+  }
+
+  private static StoreException tooSmall(long snapshot, long heap) {
+    return new StoreException(
+        String.format(
+            Locale.ROOT,
+            "a snapshot of %d MiB does not fit into the heap of %d MiB, and nothing is lost: start"
+                + " this replica with SYNOD_JAVA_OPTS=-Xmx%dm",
+            snapshot >> 20,
+            heap >> 20,
+            Math.min(3 * (snapshot >> 20) + 256, 2 * (snapshot >> 20) + 768)));
   }
 
   private static boolean isFree(long bytes) {
