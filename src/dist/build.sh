@@ -150,7 +150,7 @@ package() {
   fill src/dist/debian/control /dev/null "$(du -sk --apparent-size "$tree" | cut -f1)" >"$tree/DEBIAN/control"
   (cd "$tree" && find usr -type f | sort | xargs -d '\n' md5sum >DEBIAN/md5sums)
   normalize "$tree" "$home/bin/synod"
-  chmod 755 "$tree/DEBIAN/postinst" "$tree/DEBIAN/prerm" "$tree/DEBIAN/postrm"
+  chmod 755 "$tree"/DEBIAN/p*
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$tree" "$dist/synod_${version}_all.deb" >/dev/null
 }
 

@@ -78,6 +78,15 @@ install_old
 says 'policy-rc.d returned 101'
 rm /usr/sbin/policy-rc.d
 before=$(cat /run/units/1)
+# The unit's user cannot read its key.
+chmod g-r /etc/synod/certificates/replica-1.key
+refused 1 'dpkg --install /shared/old/*.deb'
+says 'all replicas still run the old one'
+same "$before" "$(cat /run/units/1)"
+chmod g+r /etc/synod/certificates/replica-1.key
+typed {{upgrading.md#if-the-check-fails: dpkg}}
+vote 10.0.0.{1,2}
+before=$(cat /run/units/1)
 typed {{upgrading.md#upgrade: backup .. apt}}
 test "$before" != "$(cat /run/units/1)"
 vote 10.0.0.{1,2}
