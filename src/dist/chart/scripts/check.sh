@@ -11,9 +11,17 @@ initial_members() { grep -c '{ id = [0-9]*,' "$1"; }
 
 new=$(mktemp)
 printf '%s\n' "$SETTINGS" >"$new"
-SYNOD_CONF=$new synod exec help >/dev/null || refuse 'Synod cannot start with these settings.'
-
 listed=$(initial_members "$new")
+if [ -e "$CERTIFICATES/ca.pem" ]; then
+  # shellcheck disable=SC2046 # the initial members that have a pod
+  set -- preflight $(seq "$listed" | head -n "$REPLICAS")
+else
+  # cert-manager makes its secret after this job, so only the settings can be checked.
+  set -- exec help
+fi
+SYNOD_CONF=$new SYNOD_JAVA_OPTS=$OPTIONS synod "$@" >/dev/null ||
+  refuse 'Synod cannot start with these values.'
+
 if [ ! -e "$SYNOD_CONF" ]; then
   # A new cluster waits for its initial members, and a sole one with peers only joins.
   if [ "$listed" -gt "$REPLICAS" ] || { [ "$listed" = 1 ] && [ "$REPLICAS" != 1 ]; }; then

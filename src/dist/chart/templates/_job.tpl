@@ -31,6 +31,12 @@ template:
           - { name: REPLICAS, value: {{ quote .Values.replicas }} }
           {{- if eq $script "check" }}
           - { name: SECRETS, value: {{ include "synod.secrets" . }} }
+          - { name: CERTIFICATES, value: /etc/synod-certificates }
+          # The memory of a replica's pod, and not of this one.
+          {{- $limit := dig "limits" "memory" "" (.Values.resources | default dict) | toString }}
+          {{- $memory := regexFind "^[0-9]+[kKMGT]?i?$" $limit | trimSuffix "i" | default "2G" }}
+          - name: OPTIONS
+            value: {{ printf "-XX:MaxRAM=%s %s" $memory (include "synod.javaOptions" .) | quote }}
           - name: SETTINGS
             value: {{ include "synod.configuration" . | replace "$" "$$" | quote }}
           {{- end }}

@@ -23,11 +23,13 @@ class ChartScriptsTest {
       echo 3 >"$TMPDIR/pods"
       SECRETS='p and t' LISTENS=true
       echo "$SECRETS" >"$TMPDIR/secrets"
+      CERTIFICATES=$TMPDIR OPTIONS=-Xmx1g
       nc() { $LISTENS; }
       VALID=true SERVES=true SEEN=2 READY=3 UPDATED=3 OUTDATED= EVICTABLE=none
       sleep() { exit 9; }
       timeout() { shift; "$@"; }
       synod() {
+        [ $1 != preflight ] || { echo "$SYNOD_JAVA_OPTS $*" >&3 && $VALID; return; }
         case $2 in
           help) $VALID ;;
           members) $SERVES && printf '%s\\n' 'id  role     reached' \\
@@ -97,6 +99,14 @@ class ChartScriptsTest {
   void theCheckRefusesSettingsWithWhichNoReplicaStarts() throws Exception {
     assertRefused("VALID=false", "cannot start");
     assertRefused("SETTINGS='{ id = 1, }\n{ id = 2, }'", "set initialReplicas to 1");
+  }
+
+  @Test
+  void withCertificatesTheCheckIsThatOfTheLauncher() throws Exception {
+    Files.createFile(directory.resolve("ca.pem"));
+
+    assertEquals(new Shell(0, "-Xmx1g preflight 1\n"), run("check", ""));
+    assertRefused("VALID=false", "cannot start");
   }
 
   @Test
