@@ -3,7 +3,16 @@ services:
   redis:
     image: synod:0.9.0
     pull_policy: never # 'docker load' brings the image
-    entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
+    entrypoint:
+      - sh
+      - -ec
+      - |
+        printf %s "$$SETTINGS" >"$$SYNOD_CONF"
+        # At the first start, and when they are a year old.
+        find certificates/client.pem -mtime -365 2>/dev/null | grep -q . ||
+          synod certificates certificates >/dev/null
+        exec synod "$$@"
+      - synod
     command: [replica, "1"]
     environment:
       SYNOD_CONF: /tmp/synod.conf
@@ -12,7 +21,10 @@ services:
           { id = 1, host = 127.0.0.1, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = redis }
         ]
         listen.client-host = 0.0.0.0
-        # As with the image of Redis, clients need no password.
+        # Certificates close the ports for replicas.
+        tls.certificates = /var/lib/synod/certificates
+        # As with the image of Redis, clients need neither TLS nor a password.
+        tls.clients = off
         insecure = true
     ports: ["127.0.0.1:6379:6379"]
     volumes: ["synod:/var/lib/synod"]

@@ -1,7 +1,7 @@
 # Three replicas of Synod on one machine: see operate/containers.md#docker-compose.
 name: synod
 
-x-replica: &replica
+x-program: &program
   image: synod:0.9.0
   pull_policy: never # 'docker load' brings the image
   entrypoint: [sh, -c, 'printf %s "$$SETTINGS" >"$$SYNOD_CONF" && exec synod "$$@"', synod]
@@ -15,8 +15,16 @@ x-replica: &replica
         { id = 3, host = replica-3, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = synod-3 }
       ]
       listen.client-host = 0.0.0.0
-      # No certificates, and no password.
+      # Certificates close the ports for replicas.
+      tls.certificates = /etc/synod-certificates
+      # As with the image of Redis, clients need neither TLS nor a password.
+      tls.clients = off
       insecure = true
+
+x-replica: &replica
+  <<: *program
+  depends_on:
+    certificates: { condition: service_completed_successfully }
   # The heap follows this limit. Keys may take 266 MiB.
   mem_limit: 1g
   healthcheck:
@@ -28,11 +36,17 @@ x-replica: &replica
   restart: unless-stopped
 
 services:
+  # Makes the certificates, or renews them, and ends. A new volume at this path belongs to its user.
+  certificates:
+    <<: *program
+    command: [certificates, /var/lib/synod]
+    volumes: ["certificates:/var/lib/synod"]
+    network_mode: none
   synod-1:
     <<: *replica
     command: [replica, "1"]
     ports: ["127.0.0.1:7001:6379"]
-    volumes: ["synod-1:/var/lib/synod"]
+    volumes: ["synod-1:/var/lib/synod", "certificates:/etc/synod-certificates:ro"]
     networks:
       default: { aliases: [redis] }
       replicas: { aliases: [replica-1] }
@@ -40,7 +54,7 @@ services:
     <<: *replica
     command: [replica, "2"]
     ports: ["127.0.0.1:7002:6379"]
-    volumes: ["synod-2:/var/lib/synod"]
+    volumes: ["synod-2:/var/lib/synod", "certificates:/etc/synod-certificates:ro"]
     networks:
       default: { aliases: [redis] }
       replicas: { aliases: [replica-2] }
@@ -48,7 +62,7 @@ services:
     <<: *replica
     command: [replica, "3"]
     ports: ["127.0.0.1:7003:6379"]
-    volumes: ["synod-3:/var/lib/synod"]
+    volumes: ["synod-3:/var/lib/synod", "certificates:/etc/synod-certificates:ro"]
     networks:
       default: { aliases: [redis] }
       replicas: { aliases: [replica-3] }
@@ -57,6 +71,7 @@ networks:
   replicas: { internal: true }
 
 volumes:
+  certificates:
   synod-1:
   synod-2:
   synod-3:

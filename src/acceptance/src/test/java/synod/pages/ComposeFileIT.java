@@ -17,6 +17,7 @@ import synod.fixtures.FreePorts;
 import synod.paxos.time.TimeOfDay;
 import synod.process.Await;
 import synod.process.ReplicaProcess;
+import synod.tools.certificates.Certificates;
 
 /** A replica with the settings of the Compose file that stands in for a Redis. */
 @Tag("full")
@@ -30,6 +31,7 @@ class ComposeFileIT {
   @Test
   void aKeyThatExpiresDuringAStopStaysAway(@TempDir Path directory) throws IOException {
     Path conf = Files.writeString(directory.resolve("synod.conf"), settings());
+    Certificates.in(directory.resolve("certificates"), 1);
     long end;
     try (ReplicaProcess replica = start(conf);
         Jedis jedis = connect()) {
@@ -52,6 +54,7 @@ class ComposeFileIT {
   private String settings() throws IOException {
     String file = Files.readString(FILE);
     return file.substring(file.indexOf("replicas = ["), file.indexOf("ports:"))
+        .replace("/var/lib/synod/", "")
         .replace("0.0.0.0", "127.0.0.1")
         .replace("= 2551", "= " + ports.get(0))
         .replace("= 2561", "= " + ports.get(1))

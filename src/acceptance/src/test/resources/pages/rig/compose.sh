@@ -7,8 +7,11 @@ service_says() {
 }
 
 in_service() {
-  local mounts=() variables
-  volume $(service_says '.volumes[] | (.source, .target)' | tr '\0' ' ')
+  local mounts=() variables source target
+  install -d -m 1777 "/run/$name-tmp"
+  while read -r -d '' source target; do
+    volume "$source" "$target"
+  done < <(service_says '.volumes[] | "\(.source) \(.target)\(if .read_only then ":ro" else "" end)"')
   mounts+=("/run/$name-tmp:/tmp")
   mapfile -d '' variables < <(service_says '.environment | to_entries[] | "\(.key)=\(.value)"')
   variables+=("SYNOD_JAVA_OPTS=$SYNOD_JAVA_OPTS")
@@ -21,7 +24,6 @@ start_service() {
     machine "$address"
     ssh "$address" "ip address add 10.0.1.$n/8 dev eth0"
   fi
-  install -d -m 1777 "/run/$name-tmp"
   echo "$address $name" >>$image/root/etc/hosts
   echo "10.0.1.$n $(service_says '.networks.replicas.aliases[]?' | tr '\0' ' ')" >>$image/root/etc/hosts
   read -r from to <<<"$(service_says '.ports[] | "\(.published) \(.target)"' | tr -d '\0')"
@@ -30,6 +32,15 @@ start_service() {
   container[$name]=$!
   busybox nc -ll -p "$from" -e busybox nc "$address" "$to" &
   container[$name-port]=$!
+}
+
+# Runs the services for whose end the others wait.
+run_tasks() {
+  local name line address=$own
+  for name in $(jq -r '[.services[].depends_on // {} | keys[]] | unique[]' "$project"); do
+    mapfile -d '' line < <(service_says '(.entrypoint + .command)[]')
+    (in_service "${line[@]}")
+  done
 }
 
 is_healthy() (
@@ -47,7 +58,7 @@ stop_service() {
 # each_service PATTERN COMMAND...
 each_service() {
   local name address n=0
-  for name in $(jq -r '.services | keys[]' "$project"); do
+  for name in $(jq -r '.services | map_values(select(.ports)) | keys[]' "$project"); do
     n=$((n + 1)) && address=10.0.0.$n
     if [[ $name == $1 ]]; then "${@:2}"; fi
   done
@@ -57,6 +68,7 @@ compose() {
   local project=/shared/${2##*/}.json
   case $3 in
     up)
+      run_tasks
       each_service '*' start_service
       each_service '*' await is_healthy
       ;;

@@ -184,6 +184,20 @@ class KubernetesTest {
         firstStepOfARestart("True:a False:b :c"));
   }
 
+  /** With {@code insecure} alone, any newcomer would get the data of a store with a password. */
+  @Test
+  void theComposeFilesHaveCertificatesOnlyBetweenReplicas() throws BadSettings {
+    for (String name : List.of("docs/compose/one.yaml", "docs/compose/three.yaml")) {
+      Matcher block = Pattern.compile("( +)SETTINGS: \\|\n((?:\\1 .*\n)+)").matcher(read(name));
+      assertTrue(block.find(), name);
+
+      Settings.Security security = Settings.parse(block.group(2), Map.of()).security();
+
+      assertTrue(security.certificates().isPresent(), name);
+      assertEquals(Settings.ClientTls.OFF, security.clients(), name);
+    }
+  }
+
   @Test
   void imageAndUserAreThoseOfTheBuild() {
     Matcher version =
