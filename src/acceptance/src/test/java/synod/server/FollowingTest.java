@@ -125,6 +125,18 @@ final class FollowingTest {
   }
 
   @Test
+  void keepsNoOutdatedCopyOfAKeyThatItCanNoLongerCopy() throws Exception {
+    startSource(RedisServer.REDIS_8, "");
+    run(redis, "SET stays 1; SET changed 1");
+    follow("").await("caught up");
+
+    run(redis, "ARSET array 0 x; RENAME array changed");
+
+    follow("--finish").failsWith("type array 1 changed");
+    assertEquals(Set.of("stays"), store.keys("*"));
+  }
+
+  @Test
   void raisesNoAlarmForKeysThatTheSourceEvictsWhileTheyAreCompared() throws Exception {
     startSource("redis-server", "--maxmemory 1gb --maxmemory-policy allkeys-random");
     run(redis, "CONFIG SET maxmemory-eviction-tenacity 100; DEBUG POPULATE 600 key 5000");

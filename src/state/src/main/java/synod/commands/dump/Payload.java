@@ -98,6 +98,10 @@ public final class Payload {
     return payload.size() >= FOOTER && isKnown(versionOf(payload.array()));
   }
 
+  static boolean isOfValkey(Bytes payload) {
+    return payload.size() >= FOOTER && versionOf(payload.array()) >= OF_VALKEY;
+  }
+
   private static boolean isKnown(long version) {
     return version <= NEWEST_OF_REDIS || version == OF_VALKEY;
   }

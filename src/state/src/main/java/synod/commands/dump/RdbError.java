@@ -40,7 +40,7 @@ public final class RdbError extends RuntimeException {
     return switch (kind) {
       case NO_RDB -> "is not an RDB file: it begins with neither REDIS nor VALKEY and a version";
       case NEWER_VERSION ->
-          "has a newer format than Redis 8.10 and Valkey 9.1, and the record at byte "
+          "has a newer format than Redis 8.12 and Valkey 9.1, and the record at byte "
               + (offset - 1)
               + " has the type "
               + number

@@ -43,6 +43,9 @@ public sealed interface RdbItem {
   /** An element was too long to be read. The other parts are not the whole value. */
   record TooLong() implements Part {}
 
+  /** The key has a property that Synod cannot keep. This part comes before all others. */
+  record Foreign(ForeignProperty property) implements Part {}
+
   /** Some entries of a stream. */
   record Entries(List<StreamEntry> entries) implements Part {}
 

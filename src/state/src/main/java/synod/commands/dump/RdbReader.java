@@ -30,9 +30,10 @@ public final class RdbReader {
   private static final int HEADER = 9;
   private static final int FIRST_WITH_CHECKSUM = 5;
 
-  /** The version of Redis 8.10. */
-  private static final int NEWEST_OF_REDIS = 15;
+  /** The version of Redis 8.12. */
+  private static final int NEWEST_OF_REDIS = 17;
 
+  private static final int NO_EVICTION = 241;
   private static final int HASH_TEMPLATE = 242;
   private static final int SLOT_IMPORT_OR_KEY_METADATA = 243;
   private static final int SLOT_SIZES = 244;
@@ -59,6 +60,9 @@ public final class RdbReader {
   private final boolean isOfValkey;
   private int database;
   private OptionalLong expiry = OptionalLong.empty();
+
+  /** What the records before the next key have said about it. */
+  private Optional<ForeignProperty> property = Optional.empty();
 
   /** The type of the value that comes next, or -1. */
   private int unread = -1;
@@ -110,6 +114,13 @@ public final class RdbReader {
       case IDLE_TIME -> in.skipNumbers(1);
       case FREQUENCY -> in.skip(1);
       case HASH_TEMPLATE -> readTemplate();
+      case NO_EVICTION -> {
+        requireRedis(code);
+        property = Optional.of(ForeignProperty.NO_EVICTION);
+      }
+      case SLOT_IMPORT_OR_KEY_METADATA -> {
+        return isOfValkey ? Optional.of(slotImport()) : keyMetadata();
+      }
       default -> {
         return Optional.of(item(code));
       }
@@ -118,11 +129,15 @@ public final class RdbReader {
   }
 
   private void readTemplate() {
-    if (isOfValkey) {
-      throw unknown(HASH_TEMPLATE);
-    }
+    requireRedis(HASH_TEMPLATE);
     in.setIncomplete(false);
     values.templates().readTemplate();
+  }
+
+  private void requireRedis(int code) {
+    if (isOfValkey) {
+      throw unknown(code);
+    }
   }
 
   private RdbError unknown(int code) {
@@ -140,7 +155,6 @@ public final class RdbReader {
       case AUX -> new RdbItem.Aux(text(), text());
       case LIBRARY -> new RdbItem.Library(text());
       case MODULE_AUX -> moduleData();
-      case SLOT_IMPORT_OR_KEY_METADATA -> isOfValkey ? slotImport() : keyMetadata();
       case END -> end();
       default -> key(code);
     };
@@ -165,13 +179,12 @@ public final class RdbReader {
     return new RdbItem.Skipped("the state of an unfinished migration of slots");
   }
 
-  /** For each class of metadata four bytes, and values as of a module. */
-  private RdbItem keyMetadata() {
-    for (long left = in.length(); left > 0; left--) {
-      in.skip(Integer.BYTES);
-      ForeignValues.skipOfModule(in);
+  private Optional<RdbItem> keyMetadata() {
+    if (ForeignValues.skipMetadata(in)) {
+      return Optional.of(new RdbItem.Skipped("optional metadata that modules keep with keys"));
     }
-    return new RdbItem.Skipped("metadata that modules keep with keys");
+    property = Optional.of(ForeignProperty.MODULE_METADATA);
+    return Optional.empty();
   }
 
   private RdbItem end() {
@@ -201,9 +214,15 @@ public final class RdbReader {
     if (type == ForeignValues.MODULE) {
       return Optional.of("module");
     }
-    return type == ForeignValues.ARRAY && !isOfValkey
-        ? Optional.of("array")
-        : values.typeName(type);
+    if (isOfValkey) {
+      return values.typeName(type);
+    }
+    return switch (type) {
+      case ForeignValues.ARRAY -> Optional.of("array");
+      case ForeignValues.BITMAP -> Optional.of("bitmap");
+      case ForeignValues.PACKED_SET_WITH_TIMES, ForeignValues.SET_WITH_TIMES -> Optional.of("set");
+      default -> values.typeName(type);
+    };
   }
 
   /**
@@ -214,7 +233,7 @@ public final class RdbReader {
    */
   public <E extends Exception> Optional<Bytes> readValue(RdbItem.Parts<E> parts) throws E {
     int type = unread;
-    if (HashTemplates.isType(type)) {
+    if (HashTemplates.isType(type) || ForeignValues.isSetWithTimes(type)) {
       return readAndRewrite(parts);
     }
     in.beginCopy();
@@ -229,7 +248,7 @@ public final class RdbReader {
         });
   }
 
-  /** The bytes of such a value mean nothing outside their file. Only one piece makes a payload. */
+  /** {@code RESTORE} cannot take the bytes of such a value. Only one piece makes a payload. */
   private <E extends Exception> Optional<Bytes> readAndRewrite(RdbItem.Parts<E> parts) throws E {
     List<RdbItem.Part> firstTwo = new ArrayList<>();
     this.<E>read(part -> {
@@ -246,10 +265,17 @@ public final class RdbReader {
   private <E extends Exception> void read(RdbItem.Parts<E> parts) throws E {
     int type = unread;
     unread = -1;
+    if (property.isPresent()) {
+      parts.accept(new RdbItem.Foreign(property.get()));
+      property = Optional.empty();
+    }
     try {
       switch (type) {
         case ForeignValues.MODULE -> ForeignValues.skipOfModule(in);
         case ForeignValues.ARRAY -> ForeignValues.skipArray(in);
+        case ForeignValues.BITMAP -> ForeignValues.skipBitmap(in);
+        case ForeignValues.PACKED_SET_WITH_TIMES, ForeignValues.SET_WITH_TIMES ->
+            ForeignValues.readSetWithTimes(in, type, parts);
         default -> values.read(type, new AscendingIds<>(parts));
       }
       if (in.isIncomplete()) {

@@ -114,7 +114,7 @@ final class RdbReaderTest {
 
   /** Older replicas refuse a payload of a version that they do not know. */
   @ParameterizedTest
-  @CsvSource({"REDIS0015, 14", "REDIS0016, 14", "VALKEY081, 80"})
+  @CsvSource({"REDIS0015, 14", "REDIS0018, 14", "VALKEY081, 80"})
   void readsANewerVersionAsLongAsItKnowsTheRecords(String header, int versionOfPayload) {
     Output out = file(header);
     put(out, 254, 0L, 0, "a", "b");
@@ -128,7 +128,7 @@ final class RdbReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"REDIS0012, UNKNOWN_RECORD", "REDIS0016, NEWER_VERSION", "VALKEY081, NEWER_VERSION"})
+  @CsvSource({"REDIS0012, UNKNOWN_RECORD", "REDIS0018, NEWER_VERSION", "VALKEY081, NEWER_VERSION"})
   void anUnknownRecordIsNoDamageInANewerVersion(String header, Kind kind) {
     Output out = file(header);
     put(out, 99, "a", "b");

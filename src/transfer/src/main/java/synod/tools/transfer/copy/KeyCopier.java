@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import synod.commands.Imports;
+import synod.commands.dump.ForeignProperty;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.ForeignKeys;
 import synod.tools.transfer.values.KeyDump;
 import synod.tools.transfer.values.KeyReader;
 
 /** Copies keys from a running Redis into the store. */
 public final class KeyCopier {
-  /** The types that the store has, in the words of {@code TYPE}. */
-  static final List<String> TYPES = List.of("string", "hash", "set", "zset", "list", "stream");
-
   /** How keys begin in which large values are gathered before they get their names. */
   public static final String UNFINISHED = Imports.UNFINISHED;
 
   private final CommandSender source;
   private final Destination to;
   private final KeyReader reader;
+  private final ForeignKeys foreign;
   private final ExpiryTimes times;
   private final ImportTally tally;
   private boolean rewritesEqualKeys;
@@ -38,6 +38,7 @@ public final class KeyCopier {
     this.times = times;
     this.tally = to.tally();
     this.reader = new KeyReader(source, times.clockShift());
+    this.foreign = new ForeignKeys(source);
   }
 
   ImportTally tally() {
@@ -53,10 +54,9 @@ public final class KeyCopier {
   public void copy(List<String> names) throws ConsoleCommand.Failed {
     List<KeyReader.Entry> batch = new ArrayList<>();
     long bytes = 0;
-    for (KeyReader.Entry key : reader.describe(names, this::unreadable)) {
-      if (!TYPES.contains(key.type())) {
-        tally.refuse("type " + key.type(), key.name());
-      } else if (key.isLarge()) {
+    List<KeyReader.Entry> keys = reader.describe(names, this::unreadable);
+    for (KeyReader.Entry key : foreign.sift(keys, tally::refuse, this::unreadable)) {
+      if (key.isLarge()) {
         copyLarge(key);
       } else {
         batch.add(key);
@@ -85,7 +85,7 @@ public final class KeyCopier {
     tally.refuse(KeyReader.problemOfKey(failure), name);
   }
 
-  /** Leaves out keys that have gone meanwhile. */
+  /** Leaves out keys that have gone meanwhile, and lists those that the store cannot keep whole. */
   private List<KeyDump> dump(List<KeyReader.Entry> keys) throws ConsoleCommand.Failed {
     List<RespReply> replies;
     try {
@@ -107,7 +107,10 @@ public final class KeyCopier {
       OptionalLong expiry = times.read(replies.get(2 * i));
       if (expiry.isPresent() && !payload.isEmpty()) {
         KeyDump dump = new KeyDump(keys.get(i), expiry.getAsLong(), payload);
-        dumps.add(dump.shifted(times.clockShift()));
+        dump.foreignProperty()
+            .ifPresentOrElse(
+                property -> tally.refuse(property.description(), dump.key().name()),
+                () -> dumps.add(dump.shifted(times.clockShift())));
       }
     }
     return dumps;
@@ -131,6 +134,15 @@ public final class KeyCopier {
   private void copyLarge(KeyReader.Entry key) throws ConsoleCommand.Failed {
     if (key.type().equals("string") && key.bytes() > KeyDump.MAX_VALUE_BYTES) {
       tally.refuse(ImportTally.LONG_VALUES, key.name());
+      return;
+    }
+    try {
+      if (foreign.hasExpiringMembers(key)) {
+        tally.refuse(ForeignProperty.EXPIRING_MEMBERS.description(), key.name());
+        return;
+      }
+    } catch (ConsoleCommand.Failed e) {
+      unreadable(key.name(), e);
       return;
     }
     ValueInParts value = ValueInParts.open(to, key);

@@ -12,6 +12,7 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.Screen;
 import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.ForeignKeys;
 import synod.tools.transfer.values.KeyReader;
 
 /** What an import checks before it writes anything. */
@@ -49,7 +50,7 @@ public final class Preflight {
     String always = READS + (hasTimes ? "" : "; PTTL K") + (deletes ? "; EXISTS K" : "");
     List<String> denied = new ArrayList<>(denied(source, always));
     denied.addAll(deniedDatabases(source));
-    for (String type : denied.isEmpty() ? KeyCopier.TYPES : List.<String>of()) {
+    for (String type : denied.isEmpty() ? ForeignKeys.TYPES : List.<String>of()) {
       List<String> ofType = denied(source, READS_IN_PIECES.getOrDefault(type, ""));
       if (!ofType.isEmpty() && hasLargeValue(source, type)) {
         denied.addAll(ofType);

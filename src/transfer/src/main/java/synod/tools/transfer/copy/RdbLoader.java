@@ -29,6 +29,7 @@ import synod.tools.console.remote.RespReply;
 import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.ForeignKeys;
 import synod.tools.transfer.values.KeyDump;
 import synod.tools.transfer.values.KeyReader;
 
@@ -230,7 +231,7 @@ public final class RdbLoader {
         tally.addExpired();
       } else if (!select(database)) {
         tally.refuse("in database " + database, name);
-      } else if (!KeyCopier.TYPES.contains(key.type())) {
+      } else if (!ForeignKeys.TYPES.contains(key.type())) {
         names.add(database, name);
         tally.refuse("type " + key.type(), name);
       } else if (copy(new KeyReader.Entry(name, key.type(), 0), expiry.getAsLong())) {
@@ -244,8 +245,8 @@ public final class RdbLoader {
     private boolean copy(KeyReader.Entry key, long expiry) throws ConsoleCommand.Failed {
       try (RdbValue value = new RdbValue(key, expiry, this)) {
         Optional<Bytes> payload = reader.readValue(value::add);
-        if (value.isTooLong()) {
-          tally.refuse(ImportTally.LONG_VALUES, key.name());
+        if (value.refusal().isPresent()) {
+          tally.refuse(value.refusal().get(), key.name());
           return true;
         }
         if (value.isEmpty()) {

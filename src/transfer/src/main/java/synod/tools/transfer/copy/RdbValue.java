@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import synod.base.Bytes;
 import synod.commands.Reals;
 import synod.commands.dump.Dumped;
+import synod.commands.dump.ForeignProperty;
 import synod.commands.dump.Payload;
 import synod.commands.dump.RdbItem;
 import synod.commands.stream.StreamEntry;
@@ -54,7 +55,7 @@ final class RdbValue implements AutoCloseable {
   private long elements;
   private long bytes;
   private boolean hasFieldTimes;
-  private boolean isTooLong;
+  private Optional<String> refusal = Optional.empty();
 
   /** {@code expiry}: as in {@link ExpiryTimes#read}. */
   RdbValue(KeyReader.Entry key, long expiry, Context context) {
@@ -63,8 +64,9 @@ final class RdbValue implements AutoCloseable {
     this.context = context;
   }
 
-  boolean isTooLong() {
-    return isTooLong;
+  /** Why the store cannot take the whole key. */
+  Optional<String> refusal() {
+    return refusal;
   }
 
   /** Whether no part is left, as when all fields of a hash have expired. */
@@ -77,8 +79,12 @@ final class RdbValue implements AutoCloseable {
   }
 
   void add(RdbItem.Part next) throws ConsoleCommand.Failed {
-    isTooLong |= next instanceof RdbItem.TooLong;
-    Optional<RdbItem.Part> part = isTooLong ? Optional.empty() : withTimesOfStore(next);
+    if (next instanceof RdbItem.Foreign(ForeignProperty property)) {
+      refusal = Optional.of(property.description());
+    } else if (next instanceof RdbItem.TooLong) {
+      refusal = Optional.of(ImportTally.LONG_VALUES);
+    }
+    Optional<RdbItem.Part> part = refusal.isPresent() ? Optional.empty() : withTimesOfStore(next);
     if (part.isEmpty()) {
       return;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import synod.tools.console.keys.CommandSender;
 import synod.tools.console.shell.ConsoleCommand;
@@ -142,7 +143,8 @@ final class Repair {
       int database = target.scope().target(group.database());
       target.take(database);
       for (String name : group.names()) {
-        if (copy(group.server(), group.key(name), found.get(group.key(name)) == Difference.EXTRA)) {
+        if (copy(
+            group.server(), group.key(name), Objects.requireNonNull(found.get(group.key(name))))) {
           done.add(group.key(name));
         }
       }
@@ -151,14 +153,16 @@ final class Repair {
     return done;
   }
 
-  private boolean copy(Upstream server, SourceKey key, boolean isExtra)
+  private boolean copy(Upstream server, SourceKey key, Difference difference)
       throws ConsoleCommand.Failed {
     Interruption.check();
     CommandSender store = target.in(target.scope().target(key.database()));
     ImportTally tally = new ImportTally();
-    if (isExtra) {
+    // Else a key that is listed as not copied would stay, without the property that it now has.
+    if (difference == Difference.EXTRA || difference == Difference.FOREIGN) {
       store.delete(List.of(key.name()));
-    } else {
+    }
+    if (difference != Difference.EXTRA) {
       server.select(key.database());
       new KeyCopier(server, store, server.times(), tally).copy(List.of(key.name()));
     }

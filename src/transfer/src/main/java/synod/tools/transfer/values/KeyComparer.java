@@ -24,6 +24,7 @@ public final class KeyComparer {
   public enum Difference {
     MISSING("missing in Synod"),
     EXTRA("only in Synod"),
+    FOREIGN("a type or a property that Synod lacks"),
     VALUE("another value"),
     PERSISTENCE("expires on one side only"),
     EXPIRY("another time of expiry");
@@ -76,7 +77,14 @@ public final class KeyComparer {
     Map<String, Difference> found = new LinkedHashMap<>();
     List<KeyReader.Entry> small = new ArrayList<>();
     long bytes = 0;
-    for (KeyReader.Entry key : new KeyReader(source).describe(names)) {
+    List<KeyReader.Entry> keys =
+        new ForeignKeys(source)
+            .sift(
+                new KeyReader(source).describe(names),
+                (reason, name) -> found.put(name, Difference.FOREIGN),
+                KeyReader.Unreadable.THROWS);
+    copies.keySet().removeAll(found.keySet());
+    for (KeyReader.Entry key : keys) {
       KeyReader.Entry copy = copies.remove(key.name());
       if (copy == null) {
         if (!key.type().equals("hash") || hasFields(key)) {
@@ -116,7 +124,9 @@ public final class KeyComparer {
       KeyReader.Entry key = keys.get(i);
       KeyDump original = originals.get(i);
       KeyDump copy = copies.get(i);
-      if (!ValueComparison.isClose(original.expiry(), copy.expiry())
+      if (original.foreignProperty().isPresent()) {
+        found.put(key.name(), Difference.FOREIGN);
+      } else if (!ValueComparison.isClose(original.expiry(), copy.expiry())
           || !original.isSameAs(new KeyDump(key, original.expiry(), copy.payload()))) {
         // Payloads also differ in what does not count, such as the cache of a HyperLogLog.
         compareInPieces(key, key).ifPresent(difference -> found.put(key.name(), difference));
@@ -139,6 +149,9 @@ public final class KeyComparer {
 
   private Optional<Difference> compareInPieces(KeyReader.Entry key, KeyReader.Entry copy)
       throws ConsoleCommand.Failed {
+    if (new ForeignKeys(source).hasExpiringMembers(key)) {
+      return Optional.of(Difference.FOREIGN);
+    }
     // The store keeps overdue fields, which the source hides before it deletes them.
     long soon = (long) ExpiryTimes.timeOfDay(store) + SAME_MS;
     KeyReader ofSource = new KeyReader(source, new KeyReader.Times(times.clockShift(), soon));

@@ -10,6 +10,7 @@ import synod.base.Bytes;
 import synod.commands.CommandError;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.DumpedStream;
+import synod.commands.dump.ForeignProperty;
 import synod.commands.dump.Payload;
 import synod.tools.console.shell.RawText;
 
@@ -102,6 +103,13 @@ public record KeyDump(KeyReader.Entry key, long expiry, String payload) {
 
   private static boolean isClose(long time, long other, long ms) {
     return (time == 0 || other == 0) ? time == other : Math.abs(time - other) < ms;
+  }
+
+  /** See {@link ForeignProperty#of}. */
+  public Optional<ForeignProperty> foreignProperty() {
+    return payload.isEmpty()
+        ? Optional.empty()
+        : ForeignProperty.of(Bytes.of(RawText.toBytes(payload)));
   }
 
   /** Whether the payload has a format that Synod knows. */

@@ -79,6 +79,11 @@ public final class KeyReader {
 
   /** Hears of a key that the server refuses to read. */
   public interface Unreadable {
+    Unreadable THROWS =
+        (name, failure) -> {
+          throw failure;
+        };
+
     void accept(String name, ConsoleCommand.Failed failure) throws ConsoleCommand.Failed;
   }
 
@@ -93,11 +98,7 @@ public final class KeyReader {
 
   /** Types and sizes, without keys that are gone. */
   public List<Entry> describe(List<String> names) throws ConsoleCommand.Failed {
-    return describe(
-        names,
-        (name, failure) -> {
-          throw failure;
-        });
+    return describe(names, Unreadable.THROWS);
   }
 
   /** The same without the keys that the server refuses. */

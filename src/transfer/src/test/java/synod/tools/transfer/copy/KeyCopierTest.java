@@ -10,14 +10,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Bytes;
+import synod.commands.RefusalCode;
 import synod.commands.dump.Dumped;
 import synod.commands.dump.Payload;
 import synod.tools.console.keys.CommandSender;
@@ -26,6 +33,7 @@ import synod.tools.console.shell.ConsoleCommand;
 import synod.tools.console.shell.RawText;
 import synod.tools.transfer.TransferFixture;
 import synod.tools.transfer.values.ExpiryTimes;
+import synod.tools.transfer.values.KeyComparer;
 import synod.tools.transfer.values.KeyDump;
 import synod.tools.transfer.values.KeyReader;
 
@@ -394,5 +402,114 @@ final class KeyCopierTest extends TransferFixture {
 
     assertEquals(Map.of(), copier.tally().refused());
     assertEquals(1, copier.tally().copied());
+  }
+
+  // ---------------------------------------------------------------- what the store cannot keep
+
+  /** The payload of Redis 8.12.2 for the members a and b, after {@code SPEXPIREAT} for b. */
+  private static final String EXPIRING =
+      "IgBwg9BdBgAAGRkAAAAEAIFiAvQAcIPQXQYAAAmBYQIAAf8RAGjDueL/zWpK";
+
+  /** The same after {@code SPERSIST}. */
+  private static final String PERSISTED = "IgAAAAAAAAAAEREAAAAEAIFhAgABgWICAAH/EQAjFQOQ6vqWXg==";
+
+  private static final RespReply DENIED = new RespReply.Failure("NOPERM no permissions to run it");
+
+  private static RespReply decoded(String base64) {
+    return new RespReply.Text(RawText.fromBytes(Base64.getDecoder().decode(base64)));
+  }
+
+  /** Has the set s with the members a and b, which counts as large above 512 members. */
+  private static Server withSet(Server server, long size) {
+    return server
+        .withKey("s", "set", size)
+        .with("SCARD s", new RespReply.Whole(size))
+        .with("PEXPIRETIME s", NEVER)
+        .with("SSCAN", items(new RespReply.Text("0"), texts("a", "b")))
+        .with(
+            "DUMP s",
+            dumped(
+                new Dumped.Members(
+                    new LinkedHashSet<>(List.of(Bytes.utf8("a"), Bytes.utf8("b"))))));
+  }
+
+  private static Server ofRedis812(long size) {
+    return withSet(server(), size)
+        .with("INFO", new RespReply.Text("blessed_keys:0"))
+        .with("SPEXPIRETIME", items(NEVER, NEVER));
+  }
+
+  /** The reasons for which s is listed. Then nothing is written, and no copy counts as equal. */
+  private static Set<String> refusals(Server source) throws ConsoleCommand.Failed {
+    Server store =
+        store().with("RESTORE", new RespReply.Failure(RefusalCode.DUMP_VERSION.error().text()));
+    KeyCopier copier = copier(source, store);
+    copier.copy(List.of("s"));
+    boolean isWhole = copier.tally().refused().isEmpty();
+
+    assertEquals(isWhole ? 1 : 0, copier.tally().copied());
+    assertEquals(isWhole, store.writes().contains("RENAME synod:import:7 s"));
+    Server withCopy = withSet(store(), 2);
+    assertEquals(
+        isWhole,
+        new KeyComparer(source, withCopy, ExpiryTimes.ofStore()).compare(List.of("s")).isEmpty());
+    return copier.tally().refused().keySet();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 1500})
+  void listsASetWhoseMembersExpire(long size) throws ConsoleCommand.Failed {
+    Server source = ofRedis812(size).with("DUMP s", decoded(PERSISTED));
+    assertEquals(Set.of(), refusals(source));
+
+    source
+        .with("DUMP s", decoded(EXPIRING))
+        .with(
+            "SPEXPIRETIME s MEMBERS 2 a b", items(NEVER, new RespReply.Whole(7_000_000_000_000L)));
+    assertEquals(Set.of("sets with members that expire"), refusals(source));
+  }
+
+  @Test
+  void aSetWhoseTimesAreUnknownIsNotCopiedAsOneThatStays() throws ConsoleCommand.Failed {
+    assertEquals(Set.of(), refusals(ofRedis812(1500).with("SPEXPIRETIME", UNKNOWN)));
+
+    KeyCopier copier = copier(ofRedis812(1500).with("SPEXPIRETIME", DENIED), store());
+    copier.copy(List.of("s"));
+    assertEquals(0, copier.tally().copied());
+    assertTrue(copier.tally().refused().toString().contains("SPEXPIRETIME"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {2, 1500})
+  void listsAKeyThatIsProtectedFromEviction(long size) throws ConsoleCommand.Failed {
+    for (RespReply info : List.of(new RespReply.Text("blessed_keys:1"), DENIED)) {
+      Server source = ofRedis812(size).with("INFO", info);
+
+      assertEquals(Set.of(), refusals(source.with("BLESS", items())));
+      assertEquals(Set.of(), refusals(source.with("BLESS", UNKNOWN)));
+      assertEquals(
+          Set.of("keys that BLESS protects from eviction"),
+          refusals(source.with("BLESS", texts("NO-EVICT"))));
+    }
+  }
+
+  @Test
+  void needsNoRightToBlessWhileNoKeyIsProtected() throws ConsoleCommand.Failed {
+    assertEquals(Set.of(), refusals(ofRedis812(2).with("BLESS", DENIED)));
+  }
+
+  @Test
+  void readsNoElementsInPlaceOfAPayloadThatMayHoldMore() throws ConsoleCommand.Failed {
+    String set = "\2\2\1a\1b" + "\21\0" + "\0".repeat(8);
+    Function<String, Server> dumping =
+        text -> ofRedis812(2).with("DUMP s", new RespReply.Text(text));
+
+    assertEquals(
+        Set.of("values in a format that Synod does not know"),
+        refusals(dumping.apply("c" + set.substring(1))));
+    assertEquals(
+        Set.of("keys with metadata of a module"),
+        refusals(dumping.apply("\u00f3\1\0abc\2\7\0" + set)));
+    assertEquals(Set.of(), refusals(dumping.apply("\u00f3\1\1abc\2\7\0" + set)));
   }
 }
