@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -39,7 +40,11 @@ final class ConfigKeys {
 
   /** A value as the file has it, without passwords. */
   static String shown(ConfigValue value) {
-    return "= " + Redaction.value(value.render(ConfigRenderOptions.concise()));
+    return "= "
+        + Redaction.value(
+            value.valueType() == ConfigValueType.NUMBER
+                ? Quantities.written(value).orElseThrow()
+                : value.render(ConfigRenderOptions.concise()));
   }
 
   Map<String, String> effective() {
@@ -149,11 +154,7 @@ final class ConfigKeys {
     Function<ConfigValue, Optional<Duration>> parse =
         value ->
             Quantities.duration(value).filter(d -> d.compareTo(low) >= 0 && d.compareTo(high) <= 0);
-    return read(
-        key,
-        Quantities.duration(byDefault),
-        parse,
-        "a time from " + least + " to " + most + Quantities.UNITS);
+    return read(key, Quantities.duration(byDefault), parse, "a time from " + least + " to " + most);
   }
 
   long size(String key, String byDefault, String least, String most) {
@@ -162,11 +163,7 @@ final class ConfigKeys {
     Function<ConfigValue, Optional<Long>> parse =
         value -> Quantities.size(value).filter(n -> n >= low && n <= high);
     long size =
-        read(
-            key,
-            Quantities.size(byDefault),
-            parse,
-            "a size from " + least + " to " + most + Quantities.UNITS);
+        read(key, Quantities.size(byDefault), parse, "a size from " + least + " to " + most);
     show(key, Quantities.show(size));
     return size;
   }
@@ -179,8 +176,7 @@ final class ConfigKeys {
             Quantities.word(value).filter("none"::equalsIgnoreCase).isPresent()
                 ? Optional.of(OptionalLong.empty())
                 : Quantities.size(value).filter(n -> n >= low).map(OptionalLong::of);
-    OptionalLong size =
-        read(key, OptionalLong.empty(), parse, "none, or a size from " + least + Quantities.UNITS);
+    OptionalLong size = read(key, OptionalLong.empty(), parse, "none, or a size from " + least);
     show(key, size.isPresent() ? Quantities.show(size.getAsLong()) : "none");
     return size;
   }
@@ -225,13 +221,24 @@ final class ConfigKeys {
         problems.add(
             found == null ? config.origin() : found.origin(),
             prefix + key,
-            found == null ? "= null" : shown(found),
+            found == null ? "= null" : shown(found) + ambiguity(found, parse),
             allowed);
       }
       result = parsed.orElse(byDefault);
     }
     show(key, result instanceof Duration d ? Quantities.show(d) : String.valueOf(result));
     return result;
+  }
+
+  /** Names both meanings of a refused value, if the key would take one of them. */
+  private static <T> String ambiguity(ConfigValue value, Function<ConfigValue, Optional<T>> parse) {
+    List<String> meanings = Quantities.meanings(value);
+    return meanings.stream()
+            .map(ConfigValueFactory::fromAnyRef)
+            .map(parse)
+            .anyMatch(Optional::isPresent)
+        ? " is ambiguous: write " + String.join(" or ", meanings)
+        : "";
   }
 
   private boolean isGiven(String key, String allowed) {

@@ -129,7 +129,7 @@ public record LiveSettings(
                 .or(() ->
                     Optional.of(Memory.AUTO)
                         .filter(auto -> auto.toString().equals(value.unwrapped()))),
-        "auto, a size, or a whole number from 1 % to " + Memory.MAX + Quantities.UNITS);
+        "auto, a size such as 2 GiB, or a whole number from 1 % to " + Memory.MAX);
   }
 
   private static Duration threshold(ConfigKeys keys) {
@@ -138,7 +138,7 @@ public record LiveSettings(
             SLOWER_THAN,
             Duration.ofMillis(100),
             LiveSettings::parseThreshold,
-            "off, or a time from 0 ms to 1 h" + Quantities.UNITS);
+            "off, or a time from 0 ms to 1 h");
     keys.show(SLOWER_THAN, text(threshold));
     return threshold;
   }
@@ -152,7 +152,7 @@ public record LiveSettings(
                 "auto".equals(value.unwrapped())
                     ? Optional.of(Optional.empty())
                     : Optional.of(parseThreshold(value)).filter(Optional::isPresent),
-            "auto, off, or a time from 0 ms to 1 h" + Quantities.UNITS);
+            "auto, off, or a time from 0 ms to 1 h");
     keys.show(LATENCY, own.map(LiveSettings::text).orElse("auto"));
     return own;
   }

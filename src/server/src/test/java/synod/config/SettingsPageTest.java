@@ -55,7 +55,7 @@ final class SettingsPageTest {
       if (!range.isEmpty()) {
         String refusal =
             assertThrows(BadSettings.class, () -> with(row.group(1), "x")).getMessage();
-        assertTrue(refusal.replace(Quantities.UNITS, "").endsWith(" " + range), refusal);
+        assertTrue(refusal.endsWith(" " + range), refusal);
       }
     }
   }

@@ -2,6 +2,7 @@ package synod.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -51,6 +52,15 @@ final class WrittenSettingsTest {
         "clients.max-memory = 64 MB         | 62500 KiB",
         "clients.max-memory = 64MB          | 62500 KiB",
         "clients.max-memory = 64MiB         | 64 MiB",
+        "clients.max-memory = 64 mib        | 64 MiB",
+        "clients.max-memory = 1GIB          | 1 GiB",
+        "clients.max-memory = 64mi          | 64 MiB",
+        "clients.max-memory = 64 Mebibytes  | 64 MiB",
+        "clients.max-key = 10 kB            | 10000 B",
+        "liveness.tick = 50 MS              | 50 ms",
+        "clients.idle-timeout = 20 Seconds  | 20 s",
+        "clients.idle-timeout = 0.250 s     | 250 ms",
+        "commands.max-steps = 2.5e+07       | 25000000",
         "clients.max-memory = 64m           | 64 MiB",
         "clients.max-memory = 64M           | 64 MiB",
         "clients.max-memory = 1.5 GiB       | 1536 MiB",
@@ -67,24 +77,47 @@ final class WrittenSettingsTest {
     assertEquals(effect, with(line).effective().get(key));
   }
 
-  /** To Redis, 64mb is 64 MiB. HOCON would read a bare number as bytes or milliseconds. */
+  /** HOCON would read a bare number as bytes or milliseconds. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "clients.max-memory = 64mb",
-        "clients.max-memory = 64 mib",
-        "clients.max-memory = 67108864",
-        "store.max-memory = 1gb",
-        "backup.max-bytes = 1gb",
-        "liveness.tick = 20 MS",
-        "clients.idle-timeout = 300",
-        "clients.idle-timeout = NaN s",
-      })
-  void aUnitIsNotGuessed(String line) {
+  @CsvSource({
+    "clients.max-memory = 67108864, a size from 64 KiB to 4 GiB",
+    "store.max-memory = 67108864, a size such as 2 GiB",
+    "clients.idle-timeout = 300, a time from 0 s to 24 d",
+    "clients.idle-timeout = NaN s, a time from 0 s to 24 d",
+    "clients.idle-timeout = 2mb, a time from 0 s to 24 d",
+    "commands.max-steps = 2.000.000, a whole number",
+    "proposer.window = 1.5, a whole number",
+  })
+  void aUnitIsNotGuessed(String line, String allowed) {
     String refusal = refusal(line);
 
     assertTrue(refusal.startsWith("(text):2: " + line.split(" ", -1)[0]), refusal);
-    assertTrue(refusal.endsWith("(units are case-sensitive)"), refusal);
+    assertTrue(refusal.contains(allowed) && !refusal.contains("ambiguous"), refusal);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "clients.max-connections | 20.000     | 20000    | 20",
+        "clients.max-connections | \"20.000\" | 20000    | 20",
+        "clients.idle-timeout    | 1.500 s    | 1500 s   | 1.5 s",
+        "clients.idle-timeout    | 30.000ms   | 30000 ms | 30 ms",
+        "store.max-memory        | 1.024 MiB  | 1024 MiB | 1.0240 MiB",
+        "clients.max-memory      | 512mb      | 512 MiB  | 512 MB",
+        "clients.max-memory      | 512 Mb     | 512 MiB  | 512 MB",
+        "clients.max-key         | 8KB        | 8 KiB    | 8 kB",
+        "store.max-memory        | 2gb        | 2 GiB    | 2 GB",
+        "backup.max-bytes        | 1.5gb      | 1.5 GiB  | 1.5 GB",
+      })
+  void aValueWithTwoMeaningsIsRefusedWithBothSpellings(
+      String key, String value, String one, String other) throws BadSettings {
+    String refusal = refusal(key + " = " + value);
+
+    assertTrue(refusal.startsWith("(text):2: " + key), refusal);
+    assertTrue(refusal.contains(value), refusal);
+    assertTrue(refusal.contains(" is ambiguous: write " + one + " or " + other + ";"), refusal);
+    assertNotEquals(with(key + " = " + one).effective(), with(key + " = " + other).effective());
   }
 
   /** Prints the settings that a file gives in the environment of its process. */
