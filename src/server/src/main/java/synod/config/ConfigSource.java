@@ -51,26 +51,25 @@ record ConfigSource(Path file, String text) {
         ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(new Includes(null)));
   }
 
-  /** Says where the parser has failed. Its own message may quote a password. */
+  /** Says where the parser has failed, and why. Its own message may quote a password. */
   BadSettings refusal(ConfigException failure) {
-    String place =
-        Optional.ofNullable(failure.origin())
-            .map(new BadSettings.Problems(file)::place)
-            .orElse(file.toString());
-
-    String problem =
-        switch (failure) {
-          case NoText _ -> String.valueOf(failure.getMessage());
-          case ConfigException.IO _ ->
-              place + ": cannot read " + Redaction.value(failure.origin().description());
-          case ConfigException.UnresolvedSubstitution _ ->
-              place + ": a ${...} has no value in the file or the environment";
-          default ->
-              place
-                  + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a"
-                  + " text with special characters in \"\"";
-        };
+    ConfigOrigin origin = failure.origin();
+    String problem;
+    if (failure instanceof NoText) {
+      problem = String.valueOf(failure.getMessage());
+    } else if (origin == null) {
+      problem = file + " is not valid HOCON";
+    } else if (failure instanceof ConfigException.IO) {
+      problem = place(origin) + ": cannot read " + Redaction.value(origin.description());
+    } else {
+      SyntaxError error = SyntaxError.of(failure, lines(origin));
+      problem = place(origin.withLineNumber(error.line())) + ": " + error.cause();
+    }
     return new BadSettings(List.of(problem));
+  }
+
+  private String place(ConfigOrigin origin) {
+    return new BadSettings.Problems(file).place(origin);
   }
 
   /** HOCON would read other settings than the file seems to have, or none. */
@@ -83,8 +82,7 @@ record ConfigSource(Path file, String text) {
   }
 
   private static void check(Path file) {
-    // A pipe can be read only once.
-    String content = Files.isRegularFile(file) ? read(file) : "";
+    String content = read(file);
     if (content.indexOf('\0') >= 0) {
       throw new NoText(file + " is in UTF-16, or is no text: save it in UTF-8");
     }
@@ -120,20 +118,24 @@ record ConfigSource(Path file, String text) {
 
   /** The line on which a value begins; empty if the value comes from the environment. */
   String line(ConfigOrigin origin) {
-    List<String> lines =
-        Optional.ofNullable(origin.filename())
-            .map(name -> read(Path.of(name)))
-            .orElse(text)
-            .lines()
-            .toList();
+    List<String> lines = lines(origin);
     int number = origin.lineNumber();
     return number > 0 && number <= lines.size() ? lines.get(number - 1) : "";
   }
 
-  /** Empty if the file cannot be read: the parser then says why. */
+  private List<String> lines(ConfigOrigin origin) {
+    String content = origin.filename() == null ? text : read(Path.of(origin.filename()));
+    return List.of(content.split("\\r*\\n", -1));
+  }
+
+  /**
+   * Empty for a pipe, which can be read only once, and after an error, which the parser reports.
+   */
   private static String read(Path file) {
     try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return Files.isRegularFile(file)
+          ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+          : "";
     } catch (IOException e) {
       return "";
     }

@@ -21,6 +21,10 @@ final class Redaction {
 
   private Redaction() {}
 
+  static boolean namesASecret(String line) {
+    return Pattern.compile(SECRET).matcher(line).find();
+  }
+
   /** A value, without what follows the name of a password and without the log-in of a URL. */
   static String value(String value) {
     Matcher named = AFTER_ITS_NAME.matcher(value);

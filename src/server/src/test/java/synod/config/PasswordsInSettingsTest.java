@@ -78,32 +78,51 @@ final class PasswordsInSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "requirepass x;;cluster = a | 4",
-        "cluster = a@b              | 2",
-        "store.data = \"C:\\synod\" | 2",
-        "cluster = \"a;log {}       | 2",
-        "log {;max-slots = 1        | 3",
-        "log {} }                   | 2",
-        "replicas = [;cluster = a   | 3",
-        "listen.host = [fd01::1]    | 2",
-        "listen.host = [::1]        | 2",
-        "cluster = a:b              | 2",
-        "cluster =                  | 2",
+        "requirepass x;;cluster = a              | 2: a key needs = and a value",
+        "window 8;# window 8;log {}              | 2: a key needs = and a value",
+        "a = 10,000;# 1000;;b = 1000             | 2: a number has no commas",
+        "a = 1,5 s;log {}                        | 2: a number has no commas",
+        "b = 1000;log { a = 10,000 }             | 3: a number has no commas",
+        "cluster = a@b;b = 1                     | 2: a text with a character such as @",
+        "store.data = \"C:\\synod\";b = 1        | 2: a backslash in",
+        "store.data = \"C:\\users\";b = 1        | 2: a backslash in",
+        "store.data =;\"C:\\synod\"              | 3: a backslash in",
+        "cluster = \"a;log {}                    | 2: a \" is not closed",
+        "b = 1;cluster = a\"                     | 3: a \" is not closed",
+        "cluster = \"\"\"a;log {};b = 1          | 2: a \"\"\" is not closed",
+        "log {;a = ${A;};b = 1                   | 3: a ${ is not closed",
+        "replicas =;{ id = 1 };{ id = 2 };]      | 4: a { or [ has no key, or a list lacks its [",
+        "log {;a = \"}\" # };ring {;};b = 1      | 2: a { is not closed",
+        "replicas = [;{ id = 1;{ id = 2 };]      | 3: a { is not closed",
+        "replicas = [;{ id = 1 };{ id = 2;]      | 4: a { is not closed",
+        "replicas = [;{ id = 1 };cluster = a     | 2: a [ is not closed",
+        "log {} };b = 1                          | 2: there is one } too many",
+        "listen.host = [fd01::1]                 | 2: an IPv6 address",
+        "listen.host = [::1]                     | 2: an IPv6 address",
+        "cluster = a:b;b = 1                     | 2: text follows a value",
+        "cluster =                               | 2: a value is missing",
+        "cluster =;;b = 1                        | 2: a value is missing",
+        "log {;a =;}                             | 3: a value is missing",
+        "cluster =;log { a = 1 }                 | 2: a value is missing",
+        "log..a = 1                              | 2: a key is missing, or has an empty part",
+        "include other.conf                      | 2: write include",
+        "clients.rescue = ${NOT_SET}             | 2: ${NOT_SET} has no value",
+        "cluster = shop-${NOT_SET}               | 2: ${NOT_SET} has no value",
+        "clients.rescue = a${NOT_SET}            | 2: a ${...} has no value",
+        "clients.rescue =;a${NOT_SET}            | 3: a ${...} has no value",
       })
-  void aSyntaxErrorHasItsLineAndNothingFromTheFile(String lines, int line) {
-    assertEquals(
-        "(text):"
-            + line
-            + ": this line or an earlier one is not valid HOCON; write KEY = VALUE, and put a text"
-            + " with special characters in \"\"",
-        refusal(lines.replace(';', '\n')));
+  void aSyntaxErrorHasItsLineAndItsCause(String lines, String expected) {
+    String refusal = refusal(lines.replace(';', '\n'));
+
+    assertTrue(refusal.startsWith("(text):" + expected), refusal);
   }
 
   @Test
-  void aVariableWithoutAValueHasItsLine() {
-    assertEquals(
-        "(text):2: a ${...} has no value in the file or the environment",
-        refusal("clients.rescue = ${NOT_SET}"));
+  void aSyntaxErrorOfAnIncludedFileHasTheLineOfThatFile() throws IOException {
+    Path other = Files.writeString(directory.resolve("other.conf"), "\r\nlog {\r\na = 1\r\n");
+    Path file = Files.writeString(directory.resolve("synod.conf"), ONE + "include \"other.conf\"");
+
+    assertRefused(file, other + ":2: a { is not closed");
   }
 
   @Test
