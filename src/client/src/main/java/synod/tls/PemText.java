@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
 /**
  * The content of a PEM file (RFC 7468): certificates and keys in any order, with any text between
  * them. {@link CertificateFactory} gets only the blocks, since it fails on a key or a byte order
- * mark.
+ * mark. The text between them must not hold the remains of a certificate: a second authority would
+ * else be missing without a word.
  */
 final class PemText {
   private static final Pattern CERTIFICATE =
@@ -36,6 +37,27 @@ final class PemText {
 
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----([^-]+)-----END \\1-----");
+
+  /** A whole block of any kind but a certificate. An encrypted key has headers with dashes. */
+  private static final Pattern OTHER_BLOCK =
+      Pattern.compile(
+          "-----BEGIN ((?!(?:X509 |TRUSTED )?CERTIFICATE-|PKCS7|CMS)[A-Z0-9 ]+)-----"
+              + "(?:[^-]++|-(?!-))*+-----END \\1-----");
+
+  /** What must not stand between the blocks. The base64 of a certificate begins with MI. */
+  private static final List<Damage> DAMAGE =
+      List.of(
+          new Damage(
+              "[\\x00-\\x08][^\\r\\n]",
+              "has binary data, or text in UTF-16: add PEM text in ASCII or UTF-8"),
+          new Damage(
+              "BEGIN (PKCS7|CMS)", "begins PKCS #7: 'openssl pkcs7 -print_certs' converts it"),
+          new Damage(
+              "-----(BEGIN|END)|(BEGIN|END) CERTIFICATE|\\bMI[A-Za-z0-9+/]{60}",
+              "is in a certificate or key that is not whole: it needs its lines BEGIN and END, each"
+                  + " with five dashes on both sides"));
+
+  private record Damage(String pattern, String cause) {}
 
   private static final int SEQUENCE = 0x30;
   private static final int OCTET_STRING = 4;
@@ -76,6 +98,10 @@ final class PemText {
         byte[] encoded = decode(block);
         found.add(factory.generateCertificate(new ByteArrayInputStream(encoded)));
       }
+      if (found.isEmpty() && !text.contains("CERTIFICATE")) {
+        throw holdsNo("certificate");
+      }
+      refuseDamage();
       if (found.isEmpty()) {
         throw holdsNo("certificate");
       }
@@ -85,10 +111,33 @@ final class PemText {
     }
   }
 
-  /** The decoder would skip the backslash of {@code \n}, and take the letter for data. */
+  private void refuseDamage() {
+    String between = blanked(blanked(text, CERTIFICATE), OTHER_BLOCK);
+    for (Damage damage : DAMAGE) {
+      Matcher remains = Pattern.compile(damage.pattern()).matcher(between);
+      if (remains.find()) {
+        throw damaged(remains.start(), damage.cause());
+      }
+    }
+  }
+
+  private static String blanked(String text, Pattern blocks) {
+    return blocks.matcher(text).replaceAll(block -> " ".repeat(block.group().length()));
+  }
+
+  private CertificateFileException damaged(int at, String cause) {
+    int line = text.substring(0, at).split("\r\n|\r|\n", -1).length;
+    return new CertificateFileException(file, "is damaged: line " + line + " " + cause);
+  }
+
+  /** The decoder would skip a {@code #}, and the backslash of {@code \n}. */
   private byte[] decode(MatchResult block) {
     if (block.group(2).contains("\\")) {
       throw new CertificateFileException(file, "has \\n as text: write line ends in its place");
+    }
+    if (block.group(2).contains("#")) {
+      throw damaged(
+          block.start(), "begins a block with a comment in it: delete what is not to count");
     }
     return Base64.getMimeDecoder().decode(block.group(2));
   }

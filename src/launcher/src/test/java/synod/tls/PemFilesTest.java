@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
@@ -265,6 +266,66 @@ class PemFilesTest {
     assertRefused(file, notPem, files);
     Files.writeString(file, pem.replace("\n", "\\n"));
     assertRefused(file, "has \\n as text", files);
+  }
+
+  private enum Damage {
+    UTF_16("text in UTF-16"),
+    UTF_16_WITHOUT_MARK("text in UTF-16"),
+    DER("binary data"),
+    DASH_AT_THE_START("BEGIN and END"),
+    DASH_AT_THE_END("BEGIN and END"),
+    DASHES_OF_A_WORD_PROCESSOR("BEGIN and END"),
+    NO_FIRST_LINE("BEGIN and END"),
+    NO_LAST_LINE("BEGIN and END"),
+    ONLY_BASE64("BEGIN and END"),
+    CUT_IN_THE_FIRST_LINE("BEGIN and END"),
+    PKCS_7("PKCS #7"),
+    COMMENTED_OUT("comment");
+
+    final String cause;
+
+    Damage(String cause) {
+      this.cause = cause;
+    }
+
+    byte[] write(String pem) {
+      String base64 = pem.split("-----", -1)[2].strip() + "\n";
+      return switch (this) {
+        case UTF_16 -> ("\ufeff" + pem).getBytes(UTF_16LE);
+        case UTF_16_WITHOUT_MARK -> pem.getBytes(UTF_16LE);
+        case DER -> Base64.getMimeDecoder().decode(base64);
+        case DASH_AT_THE_START -> pem.substring(1).getBytes(UTF_8);
+        case DASH_AT_THE_END -> pem.replaceFirst("-\\s*$", "\n").getBytes(UTF_8);
+        case DASHES_OF_A_WORD_PROCESSOR -> pem.replace("--", "\u2014").getBytes(UTF_8);
+        case NO_FIRST_LINE -> pem.replaceFirst(".*\\R", "").getBytes(UTF_8);
+        case NO_LAST_LINE -> pem.replaceFirst("-----END.*\\R", "").getBytes(UTF_8);
+        case ONLY_BASE64 -> base64.getBytes(UTF_8);
+        case CUT_IN_THE_FIRST_LINE -> "-----BEGIN CERT\n".getBytes(UTF_8);
+        case PKCS_7 -> pem.replace("CERTIFICATE", "PKCS7").getBytes(UTF_8);
+        case COMMENTED_OUT -> pem.replaceAll("(?m)^", "# ").getBytes(UTF_8);
+      };
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aDamagedCertificateBesideAWholeOneIsRefused(Damage damage, @TempDir Path directory)
+      throws IOException {
+    Path file = copyOfReplica1(directory).resolve("ca.pem");
+    String whole = Files.readString(file);
+    PemFiles files = PemFiles.ofReplica(directory, 1);
+    Files.writeString(file, whole + "\n# --- the END of the old authority ---\n" + whole);
+    assertEquals(2, PemText.read(file).certificates().size());
+
+    Files.writeString(file, whole);
+    Files.write(file, damage.write(whole), StandardOpenOption.APPEND);
+    String refusal = assertThrows(CertificateFileException.class, files::load).getMessage();
+    assertTrue(refusal.contains("line " + (whole.lines().count() + 1) + " "), refusal);
+    assertTrue(refusal.contains(damage.cause), refusal);
+
+    Files.write(file, damage.write(whole));
+    Files.writeString(file, whole, StandardOpenOption.APPEND);
+    assertRefused(file, "is damaged: line 1 ", files);
   }
 
   /** {@code openssl ecparam -genkey} and {@code openssl genrsa -traditional} write them. */
