@@ -116,6 +116,8 @@ class FirstStepsIT {
       shell.await("the named replica", withFreePorts("tcp_port:7003\n\\[0]\\$$"));
       assertEquals("ok", typeFromReadme(shell, "mvn -q -Dconsole=\"put 'my key' 1\""));
       type(shell, "mvn -q -Dconsole='put k \"\\x24{user.name}$$\"'");
+      assertContains(
+          "Maven has replaced", type(shell, "mvn -q -Dconsole='put k ${user.name}' || true"));
       assertEquals("${user.name}$$", type(console, "get k"));
       assertContains("'help' lists", type(shell, "mvn -q -Dconsole"));
       type(shell, "exit");

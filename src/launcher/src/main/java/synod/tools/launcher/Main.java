@@ -49,7 +49,11 @@ public final class Main {
   public static void main(String[] commandLine) {
     try {
       System.exit(
-          new Main().run(Boolean.getBoolean("synod.maven-console") ? ofMaven() : commandLine));
+          new Main()
+              .run(
+                  Boolean.getBoolean("synod.maven-console")
+                      ? MavenConsole.arguments(System.getProperties())
+                      : commandLine));
     } catch (Refused e) {
       end(e.exitCode(), Endpoint.hidePasswords(String.valueOf(e.getMessage())));
     } catch (WrongUse e) {
@@ -59,15 +63,6 @@ public final class Main {
     } catch (IOException e) {
       end(Refused.FAILED, e.toString());
     }
-  }
-
-  /**
-   * The arguments for {@code mvn -Dconsole=LINE}. In the pom, Maven would replace each {@code
-   * ${name}} of the line. Maven turns a property without a value into {@code true}.
-   */
-  private static String[] ofMaven() {
-    String line = System.getProperty("console", "help");
-    return line.equals("true") ? new String[] {"console"} : new String[] {"exec", line};
   }
 
   private static void end(int exitCode, String why) {
