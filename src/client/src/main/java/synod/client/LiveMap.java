@@ -26,6 +26,9 @@ import synod.client.host.Mailbox;
  * transaction. It goes back in time only if the store is restored. It can lag behind the store,
  * also behind this client's own writes. During an outage it keeps its last state, and afterwards it
  * catches up by itself. {@link #isCurrent} tells whether it has.
+ *
+ * <p>The map receives no renewals of locks and ephemeral entries. So the {@link Value#version} of
+ * such a key can be lower than in the store.
  */
 public final class LiveMap implements AutoCloseable {
   /** Guards the entries and observers. Callers take it, so no step may: see {@link Updates}. */

@@ -181,7 +181,19 @@ final class BarriersTest extends ClientFixture {
 
     entries.forEach(this::assertPasses);
 
-    assertEquals(1, sent("SYNOD CAS").size());
+    assertEquals(1, sent("SET d/round").size());
+  }
+
+  @Test
+  void aRoundOpensAfterTheLastOneWasRenewedUnseen() {
+    ask("SYNOD", "LOCK", "d/round", "opener gone left", "PX", "600000");
+    CompletableFuture<Void> entered = member(client).enter();
+    assertWaits(entered);
+
+    ask("SYNOD", "RENEW", "d/round", "opener gone left", "PX", "600000");
+    write("set", "d/passive", "waiting");
+
+    assertPasses(entered);
   }
 
   @Test

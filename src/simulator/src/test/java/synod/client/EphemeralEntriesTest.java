@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,60 @@ final class EphemeralEntriesTest extends ClientFixture {
     pass(100);
 
     assertEquals(List.of("a", "b", "missing"), events);
+    assertEquals(List.of(), local.warnings());
+  }
+
+  @Test
+  void aMapReceivesNoRenewalsAndStaysCurrent() {
+    register(client, "own");
+    otherClient().ephemeral("e2", "other", TIME_TO_LIVE).join();
+    LiveMap map = client.liveMap("e").join();
+    List<Long> versions = map.snapshot().values().stream().map(Value::version).toList();
+
+    pass(2 * TTL_MS);
+
+    assertEquals(versions, map.snapshot().values().stream().map(Value::version).toList());
+    assertTrue(map.isCurrent());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWatchBesideAMapReportsRenewals(boolean isMapFirst) {
+    register(otherClient(), "a");
+    if (isMapFirst) {
+      client.liveMap("e").join();
+    }
+    client.watch(
+        "e",
+        new WatchListener() {
+          @Override
+          public void changed(String key, long version, Optional<Value> value) {
+            events.add(key);
+          }
+
+          @Override
+          public void deleted(String key, long version) {}
+        });
+    client.liveMap("e").join();
+
+    pass(TTL_MS + 100);
+
+    assertEquals(List.of("e", "e", "e"), events);
+  }
+
+  @Test
+  void aMapAndAnEntryWorkAtAReplicaThatCannotSkipRenewals() {
+    refuse(request -> request.contains("SKIP"), "ERR SYNOD WATCH [PREFIX] key");
+    EphemeralEntry entry = register(client, "a");
+    LiveMap map = client.liveMap("e").join();
+    pass(100);
+
+    entry.set("b").join();
+    write("del", "e");
+    pass(100);
+
+    assertEquals("b", map.get("e").orElseThrow().text());
+    assertEquals("b", value());
     assertEquals(List.of(), local.warnings());
   }
 

@@ -23,7 +23,7 @@ final class CurrentValue {
     this.key = key;
     this.listener = listener;
     this.retry = core.timers.timer(this::read);
-    this.subscription = core.watch(Subscription.Target.ofKey(key, 0), this::receive);
+    this.subscription = core.watch(Subscription.Target.ofValue(key), this::receive);
   }
 
   Subscription subscription() {

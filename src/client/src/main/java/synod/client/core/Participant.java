@@ -55,7 +55,9 @@ public final class Participant {
   /** The members of the last round. Once this member is one of them, they stay. */
   private final Set<String> round = new LinkedHashSet<>();
 
-  private long roundVersion;
+  /** The value of the key of the last round. The mirror may miss versions of a lock. */
+  private Optional<byte[]> roundValue = Optional.empty();
+
   private OptionalLong canOpenSince = OptionalLong.empty();
   private Optional<Outcome> denial = Optional.empty();
   private Stage stage = Stage.ENTERING;
@@ -134,7 +136,7 @@ public final class Participant {
     entry = Optional.of(core.recipes.register(own, WAITING.getBytes(UTF_8), this::registered));
     mirror = Optional.of(core.mirror(prefix, new Members()));
     rights =
-        Optional.of(core.watch(Subscription.Target.ofKey(prefix + ROUND, 0), this::checkRights));
+        Optional.of(core.watch(Subscription.Target.ofValue(prefix + ROUND), this::checkRights));
   }
 
   /** A mirror silently omits the keys that the user may not read. A watch of one key is refused. */
@@ -214,17 +216,17 @@ public final class Participant {
 
   /**
    * {@code RENEW} makes the key a lock, which no cache evicts. The opener's id keeps a member whose
-   * {@code CAS} has failed from renewing an equal value, which all members would receive again.
+   * {@code SET} has failed from renewing an equal value.
    */
   private void open() {
     if (opening.isEmpty()) {
       String key = prefix + ROUND;
       String ids = id + " " + String.join(" ", waiting.stream().limit(size).toList());
       long ms = ROUND_MS + terms.timeToLive() / Timers.MILLISECOND;
+      List<byte[]> set = Request.words("SET", key, ids, "PX", ms);
+      set.addAll(roundValue.map(last -> Request.words("IFEQ", last)).orElse(Request.words("NX")));
       List<byte[]> words =
-          Request.transaction(
-              Request.words("SYNOD", "CAS", key, roundVersion, ids, "PX", ms),
-              Request.words("SYNOD", "RENEW", key, ids, "PX", ms));
+          Request.transaction(set, Request.words("SYNOD", "RENEW", key, ids, "PX", ms));
       opening = Optional.of(core.send(terms.request(Request.Kind.COMMAND, words, this::opened)));
     }
   }
@@ -255,7 +257,7 @@ public final class Participant {
       if (isComplete) {
         present.clear();
         waiting.clear();
-        setRound(0, "");
+        setRound(Optional.empty());
       }
       changes.forEach(this::apply);
       advance();
@@ -263,21 +265,20 @@ public final class Participant {
 
     private void apply(WatchEvent.Changed change) {
       String name = change.key().substring(prefix.length());
-      String value = change.value().map(Replies::text).orElse("");
       if (name.equals(ROUND)) {
-        setRound(change.value().isPresent() ? change.version() : 0, value);
+        setRound(change.value());
       } else if (!name.contains("/")) { // not a key of a barrier with a longer name
         include(present, name, change.value().isPresent());
-        include(waiting, name, value.equals(WAITING));
+        include(waiting, name, change.value().map(Replies::text).equals(Optional.of(WAITING)));
       }
     }
 
-    private void setRound(long version, String ids) {
+    private void setRound(Optional<byte[]> value) {
       if (stage == Stage.ENTERING) {
-        roundVersion = version;
+        roundValue = value;
         canOpenSince = OptionalLong.empty();
         round.clear();
-        Stream.of(ids.split(" ")).skip(1).forEach(round::add);
+        Stream.of(value.map(Replies::text).orElse("").split(" ")).skip(1).forEach(round::add);
       }
     }
 

@@ -123,7 +123,8 @@ public final class PrefixMirror {
     }
     listener.update(true, entries);
     if (subscription.isEmpty() && !isClosed) {
-      var target = new Subscription.Target(prefix, true, version, true);
+      var target =
+          new Subscription.Target(prefix, true, version, Subscription.Detail.VALUES_AND_MARKS);
       subscription = Optional.of(core.watch(target, this::receive));
     }
     publish();

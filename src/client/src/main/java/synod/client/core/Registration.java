@@ -47,7 +47,7 @@ public final class Registration {
     this.terms = terms;
     this.nextRenewal = core.timers.timer(this::renew);
     this.retry = core.timers.timer(this::sendCommand);
-    this.subscription = core.watch(Subscription.Target.ofKey(terms.name(), 0), this::observe);
+    this.subscription = core.watch(Subscription.Target.ofValue(terms.name()), this::observe);
   }
 
   /** The listener is called when the store has this value or a later one, or refuses for good. */

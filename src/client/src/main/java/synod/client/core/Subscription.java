@@ -45,18 +45,34 @@ public final class Subscription {
   private int replacements;
   private boolean isClosed;
 
+  /** What a watch asks for. It also gets what other watches of its keys ask for. */
+  public enum Detail {
+    ALL_CHANGES,
+    /** No renewals of locks. */
+    VALUES,
+    VALUES_AND_MARKS
+  }
+
   /** The keys of a watch, and the first version that it reports: 0 for now. */
-  public record Target(String key, boolean isPrefix, long from, boolean wantsMarks) {
+  public record Target(String key, boolean isPrefix, long from, Detail detail) {
     public Target {
       key = Request.asStored(key);
     }
 
     public static Target ofKey(String key, long from) {
-      return new Target(key, false, from, false);
+      return new Target(key, false, from, Detail.ALL_CHANGES);
+    }
+
+    static Target ofValue(String key) {
+      return new Target(key, false, 0, Detail.VALUES);
     }
 
     public static Target ofPrefix(String prefix, long from) {
-      return new Target(prefix, true, from, false);
+      return new Target(prefix, true, from, Detail.ALL_CHANGES);
+    }
+
+    boolean wantsMarks() {
+      return detail == Detail.VALUES_AND_MARKS;
     }
 
     List<byte[]> words(String verb) {
@@ -129,6 +145,10 @@ public final class Subscription {
   // ---------------------------------------------------------------- requests
 
   void request() {
+    request(target.detail() != Detail.ALL_CHANGES);
+  }
+
+  private void request(boolean skipsRenewals) {
     // The first confirmation got lost, but later writes of the application may have been done.
     hasGap |= version == 0 && generation > 0 && caller.isEmpty();
     if (replacements != watches.replacements()) {
@@ -140,15 +160,18 @@ public final class Subscription {
     if (version > 0 && !hasGap) {
       words.addAll(Request.words("FROM", version));
     }
+    if (skipsRenewals) {
+      words.addAll(Request.words("SKIP", "RENEWALS"));
+    }
     if (target.wantsMarks()) {
       words.addAll(Request.words("MARKS"));
     }
     isConfirmed = false;
     long asked = ++generation;
-    link.send(words, reply -> answered(asked, reply));
+    link.send(words, reply -> answered(asked, skipsRenewals, reply));
   }
 
-  private void answered(long asked, Object reply) {
+  private void answered(long asked, boolean skipsRenewals, Object reply) {
     if (asked != generation) {
       return;
     }
@@ -157,6 +180,8 @@ public final class Subscription {
     } else if (failure.is("TOOOLD")) {
       hasGap = true;
       request();
+    } else if (failure.is("ERR") && skipsRenewals) {
+      request(false); // a replica of version 0.8 lacks the option
     } else if (failure.isPermanent()) {
       close();
       listener.accept(new WatchEvent.Refused(version, failure));

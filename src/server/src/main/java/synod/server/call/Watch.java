@@ -34,8 +34,9 @@ public record Watch(Kind kind, Bytes key, Bytes owner) implements Comparable<Wat
    *
    * @param from the first version to report
    * @param hasMarks whether a {@code mark} follows its changes
+   * @param skipsRenewals whether it leaves out the renewals of locks
    */
-  public record Options(long from, boolean hasMarks) {}
+  public record Options(long from, boolean hasMarks, boolean skipsRenewals) {}
 
   public static Watch ofKey(Bytes key) {
     return new Watch(Kind.KEY, key, Bytes.EMPTY);

@@ -77,14 +77,14 @@ public final class BlockingAcquire {
     Bytes lock = call.argument(2);
     Bytes owner = call.argument(3);
     if (!mode.isShared()) {
-      return new ChangeReader(Watch.ofOwner(lock, owner), call.database(), key -> true, 1);
+      return new ChangeReader(Watch.ofOwner(lock, owner), call.database(), change -> true, 1);
     }
     Predicate<Bytes> isGrant =
         mode.kind() == LockMode.Kind.PERMITS
             ? key -> mode.indexOf(lock, key).isPresent()
             : mode.keys(lock, owner)::contains;
     Watch watch = Watch.ofOwnerInPrefix(LockMode.prefixOf(lock), owner);
-    return new ChangeReader(watch, call.database(), isGrant, 1);
+    return new ChangeReader(watch, call.database(), change -> isGrant.test(change.key()), 1);
   }
 
   private static long timeoutMs(Call call) {

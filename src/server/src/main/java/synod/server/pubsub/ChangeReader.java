@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import synod.base.Bytes;
 import synod.server.call.Watch;
 import synod.store.events.ChangeHistory;
 import synod.store.events.ChangeHistory.Page;
@@ -14,10 +13,10 @@ import synod.store.events.SlotEvents.KeyChange;
 /**
  * Reads from the history what one watch would send, as much as fits into one reply.
  *
- * @param shows whether the client gets the changes of a key that the watch covers
+ * @param shows whether the client gets a change of a key that the watch covers
  * @param count the number of changes after which a batch ends as soon as it can
  */
-record ChangeReader(Watch watch, int database, Predicate<Bytes> shows, long count) {
+record ChangeReader(Watch watch, int database, Predicate<KeyChange> shows, long count) {
   /** The same as {@link #count}, for the memory of the changes. */
   private static final int MAX_BYTES = 1 << 20;
 
@@ -26,7 +25,7 @@ record ChangeReader(Watch watch, int database, Predicate<Bytes> shows, long coun
 
   /** Whether the client gets a change that the watch covers. */
   boolean wants(KeyChange change) {
-    return change.concerns(database) && (change.isOfAllKeys() || shows.test(change.key()));
+    return change.concerns(database) && (change.isOfAllKeys() || shows.test(change));
   }
 
   /** Empty if some of the changes are no longer known, or if the database was swapped. */

@@ -21,6 +21,7 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.Watch;
 import synod.server.pubsub.ChangeReader.Batch;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.log.Outcome;
 
 /**
@@ -30,7 +31,8 @@ import synod.store.log.Outcome;
  * replica that is behind catches up with the version that another one has given to the client.
  */
 public final class ChangesCommand {
-  private static final String SYNOPSIS = "[PREFIX] key FROM version|$ [COUNT n] [BLOCK ms]";
+  private static final String SYNOPSIS =
+      "[PREFIX] key FROM version|$ [COUNT n] [BLOCK ms] [SKIP RENEWALS]";
 
   private static final Usage USAGE =
       new Usage(
@@ -50,7 +52,8 @@ public final class ChangesCommand {
    * @param from empty for {@code $}
    * @param timeoutMs 0 without {@code BLOCK}
    */
-  private record Request(Watch watch, OptionalLong from, long count, long timeoutMs) {}
+  private record Request(
+      Watch watch, OptionalLong from, long count, long timeoutMs, boolean skipsRenewals) {}
 
   public ChangesCommand(ReplicatedStore replica, ChangeWaits waits, AccessControl access) {
     this.replica = replica;
@@ -77,17 +80,21 @@ public final class ChangesCommand {
             : OptionalLong.of(Versions.parse(call.argument(at + 1)));
     long count = Long.MAX_VALUE;
     long timeoutMs = 0;
+    boolean skips = false;
     for (at += 2; at < call.size(); at += 2) {
       if (call.is(at, "COUNT")) {
         count = atLeast(1, call.integer(at + 1), "COUNT must be positive");
       } else if (call.is(at, "BLOCK")) {
         long ms = atLeast(0, call.integer(at + 1), "timeout is negative");
         timeoutMs = ms == 0 ? ChangeWait.FOR_EVER : ms;
+      } else if (call.is(at, "SKIP") && call.is(at + 1, "RENEWALS")) {
+        skips = true;
       } else {
         throw syntax();
       }
     }
-    return new Request(isOfPrefix ? Watch.ofPrefix(key) : Watch.ofKey(key), from, count, timeoutMs);
+    return new Request(
+        isOfPrefix ? Watch.ofPrefix(key) : Watch.ofKey(key), from, count, timeoutMs, skips);
   }
 
   private static long atLeast(long least, long value, String error) {
@@ -104,9 +111,12 @@ public final class ChangesCommand {
   private void execute(Call call) {
     Request request = parse(call);
     int database = call.database();
-    Predicate<Bytes> mayRead =
-        key -> call.client().has(rights -> rights.allowRead(database, key, WatchCommands.WATCH));
-    var reader = new ChangeReader(request.watch(), database, mayRead, request.count());
+    Predicate<KeyChange> shows =
+        change ->
+            !(request.skipsRenewals() && waits.history().isRenewal(change))
+                && call.client()
+                    .has(rights -> rights.allowRead(database, change.key(), WatchCommands.WATCH));
+    var reader = new ChangeReader(request.watch(), database, shows, request.count());
     var wait = new ChangeWait(call, waits, reader, new Answer(call, request.watch(), access));
     long beganAt = call.connection().loop().now();
     Consumer<Outcome.Done> begin = read -> begin(call, request, wait, beganAt);

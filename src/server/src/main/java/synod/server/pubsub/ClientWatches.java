@@ -9,6 +9,7 @@ import synod.commands.CommandError;
 import synod.heap.Account;
 import synod.heap.ClientMemory;
 import synod.server.call.Watch;
+import synod.store.events.ChangeHistory;
 import synod.store.events.InterimDeletions;
 import synod.store.events.SlotEvents.KeyChange;
 
@@ -18,6 +19,7 @@ import synod.store.events.SlotEvents.KeyChange;
  */
 final class ClientWatches {
   private final ClientMemory memory;
+  private final ChangeHistory history;
   private final WatchIndex<Start> index = new WatchIndex<>();
 
   /**
@@ -30,9 +32,14 @@ final class ClientWatches {
   private int withMarks;
 
   /** {@code number}: the watches are numbered in the order in which they were added. */
-  private record Start(long number, long version, boolean hasMarks) {}
+  private record Start(long number, long version, boolean hasMarks, boolean skipsRenewals) {
+    Start at(long later) {
+      return new Start(number, later, hasMarks, skipsRenewals);
+    }
+  }
 
-  ClientWatches(ClientMemory memory) {
+  ClientWatches(ClientMemory memory, ChangeHistory history) {
+    this.history = history;
     this.memory = memory;
   }
 
@@ -64,8 +71,9 @@ final class ClientWatches {
     Start old = index.all().get(watch);
     long first = old == null ? options.from() : Math.min(options.from(), firstVersion(old));
     boolean hasMarks = options.hasMarks() || (old != null && old.hasMarks());
+    boolean skips = options.skipsRenewals() && (old == null || old.skipsRenewals());
     remove(watch);
-    index.all().put(watch, new Start(++lastNumber, first, hasMarks));
+    index.all().put(watch, new Start(++lastNumber, first, hasMarks, skips));
     withMarks += hasMarks ? 1 : 0;
     memory.add(Account.SUBSCRIPTIONS, memoryOf(watch));
   }
@@ -85,9 +93,7 @@ final class ClientWatches {
     }
     floors.putIfAbsent(lastNumber, version);
     if (floors.size() > count()) {
-      index
-          .all()
-          .replaceAll((watch, old) -> new Start(old.number(), firstVersion(old), old.hasMarks()));
+      index.all().replaceAll((watch, old) -> old.at(firstVersion(old)));
       floors.clear();
     }
   }
@@ -103,7 +109,12 @@ final class ClientWatches {
   }
 
   boolean want(KeyChange change, InterimDeletions interim) {
-    return index.anyCovering(change, interim, start -> firstVersion(start) <= change.version());
+    return index.anyCovering(
+        change,
+        interim,
+        start ->
+            firstVersion(start) <= change.version()
+                && !(start.skipsRenewals() && history.isRenewal(change)));
   }
 
   boolean haveMarks() {

@@ -32,7 +32,8 @@ public final class WatchCommands {
               -3,
               Kind.EXCLUSIVE,
               Keys.WATCHED,
-              "[PREFIX] key [OWNER owner] [FROM version] [MARKS]: streams changes, also past ones")
+              "[PREFIX] key [OWNER owner] [FROM version] [SKIP RENEWALS] [MARKS]: streams changes,"
+                  + " also past ones")
           .in(Category.PUBSUB);
 
   private static final Usage ENTRIES =
@@ -46,7 +47,9 @@ public final class WatchCommands {
           .with(Trait.NOT_IN_TRANSACTION);
 
   private static final String WATCH_USAGE =
-      "SYNOD WATCH [PREFIX] key [OWNER owner] [FROM version] | PREFIX prefix [FROM version] MARKS";
+      "SYNOD WATCH [PREFIX] key [OWNER owner] [FROM version]"
+          + " | [PREFIX] key [FROM version] SKIP RENEWALS"
+          + " | PREFIX prefix [FROM version] [SKIP RENEWALS] MARKS";
 
   private final PubSub pubSub;
   private final StoreAccess store;
@@ -104,11 +107,18 @@ public final class WatchCommands {
     boolean hasMarks =
         kind == Watch.Kind.PREFIX && call.size() > first && call.is(call.size() - 1, "MARKS");
     int end = call.size() - (hasMarks ? 1 : 0);
+    boolean skips =
+        !kind.hasOwner()
+            && end >= first + 2
+            && call.is(end - 2, "SKIP")
+            && call.is(end - 1, "RENEWALS");
+    end -= skips ? 2 : 0;
     boolean hasStart = end == first + 2 && call.is(first, "FROM");
     if (end != first && !hasStart) {
       throw CommandError.of(WATCH_USAGE);
     }
-    return new Watch.Options(hasStart ? Versions.parse(call.argument(first + 1)) : next, hasMarks);
+    return new Watch.Options(
+        hasStart ? Versions.parse(call.argument(first + 1)) : next, hasMarks, skips);
   }
 
   /** Answers the version from which the client would have to watch in order to miss nothing. */

@@ -67,7 +67,7 @@ final class WatchStream {
   WatchStream(ChangeHistory history, Connection connection) {
     this.history = history;
     this.memory = connection.client().memory();
-    this.watches = new ClientWatches(memory);
+    this.watches = new ClientWatches(memory, history);
     this.ready = new MessageQueue(memory);
     this.connection = connection;
   }

@@ -21,6 +21,7 @@ import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.tables.KeyRecord;
+import synod.store.tables.StoredValue;
 
 /**
  * The recent changes of keys, so that a client can resume a watch after a disconnection. Safe for
@@ -287,6 +288,22 @@ public final class ChangeHistory {
   public synchronized boolean isCompleteBefore(long version) {
     Map.Entry<Long, Long> slot = merged.ceilingEntry(version);
     return slot == null || version <= slot.getValue();
+  }
+
+  /**
+   * Whether a change only sets the time to live of a lock, whose value an earlier change has told.
+   * A large slot may have left out that change.
+   */
+  public boolean isRenewal(KeyChange change) {
+    Bytes head = change.record().head();
+    return change.record().isPresent()
+        && StoredValue.isLock(head)
+        && StoredValue.token(head) < StoredValue.version(head)
+        && isKnownAndCompleteBefore(change.version());
+  }
+
+  private synchronized boolean isKnownAndCompleteBefore(long version) {
+    return isKnown(version) && isCompleteBefore(version);
   }
 
   /**

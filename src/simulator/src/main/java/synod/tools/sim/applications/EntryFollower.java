@@ -6,7 +6,7 @@ import synod.tools.sim.applications.Application.Goal;
 
 /**
  * Follows the entries of the {@link EntryUser}s with a live map, and the state of the connection
- * (L16). Each renewal is a change, so a map that gets no changes is soon stale.
+ * (L16). The entries change often, so a map that gets no changes is soon stale.
  */
 final class EntryFollower {
   /** The promise of the map, and the largest step of a wall clock that the client ignores. */

@@ -36,7 +36,7 @@ final class RecipeHistory implements Observer {
   private final World world;
   private final Map<String, String> values = new TreeMap<>();
 
-  /** When each version of each entry was applied, in microseconds. */
+  /** When each value of each entry was applied, in microseconds. */
   private final Map<String, TreeMap<Long, Long>> changeTimes = new TreeMap<>();
 
   /** Each set of members that have waited at the same moment. */
@@ -75,9 +75,11 @@ final class RecipeHistory implements Observer {
       value.filter(_ -> !isRenewal).ifPresent(this::addRound);
     } else {
       checkExpiry(change.key(), store);
-      changeTimes
-          .computeIfAbsent(key, _ -> new TreeMap<>())
-          .put(change.version(), world.timeline().now());
+      if (!isRenewal) {
+        changeTimes
+            .computeIfAbsent(key, _ -> new TreeMap<>())
+            .put(change.version(), world.timeline().now());
+      }
     }
     if (key.startsWith(MEMBERS)) {
       followMembers();
@@ -107,7 +109,7 @@ final class RecipeHistory implements Observer {
     return values.keySet().stream().allMatch(key -> key.equals(BARRIER) || key.equals(ROUND));
   }
 
-  /** For how long this version of an entry has been replaced; 0 if it is the newest. */
+  /** For how long the value of this version has been replaced; 0 if it is the newest. */
   long outdatedMs(String key, long version) {
     var next = changeTimes.getOrDefault(key, new TreeMap<>()).higherEntry(version);
     return next == null ? 0 : (world.timeline().now() - next.getValue()) / 1_000;
