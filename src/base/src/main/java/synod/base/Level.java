@@ -233,6 +233,12 @@ public final class Level {
   /** Semaphores and read-write locks have queues, and a transaction can have conditions. */
   public static final int COORDINATION = 14;
 
+  /** The state knows the grants of shared locks, so a name is one lock, and all permits count. */
+  public static final int LOCK_GRANTS = 15;
+
+  /** A listing shows a key only if the user may read it with that command. */
+  public static final int LISTING_RIGHTS = 15;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

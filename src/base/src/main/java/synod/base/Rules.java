@@ -330,4 +330,16 @@ public record Rules(int level, Prices prices) {
   public boolean ownsAnswers() {
     return level >= Level.OWNED_SESSIONS;
   }
+
+  // ---------------------------------------------------------------- level 15
+
+  /** The grants of shared locks are indexed, and the end of any permit can admit a waiter. */
+  public boolean indexesGrants() {
+    return level >= Level.LOCK_GRANTS;
+  }
+
+  /** A listing asks for the right to a key with its own command, and not with any. */
+  public boolean listsByCommand() {
+    return level >= Level.LISTING_RIGHTS;
+  }
 }

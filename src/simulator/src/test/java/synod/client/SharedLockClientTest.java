@@ -188,6 +188,19 @@ final class SharedLockClientTest extends ClientFixture {
   }
 
   @Test
+  void aNameIsOneKindOfLockAtATime() {
+    FencedLock plain = client.fencedLock("rw", TIME_TO_LIVE);
+    plain.lock();
+
+    var refusal = assertThrows(NotDoneException.class, readWrite().writeLock()::lock);
+    assertEquals(ErrorCode.WRONGTYPE, refusal.code());
+
+    plain.unlock();
+    readWrite().writeLock().lock();
+    assertThrows(NotDoneException.class, plain::tryLock);
+  }
+
+  @Test
   void aReaderDoesNotWaitForItself() throws InterruptedException {
     FencedReadWriteLock lock = readWrite();
     lock.readLock().lock();

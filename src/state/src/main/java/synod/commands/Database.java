@@ -41,6 +41,9 @@ public interface Database {
   /** Unlike {@link #key}, this keeps no copy of the record. */
   boolean exists(Bytes name);
 
+  /** {@link Key#isLock}, without such a copy. */
+  boolean isLock(Bytes name);
+
   /** Opens a string without copying it. Throws a {@link CommandError} for another type. */
   StringParts string(Bytes name);
 
@@ -70,6 +73,8 @@ public interface Database {
   HeldPops heldPops();
 
   LockQueues lockQueues();
+
+  LockGrants lockGrants();
 
   /** Whether any of the {@link #lockQueues} has a waiter. */
   boolean hasLockWaiters();

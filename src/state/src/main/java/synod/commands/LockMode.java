@@ -16,7 +16,7 @@ import synod.base.Bytes;
  * <pre>
  *   kind        keys of the lock "a"          a key is granted while
  *   EXCLUSIVE   a                             it is missing
- *   PERMITS     a/1 to a/n                    it is missing
+ *   PERMITS     a/1 to a/n                    it is missing, and fewer than n permits are held
  *   WRITE       a/write                       it is missing, and there is no reader
  *   READ        a/read-(SHA-1 of the owner)   there is no writer
  * </pre>
@@ -86,6 +86,24 @@ public record LockMode(Kind kind, int permits) {
     return join(lock, Bytes.of(new byte[] {SEPARATOR}));
   }
 
+  /** The key of the permit with this number, from 1. */
+  public static Bytes permit(Bytes lock, int number) {
+    return join(lock, Bytes.utf8("/" + number));
+  }
+
+  /** The inverse of {@link #permit}; 0 if the key ends with no number. */
+  public static long numberIn(Bytes lock, Bytes key) {
+    return Decimal.parse(part(key, lock.size() + 1, key.size())).orElse(0);
+  }
+
+  /** The kind of a key that the shared lock has granted. */
+  public static Kind kindOf(Bytes lock, Bytes grant) {
+    if (numberIn(lock, grant) > 0) {
+      return Kind.PERMITS;
+    }
+    return grant.equals(join(lock, WRITER)) ? Kind.WRITE : Kind.READ;
+  }
+
   /** The keys from which an owner gets one. */
   public List<Bytes> keys(Bytes lock, Bytes owner) {
     return switch (kind) {
@@ -96,7 +114,7 @@ public record LockMode(Kind kind, int permits) {
           new AbstractList<>() {
             @Override
             public Bytes get(int index) {
-              return join(lock, Bytes.utf8("/" + (index + 1)));
+              return permit(lock, index + 1);
             }
 
             @Override
@@ -110,15 +128,20 @@ public record LockMode(Kind kind, int permits) {
   /** The key that the owner holds in this mode. Throws if one of its keys is no string. */
   public Optional<Bytes> heldKey(Bytes lock, Bytes owner, Database database) {
     for (Bytes key : keys(lock, owner)) {
-      database.addWork(database.prices().steps().search());
-      StringParts value = database.string(key);
-      if (value.exists()
-          && value.length() == owner.size()
-          && Arrays.equals(value.read(0, owner.size()), owner.array())) {
+      if (isHeldBy(owner, key, database)) {
         return Optional.of(key);
       }
     }
     return Optional.empty();
+  }
+
+  /** Throws if the key is no string. */
+  public static boolean isHeldBy(Bytes owner, Bytes key, Database database) {
+    database.addWork(database.prices().steps().search());
+    StringParts value = database.string(key);
+    return value.exists()
+        && value.length() == owner.size()
+        && Arrays.equals(value.read(0, owner.size()), owner.array());
   }
 
   /**
@@ -136,10 +159,19 @@ public record LockMode(Kind kind, int permits) {
       database.addWork(database.prices().steps().search());
       Bytes key = keys.get((start + i) % permits);
       if (!database.exists(key)) {
-        return Optional.of(key);
+        return kind == Kind.PERMITS && isFull(lock, database) ? Optional.empty() : Optional.of(key);
       }
     }
     return Optional.empty();
+  }
+
+  /** Owners that have named more permits may hold keys beyond those of this mode. */
+  private boolean isFull(Bytes lock, Database database) {
+    int[] held = {0};
+    if (database.lockGrants().maxCount(lock) >= permits) {
+      database.lockGrants().scan(lock, 0, key -> ++held[0] < permits);
+    }
+    return held[0] == permits;
   }
 
   private static boolean hasReader(Bytes lock, Database database) {
@@ -171,8 +203,13 @@ public record LockMode(Kind kind, int permits) {
       boolean isGrant = key.equals(join(lock, WRITER)) || isReader(join(lock, READER), key);
       return isGrant ? OptionalInt.of(0) : OptionalInt.empty();
     }
-    long number = Decimal.parse(part(key, lock.size() + 1, key.size())).orElse(0);
+    long number = numberIn(lock, key);
     return number < 1 || number > permits ? OptionalInt.empty() : OptionalInt.of((int) number - 1);
+  }
+
+  /** The same mode with all permits that any owner can hold. */
+  public LockMode widest() {
+    return kind == Kind.PERMITS ? new LockMode(kind, MAX_PERMITS) : this;
   }
 
   // ---------------------------------------------------------------- queues
@@ -189,9 +226,14 @@ public record LockMode(Kind kind, int permits) {
 
   /** The queue of the shared lock to which a key may belong. */
   public static Optional<Bytes> sharedQueueOf(Bytes key) {
+    return sharedLockOf(key).map(lock -> join(lock, SHARED_QUEUE));
+  }
+
+  /** The name of that lock. */
+  public static Optional<Bytes> sharedLockOf(Bytes key) {
     for (int end = key.size() - 1; end >= 0; end--) {
       if (key.array()[end] == SEPARATOR) {
-        return Optional.of(join(part(key, 0, end), SHARED_QUEUE));
+        return Optional.of(part(key, 0, end));
       }
     }
     return Optional.empty();

@@ -17,6 +17,8 @@ import synod.commands.Reply;
 import synod.commands.StringParts;
 import synod.commands.bits.BitCommands;
 import synod.commands.bits.BitOperation;
+import synod.commands.types.AcquireCommands;
+import synod.commands.types.LockCommands;
 import synod.commands.types.PutCommands;
 import synod.commands.types.StringCommands;
 import synod.commands.usage.Usage;
@@ -25,6 +27,12 @@ import synod.commands.usage.Usage;
 final class OldStrings {
   static final List<Difference> ALL =
       List.of(
+          below(Level.LOCK_GRANTS, "synod lock").runs(LockCommands::lock),
+          below(Level.LOCK_GRANTS, "synod renew").runs(LockCommands::renew),
+          below(Level.LOCK_GRANTS, "synod unlock").runs(LockCommands::unlock),
+          below(Level.LOCK_GRANTS, "synod token").runs(LockCommands::token),
+          below(Level.LOCK_GRANTS, "synod acquire").runs(AcquireCommands::acquire),
+          below(Level.LOCK_GRANTS, "synod release").runs(AcquireCommands::release),
           below(Level.LOCK_REPEATS, "synod lock").alwaysAdds(),
           below(Level.LOCK_QUEUES, "synod lock").hasUsage(Usage::withoutOptions),
           below(Level.REDIS_8, "set")

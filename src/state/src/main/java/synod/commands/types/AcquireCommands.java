@@ -44,7 +44,7 @@ public final class AcquireCommands {
                   OF_ACQUIRE
                       + ": takes a lock or a permit. Answers its key and fencing token, or else"
                       + " nil, the position in the queue and a version",
-                  AcquireCommands::acquire)
+                  AcquireCommands::checkedAcquire)
               .addsNothingIf(AcquireCommands::isRepeat)
               .claims(AcquireCommands::claim)
               .since(Level.COORDINATION),
@@ -56,7 +56,7 @@ public final class AcquireCommands {
                   OF_RELEASE
                       + ": releases a lock or a permit, or leaves its queue. Answers 0 if the"
                       + " owner had none",
-                  AcquireCommands::release)
+                  AcquireCommands::checkedRelease)
               .since(Level.COORDINATION));
 
   private AcquireCommands() {}
@@ -144,8 +144,17 @@ public final class AcquireCommands {
     return claim.isWaiting(database) || claim.heldKey(database).isPresent();
   }
 
+  private static Reply checkedAcquire(Arguments arguments, Database database) {
+    Claim claim = Request.of(arguments).claim();
+    LockKinds.requireKind(claim.mode(), arguments, database, AcquireCommands::isRepeat);
+    if (claim.mode().kind() == LockMode.Kind.PERMITS && !claim.isWaiting(database)) {
+      LockKinds.of(arguments, database).requireNoGrantOf(claim.owner(), claim.mode().permits());
+    }
+    return acquire(arguments, database);
+  }
+
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
-  private static Reply acquire(Arguments arguments, Database database) {
+  public static Reply acquire(Arguments arguments, Database database) {
     Request request = Request.of(arguments);
     Claim claim = request.claim();
     Optional<Bytes> held = claim.isWaiting(database) ? Optional.empty() : claim.heldKey(database);
@@ -162,7 +171,11 @@ public final class AcquireCommands {
       PutCommands.put(key, claim.owner(), request.lifetime());
     }
     claim.leaveQueue(database);
-    return new Reply.Array(List.of(new Reply.Bulk(granted.get()), LockCommands.held(key)));
+    Reply token = LockCommands.held(key);
+    if (claim.mode().isShared()) {
+      database.lockGrants().add(granted.get());
+    }
+    return new Reply.Array(List.of(new Reply.Bulk(granted.get()), token));
   }
 
   /** The key that an owner without a grant gets now. */
@@ -189,7 +202,12 @@ public final class AcquireCommands {
         .join(claim.queue(database), new Waiter(claim.owner(), expiry, claim.mode()));
   }
 
-  private static Reply release(Arguments arguments, Database database) {
+  private static Reply checkedRelease(Arguments arguments, Database database) {
+    Reply reply = release(arguments, database);
+    return LockKinds.of(arguments, database).checkReleased(arguments.get(3), reply);
+  }
+
+  public static Reply release(Arguments arguments, Database database) {
     Claim claim = Claim.at(Keys.MODE_OF_RELEASE, arguments);
     if (arguments.size() > Keys.MODE_OF_RELEASE + claim.mode().words()) {
       throw CommandError.of("syntax error, use SYNOD RELEASE " + OF_RELEASE);

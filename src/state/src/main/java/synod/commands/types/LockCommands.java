@@ -51,7 +51,7 @@ public final class LockCommands {
                   O_1,
                   "key owner PX ms [WAIT]: takes a lock, or joins its queue. Answers its fencing token,"
                       + " or else the present owner and the ms that are left",
-                  LockCommands::lock)
+                  LockCommands::checkedLock)
               .addsNothingIf(LockCommands::isRepeat)
               .claims(LockCommands::claim),
           removes(
@@ -60,7 +60,7 @@ public final class LockCommands {
                   Keys.SECOND,
                   O_1,
                   "key owner PX ms: prolongs a lock. Answers its fencing token, or nil if it is lost",
-                  LockCommands::renew)
+                  LockCommands::checkedRenew)
               .passesPause()
               .claims(LockCommands::claim),
           removes(
@@ -69,14 +69,14 @@ public final class LockCommands {
               Keys.SECOND,
               O_1,
               "key owner: releases a lock, or leaves its queue. Answers 0 if another owner has it, or none",
-              LockCommands::unlock),
+              LockCommands::checkedUnlock),
           reads(
               "synod token",
               3,
               Keys.SECOND,
               O_1,
               "key: the fencing token of a lock, its owner and the ms that are left",
-              LockCommands::token));
+              LockCommands::checkedToken));
 
   private LockCommands() {}
 
@@ -93,8 +93,13 @@ public final class LockCommands {
         || database.lockQueues().isWaiting(lockOf(arguments, database), arguments.get(3));
   }
 
+  private static Reply checkedLock(Arguments arguments, Database database) {
+    LockKinds.requireKind(LockMode.EXCLUSIVE, arguments, database, LockCommands::isRepeat);
+    return lock(arguments, database);
+  }
+
   /** An owner that asks again gets the same token, so it can repeat a request without an answer. */
-  private static Reply lock(Arguments arguments, Database database) {
+  public static Reply lock(Arguments arguments, Database database) {
     if (arguments.size() > WAIT + 1 || (arguments.size() > WAIT && !arguments.is(WAIT, "WAIT"))) {
       throw CommandError.syntax();
     }
@@ -146,7 +151,15 @@ public final class LockCommands {
         && database.lockQueues().leave(lockOf(arguments, database), arguments.get(3));
   }
 
-  private static Reply renew(Arguments arguments, Database database) {
+  private static Reply checkedRenew(Arguments arguments, Database database) {
+    Reply reply = renew(arguments, database);
+    if (reply.equals(Reply.NIL)) {
+      LockKinds.of(arguments, database).requireNoGrantOf(arguments.get(3), 0);
+    }
+    return reply;
+  }
+
+  public static Reply renew(Arguments arguments, Database database) {
     Lifetime lifetime = lifetime(arguments, RENEW);
     Database.Key key = database.key(arguments.get(2));
     if (!isOwner(arguments, key)) {
@@ -171,7 +184,12 @@ public final class LockCommands {
     return unit.readPositive(arguments.get(5), command);
   }
 
-  private static Reply unlock(Arguments arguments, Database database) {
+  private static Reply checkedUnlock(Arguments arguments, Database database) {
+    Reply reply = unlock(arguments, database);
+    return LockKinds.of(arguments, database).checkReleased(arguments.get(3), reply);
+  }
+
+  public static Reply unlock(Arguments arguments, Database database) {
     Database.Key key = database.key(arguments.get(2));
     boolean hasLeft = leaveQueue(arguments, database);
     // The error for another type would undo that.
@@ -189,7 +207,15 @@ public final class LockCommands {
     return key.type().equals(Optional.of(Database.DataType.STRING));
   }
 
-  private static Reply token(Arguments arguments, Database database) {
+  private static Reply checkedToken(Arguments arguments, Database database) {
+    Reply reply = token(arguments, database);
+    if (reply.equals(Reply.NIL)) {
+      LockKinds.of(arguments, database).requireNoGrant();
+    }
+    return reply;
+  }
+
+  public static Reply token(Arguments arguments, Database database) {
     Database.Key key = database.key(arguments.get(2));
     if (key.type().isEmpty()) {
       return Reply.NIL;

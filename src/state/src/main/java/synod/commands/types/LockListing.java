@@ -86,7 +86,7 @@ public final class LockListing {
       return;
     }
     LockMode mode = first.getFirst().mode();
-    if (!mode.isShared() || mode.indexOf(mode.lockOf(name), key).isPresent()) {
+    if (!mode.isShared() || mode.indexOf(mode.lockOf(name), key).isPresent() || database.lockGrants().contains(key)) {
       listedQueues.add(name);
       queues.add(
           array(

@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import synod.commands.LockGrants;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -311,6 +312,11 @@ public final class Keyspace extends CommandContext {
   }
 
   @Override
+  public LockGrants lockGrants() {
+    return side.grants();
+  }
+
+  @Override
   public boolean hasLockWaiters() {
     return side.hasLockWaiters();
   }
@@ -328,6 +334,11 @@ public final class Keyspace extends CommandContext {
   @Override
   public boolean exists(Bytes name) {
     return databases.current().versionOf(name) > 0;
+  }
+
+  @Override
+  public boolean isLock(Bytes name) {
+    return databases.current().peek(name).isLock();
   }
 
   @Override

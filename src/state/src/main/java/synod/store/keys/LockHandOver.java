@@ -26,7 +26,7 @@ import synod.store.locks.StoredLockQueues;
  *   <li>Only the first waiter of a queue is served. If it cannot get a key, those behind it wait.
  *   <li>The lock gets the expiry of the waiter. That lies at least its time to live after its last
  *       request was sent (rule 13), and at most that long after the request was applied.
- *   <li>No limit refuses it: the lock takes less memory than the waiter did.
+ *   <li>No limit refuses it: the lock takes about the memory that the waiter did.
  *   <li>The memory of the slot bounds each round of hand-overs. The locks that are left at the end
  *       of the slot become {@link DeferredLocks}, and {@code SYNOD LOCK} reserves each for its
  *       first waiter.
@@ -135,8 +135,9 @@ final class LockHandOver {
     return index.isEmpty() ? Optional.empty() : search(queue.get(), first.get(), index.getAsInt());
   }
 
-  private static OptionalInt indexOf(Bytes key, DatabaseKey queue, Waiter waiter) {
-    return waiter.mode().indexOf(waiter.mode().lockOf(queue.name()), key);
+  private OptionalInt indexOf(Bytes key, DatabaseKey queue, Waiter waiter) {
+    LockMode mode = keys.rules().indexesGrants() ? waiter.mode().widest() : waiter.mode();
+    return mode.indexOf(mode.lockOf(queue.name()), key);
   }
 
   /** No command runs now, and the next one selects its own database. */
@@ -198,6 +199,9 @@ final class LockHandOver {
     key.set(due.waiter().owner());
     key.restore(due.waiter().expiry());
     key.markAsLock();
+    if (due.waiter().mode().isShared()) {
+      keys.lockGrants().add(due.key());
+    }
     key.emit("set");
     key.emit("expire");
     keys.events().end(keys.nextVersion(), LockCommands.LOCK);

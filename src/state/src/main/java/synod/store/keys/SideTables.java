@@ -30,6 +30,7 @@ final class SideTables {
   private @Nullable StoredCursors cursors;
   private @Nullable StoredPops pops;
   private @Nullable StoredLockQueues lockQueues;
+  private @Nullable StoredGrants grants;
   private @Nullable ScriptBarriers barriers;
 
   /**
@@ -49,6 +50,9 @@ final class SideTables {
    * checks for one after each command.
    */
   private boolean isWithoutWaiters;
+
+  /** The same for the grants of shared locks. */
+  private boolean isWithoutGrants;
 
   SideTables(Keyspace keys, Keyspace.Helpers helpers) {
     this.keys = keys;
@@ -146,6 +150,19 @@ final class SideTables {
     return lockQueues == null ? !isWithoutWaiters : StoredLockQueues.count(keys.tables()) > 0;
   }
 
+  StoredGrants grants() {
+    if (grants == null) {
+      grants = new StoredGrants(keys);
+    }
+    return grants;
+  }
+
+  /** Whether the state has a record of a grant. */
+  boolean hasGrants() {
+    isWithoutGrants = isWithoutGrants || keys.tables().size(Table.LOCK_GRANTS) == 0;
+    return grants == null ? !isWithoutGrants : keys.tables().size(Table.LOCK_GRANTS) > 0;
+  }
+
   /** Whether an import may be in progress. A result of false is certain. */
   boolean hasImports() {
     isWithoutImports = isWithoutImports || keys.tables().size(Table.IMPORTS) == 0;
@@ -171,6 +188,7 @@ final class SideTables {
     digest += cursors == null ? 0 : cursors.digestChange();
     digest += pops == null ? 0 : pops.digestChange();
     digest += lockQueues == null ? 0 : lockQueues.digestChange();
+    digest += grants == null ? 0 : grants.digestChange();
     digest += settings == null ? 0 : settings.digestChange();
     digest += versionOffset == null ? 0 : versionOffset.digestChange();
     digest += users == null ? 0 : users.digestChange();

@@ -170,6 +170,9 @@ final class StagedDatabases implements Databases {
 
   @Override
   public void swap(int one, int other) {
+    if (slot.side().hasGrants()) {
+      slot.side().grants().swap(one, other);
+    }
     StagedSpace first = of(one);
     StagedSpace second = of(other);
     assign(first, new Owner(other, slot.nextVersion()));
@@ -206,6 +209,9 @@ final class StagedDatabases implements Databases {
     if (slot.side().hasLockWaiters()) {
       slot.lockQueues().dropOf(selected);
     }
+    if (slot.side().hasGrants()) {
+      slot.side().grants().dropOf(selected);
+    }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, selected);
   }
 
@@ -217,6 +223,9 @@ final class StagedDatabases implements Databases {
     }
     if (slot.side().hasLockWaiters()) {
       slot.lockQueues().dropAll();
+    }
+    if (slot.side().hasGrants()) {
+      slot.side().grants().dropAll();
     }
     slot.events().allChanged(slot.nextVersion(), KeyChange.ALL_DELETED, KeyChange.ALL_DATABASES);
   }

@@ -163,6 +163,7 @@ public final class StagedSlot {
 
   /** Gives the locks that have ended since the last call to their next owners. */
   public void handOverLocks() {
+    removeEndedGrants();
     if (!(keys.side().hasLockWaiters() || hasDeferredLocks)
         || versions.taken() >= MAX_OWN_VERSIONS) {
       return;
@@ -173,6 +174,12 @@ public final class StagedSlot {
       locks().giveFrom(due.get());
       endCommand();
       evictAsNeeded();
+    }
+  }
+
+  private void removeEndedGrants() {
+    if (keys.side().hasGrants()) {
+      keys.side().grants().removeEnded();
     }
   }
 
@@ -321,6 +328,7 @@ public final class StagedSlot {
    * Writes all keys, and adds the new summary to {@code changes}, which holds the changed sessions.
    */
   public StateSummary finish(Changes changes) {
+    removeEndedGrants();
     if (keys.side().hasLockWaiters() && keys.rules().handsOverAllLocks()) {
       locks().deferRest();
     }

@@ -115,6 +115,11 @@ final class StagedSpace {
     return known;
   }
 
+  /** Returns a key for reading its header, and does not stage it. */
+  StagedKey peek(Bytes name) {
+    return isStaged(name) ? key(name) : stored(name);
+  }
+
   private boolean isStaged(Bytes name) {
     return isCleared || keys.get(name) != null;
   }
@@ -171,8 +176,7 @@ final class StagedSpace {
    * transaction may watch every key of the state.
    */
   long versionOf(Bytes name) {
-    boolean isKept = !slot.rules().boundsSlots() || isStaged(name);
-    StagedKey key = isKept ? key(name) : stored(name);
+    StagedKey key = slot.rules().boundsSlots() ? peek(name) : key(name);
     // A hash with expired fields counts as changed, although its stored version rises only when a
     // slot removes the fields.
     return key.exists() && key.hasExpiredFields() ? slot.nextVersion() : key.version();

@@ -53,6 +53,8 @@ public enum Table {
   LOCK_QUEUES(37),
   /** By database and name: {@code DeferredLocks}. */
   DEFERRED_LOCKS(38),
+  /** By database, lock and key: {@code StoredGrants}. */
+  LOCK_GRANTS(42),
 
   /** One record each: {@code StoredEpoch}, {@code StoredCapacities}. */
   MEMBERS(12),

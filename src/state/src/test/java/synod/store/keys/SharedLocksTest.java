@@ -21,6 +21,7 @@ import synod.commands.Sha1;
 import synod.paxos.ReplicaId;
 import synod.store.StateMachineFixture;
 import synod.store.log.Command;
+import synod.store.tables.Table;
 
 /** {@code SYNOD ACQUIRE} and {@code SYNOD RELEASE} on the lock {@code k}. */
 class SharedLocksTest {
@@ -136,7 +137,7 @@ class SharedLocksTest {
 
   @Test
   void theLocksNamedLikeASemaphoreHaveQueuesOfTheirOwn() {
-    for (String lock : List.of("k", "k/")) {
+    for (String lock : List.of("k/", "k/3", "k/write")) {
       call("synod lock " + lock + " x px 9000");
       call("synod lock " + lock + " y px 9000 wait");
     }
@@ -210,6 +211,134 @@ class SharedLocksTest {
         listing);
   }
 
+  // ---------------------------------------------------------------- kinds
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', write, plain lock",
+    "'', read, plain lock",
+    "'', permits 1, plain lock",
+    "permits 2, '', semaphore",
+    "permits 2, read, semaphore",
+    "permits 2, write, semaphore",
+    "read, '', read-write lock",
+    "write, '', read-write lock",
+    "read, permits 1, read-write lock",
+    "write, permits 1, read-write lock"
+  })
+  void anotherKindIsRefusedUntilTheLockIsFree(String held, String other, String kind) {
+    await("ann", held);
+    String refusal = "WRONGTYPE the lock 'k' is in use as a " + kind;
+
+    assertTrue(call(request("bob", 9000, other)).endsWith(refusal));
+    assertTrue(call(request("ann", 9000, (other + " wait").strip())).endsWith(refusal));
+    assertEquals(!held.isEmpty(), call("synod lock k bob px 9000").endsWith(refusal));
+
+    release("ann", held);
+    assertTrue(ask("bob", 9000, other).startsWith("k"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"k, '', write", "k/1, permits 1, ''", "k/1, permits 1, read", "k/write, write, ''"})
+  void aWaiterAloneKeepsOtherKindsOut(String key, String awaited, String other) {
+    call("set " + key + " data");
+    assertEquals("1", await("ann", awaited));
+
+    assertTrue(call(request("bob", 9000, other)).contains("WRONGTYPE"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"k/1", "k/write"})
+  void plainLocksAreIndependentWhateverTheirNames(String key) {
+    call("synod lock " + key + " ann px 9000");
+
+    assertEquals("k", await("bob", ""));
+  }
+
+  @Test
+  void aKeyThatIsNoLockMayHaveTheNameOfASharedLock() {
+    call("hset k field value");
+
+    assertEquals("k/write", await("ann", "write"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"del k/1", "rename k/1 x", "move k/1 3", "pexpire k/1 0", "flushdb", "flushall"})
+  void aGrantLeavesNoRecordBehind(String end) {
+    await("ann", TWO);
+
+    transaction(end, "swapdb 0 2", "swapdb 2 3");
+    await("bob", TWO);
+    call(end);
+
+    assertEquals(0, state.store.tables().size(Table.LOCK_GRANTS));
+    assertEquals("k", await("cy", ""));
+  }
+
+  @Test
+  void theKindMovesWithItsDatabase() {
+    await("ann", TWO);
+
+    call("swapdb 0 1");
+    assertEquals("k", await("bob", ""));
+    call("swapdb 0 1");
+
+    assertTrue(call("synod lock k cy px 9000").contains("WRONGTYPE"));
+    assertTrue(call("synod token k").contains("WRONGTYPE"));
+  }
+
+  @Test
+  void theOwnersAndWaitersOfLevel14GoOnBesideOtherKinds() {
+    List<String> requests =
+        List.of(
+            request("ann", 9000, ""),
+            request("bob", 9000, "write"),
+            request("cy", 9000, "write wait"));
+    requests.forEach(each -> state.applyAt(Level.LOCK_GRANTS - 1, 0, command(each)));
+
+    assertEquals(
+        List.of("k", "k/write", "1"),
+        List.of(await("ann", ""), await("bob", "write"), await("cy", "write")));
+    assertTrue(call(request("dee", 9000, "read")).contains("WRONGTYPE"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "permits 2, synod release k ann, holds 'k/1' in the mode PERMITS 1 or more",
+    "permits 2, synod unlock k ann, in the mode PERMITS",
+    "permits 2, synod renew k ann px 5, holds 'k/1'",
+    "permits 2, synod release k ann write, in the mode PERMITS",
+    "permits 2, synod release k/1 ann permits 2, without a mode",
+    "write, synod release k ann, in the mode WRITE",
+    "write, synod release k ann read, in the mode WRITE",
+    "read, synod renew k ann px 5, in the mode READ",
+    "'', synod release k ann permits 2, without a mode"
+  })
+  void aWrongModeIsAnErrorOnlyForTheOwner(String mode, String request, String advice) {
+    await("ann", mode);
+
+    String error = call(request);
+
+    assertTrue(error.contains("ERR") && error.contains(advice), error);
+    assertEquals(request.contains("renew") ? "-" : "0", call(request.replace("ann", "bob")));
+    assertEquals("1", release("ann", mode));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "permits 1, '', with the mode PERMITS n",
+    "write, '', with the mode READ or WRITE",
+    "'', write, without a mode"
+  })
+  void aWaiterCannotLeaveWithAWrongModeUnnoticed(String mode, String wrong, String advice) {
+    awaitAll(mode, "ann", "bob");
+
+    assertTrue(release("bob", wrong).endsWith(advice));
+    assertEquals("0", release("bob", mode));
+    assertEquals(0, waiters());
+  }
+
   // ---------------------------------------------------------------- semaphores
 
   @Test
@@ -280,6 +409,58 @@ class SharedLocksTest {
     call("del k/3");
 
     assertEquals(List.of("ann", "bob"), holders());
+  }
+
+  /** The owners c to f hold the permits 3 to 6. */
+  private void holdTheLastFourOfSix() {
+    awaitAll("permits 6", "a", "b", "c", "d", "e", "f");
+    call("del k/1 k/2");
+  }
+
+  @Test
+  void aRequestWaitsWhileAsManyPermitsAreHeldAsItNames() {
+    holdTheLastFourOfSix();
+
+    assertEquals(List.of("1", "2"), List.of(await("ann", TWO), await("bob", TWO)));
+    assertTrue(call("synod locks 0").contains("[k 2 [[ann permits"));
+    call("del k/3 k/4");
+    assertEquals(List.of("e", "f"), holders());
+    release("e", "permits 6");
+    assertEquals(List.of("f", "ann"), holders());
+    call("synod unlock k/6 f");
+    assertEquals(List.of("ann", "bob"), holders());
+  }
+
+  @Test
+  void aPermitThatWasHandedOverCountsUntilItExpires() {
+    awaitAll("permits 3", "a", "b", "c");
+    ask("d", 1000, "permits 3 wait");
+    call("del k/3");
+    call("del k/1 k/2");
+    assertEquals("1", await("ann", "permits 1"));
+
+    state.advance(2000).noOp();
+
+    assertEquals(List.of("ann"), holders());
+  }
+
+  @Test
+  void otherKeysBeyondThePermitsDoNotCount() {
+    holdTheLastFourOfSix();
+    call("set k/3 data");
+    call("rename k/4 k/7");
+    transaction("del k/5", "synod lock k/5 plain px 9000");
+    call("synod lock k/8 plain px 9000");
+
+    assertEquals(List.of("k/1", "1"), List.of(await("ann", TWO), await("bob", TWO)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"synod release k e " + TWO, "synod acquire k e px 9000 " + TWO})
+  void theOwnerOfAHigherPermitLearnsItsNumber(String request) {
+    holdTheLastFourOfSix();
+
+    assertTrue(call(request).contains("ERR the owner holds 'k/5' in the mode PERMITS 5 or more"));
   }
 
   @Test
