@@ -53,10 +53,13 @@ public interface Database {
   /** The names of the keys. Ranks count the keys that have expired and are still to be removed. */
   Names names();
 
-  /** Whether the user of the command may know that a key exists, and read it. */
+  /** Whether the user of the command may read a key with some command. */
   boolean mayRead(Bytes key);
 
-  /** The same for every key. */
+  /** The keys that the present command may list: the user may read them with this command. */
+  Predicate<Bytes> listableKeys();
+
+  /** Whether the user may read every key with the present command. */
   boolean mayReadAll();
 
   /** The number of keys, with those that have expired and are still to be removed. */

@@ -43,7 +43,11 @@ public interface StoreReader {
 
   /** The same at the time of the state, for a caller that can wait for a slow read. */
   default Reply read(List<Bytes> arguments, CallLimits limits) {
-    Reply reply = read(arguments, limits, 0);
+    return read(Query.of(arguments), limits);
+  }
+
+  default Reply read(Query query, CallLimits limits) {
+    Reply reply = read(query, limits, 0);
     return reply instanceof Reply.Slow slow ? slow.read().get() : reply;
   }
 

@@ -14,6 +14,7 @@ import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.usage.Category;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.diagnostics.Contact;
 import synod.replica.api.Diagnostics;
 import synod.replica.api.ReplicatedStore;
@@ -24,6 +25,7 @@ import synod.server.call.ServerSettings;
 import synod.server.call.Subcommands;
 import synod.server.data.StoreAccess;
 import synod.server.discovery.Topology.Node;
+import synod.store.keys.Query;
 import synod.store.log.Command.CallLimits;
 
 /**
@@ -285,19 +287,21 @@ public final class ClusterCommands {
 
   private void answerFromKeys(Call call, long slot, long wanted) {
     CallLimits limits = store.limits(call);
+    Usage command = call.command().usage().named(call.command().name());
     data.read(
         time -> data.state().read(COUNT, limits, time) instanceof Reply.NeedsSlot,
-        Outcomes.ifDone(call, read -> call.answerAsync(() -> search(slot, wanted, limits))));
+        Outcomes.ifDone(
+            call, read -> call.answerAsync(() -> search(slot, wanted, command, limits))));
   }
 
   /** Finds the keys of the slot that the user may read. */
-  private Reply search(long slot, long wanted, CallLimits limits) {
+  private Reply search(long slot, long wanted, Usage command, CallLimits limits) {
     List<Reply> keys = new ArrayList<>();
     long found = 0;
     String cursor = "0";
     do {
       List<Bytes> scan = Stream.of("SCAN", cursor, "COUNT", "1000").map(Bytes::utf8).toList();
-      Reply page = data.state().read(scan, limits);
+      Reply page = data.state().read(new Query.ListingFor(command, Query.of(scan)), limits);
       if (!(page instanceof Reply.Array parts)) {
         return page;
       }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import synod.base.Bytes;
 import synod.commands.HeldPops;
@@ -202,6 +203,33 @@ final class StrangersTest extends SimulatedFixture {
     assertFalse(ofStranger.contains("4111"), ofStranger);
     assertTrue(row.request().contains("billing:card") || !ofStranger.contains("card"), ofStranger);
     assertTrue(ofOwner.contains(row.ofOwner()), ofOwner);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SYNOD LOCKS 0, synod|locks",
+    "SYNOD HELD, synod|held",
+    "SYNOD ENTRIES billing:, synod|watch",
+    "KEYS *, keys",
+    "SCAN 0, scan",
+    "RANDOMKEY, randomkey",
+    "CLUSTER GETKEYSINSLOT 9288 9, cluster|getkeysinslot",
+    "MULTI; KEYS *; TTL shop:a; EXEC, keys",
+    "MULTI; SYNOD LOCKS 0; DEL shop:a; EXEC, synod|locks",
+    "MULTI; SCAN 0; DEL shop:a; EXEC, scan"
+  })
+  void aListingNeedsTheRightToAKeyWithItsOwnCommand(String listing, String command) {
+    admin.ask("SYNOD LOCK billing:card 4111 PX 9000");
+    admin.ask("RPUSH billing:jobs 4111");
+    holdJob();
+
+    admin.call("ACL", "SETUSER", "shop", "+keys", "(~billing:* +ttl)").reply();
+    String hidden = ask(logIn("shop"), listing);
+    admin.call("ACL", "SETUSER", "shop", "(~billing:* +" + command + ")").reply();
+    String shown = ask(logIn("shop"), listing);
+
+    assertFalse(hidden.contains("billing"), hidden);
+    assertTrue(shown.contains("billing"), shown);
   }
 
   @Test

@@ -80,7 +80,7 @@ final class HeldCommand {
     int selected = database.databases().selected();
     database.databases().select(pop.database());
     try {
-      return database.mayRead(pop.elements().key());
+      return database.listableKeys().test(pop.elements().key());
     } finally {
       database.databases().select(selected);
     }

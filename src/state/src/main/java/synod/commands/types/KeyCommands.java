@@ -11,6 +11,7 @@ import static synod.commands.usage.RedisCommand.removes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
 import synod.commands.Bulk;
@@ -122,16 +123,19 @@ public final class KeyCommands {
   }
 
   private static Reply keys(Arguments arguments, Database database) {
-    return new Reply.Array(Listing.of(database, page -> keys(arguments.get(1), page, database)));
+    Predicate<Bytes> listable = database.listableKeys();
+    return new Reply.Array(
+        Listing.of(database, page -> keys(arguments.get(1), listable, page, database)));
   }
 
-  private static void keys(Bytes glob, Listing.Page page, Database database) {
+  private static void keys(
+      Bytes glob, Predicate<Bytes> listable, Listing.Page page, Database database) {
     Glob pattern = Glob.of(glob, database);
     Candidates names = new Candidates(database.names(), database.dialect().soughtPrefix(glob));
     names.scan(
         page.from(),
         name -> {
-          if (pattern.matches(name) && database.mayRead(name)) {
+          if (pattern.matches(name) && listable.test(name)) {
             page.add(name);
           }
           return page.next(name);
@@ -143,12 +147,13 @@ public final class KeyCommands {
     return (arguments, database) -> {
       Scan scan = new Scan(arguments, 1, true, database);
       Optional<String> type = scan.type().map(Bytes::utf8);
+      Predicate<Bytes> listable = database.listableKeys();
       return scan.run(
           paging,
           database.names(),
           (name, items) -> {
             boolean isOfType = type.isEmpty() || hasType(database.key(name), type.get());
-            if (isOfType && database.mayRead(name)) {
+            if (isOfType && listable.test(name)) {
               items.accept(name);
             }
           });
@@ -171,10 +176,11 @@ public final class KeyCommands {
 
   private static Optional<Reply> firstFrom(Bytes place, Database database) {
     List<Reply> found = new ArrayList<>();
+    Predicate<Bytes> listable = database.listableKeys();
     database.scan(
         place,
         key -> {
-          if (database.mayRead(key.name())) {
+          if (listable.test(key.name())) {
             found.add(new Reply.Bulk(key.name()));
           }
           return found.isEmpty();

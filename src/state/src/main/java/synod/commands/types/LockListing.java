@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
 import synod.base.Level;
@@ -55,8 +56,9 @@ public final class LockListing {
     List<Bytes> names = new ArrayList<>();
     Scan scan = new Scan(arguments, 2, false, database);
     var page = (Reply.Array) scan.run(Scan.PAGING, database.names(), (key, none) -> names.add(key));
+    Predicate<Bytes> listable = database.listableKeys();
     for (Bytes name : names) {
-      if (database.mayRead(name) && database.key(name).isLock()) {
+      if (listable.test(name) && database.key(name).isLock()) {
         add(database.key(name));
       }
     }
@@ -86,7 +88,9 @@ public final class LockListing {
       return;
     }
     LockMode mode = first.getFirst().mode();
-    if (!mode.isShared() || mode.indexOf(mode.lockOf(name), key).isPresent() || database.lockGrants().contains(key)) {
+    if (!mode.isShared()
+        || mode.indexOf(mode.lockOf(name), key).isPresent()
+        || database.lockGrants().contains(key)) {
       listedQueues.add(name);
       queues.add(
           array(

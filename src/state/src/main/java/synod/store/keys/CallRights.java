@@ -2,6 +2,7 @@ package synod.store.keys;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import synod.acl.Denial;
 import synod.acl.User;
@@ -46,6 +47,9 @@ final class CallRights {
   /** The command, or its latest call. */
   private @Nullable Usage running;
 
+  /** Null unless the command {@linkplain #standFor stands for} another one. */
+  private @Nullable Usage sentByClient;
+
   CallRights(Keyspace keys) {
     this.keys = keys;
   }
@@ -61,6 +65,7 @@ final class CallRights {
     writes = false;
     changesData = false;
     user = null;
+    sentByClient = null;
     hasUser = limits.user().size() > 0 ? !limits.user().equals(UserId.RESCUE) : isAnonymousWrite();
     usesReserve = false;
   }
@@ -201,6 +206,19 @@ final class CallRights {
   /** Whether this command may show the value of the key. */
   boolean mayRead(Bytes key, Usage command) {
     return isUnlimited() || user().rights().allowRead(database(), key, command);
+  }
+
+  /** The result may be used after later commands have run. A read is never replayed. */
+  Predicate<Bytes> listableKeys() {
+    Usage command = sentByClient == null ? running : sentByClient;
+    return command != null && (keys.isReadOnly() || keys.rules().listsByCommand())
+        ? key -> mayRead(key, command)
+        : this::mayRead;
+  }
+
+  /** The replica runs the present read in place of this command. */
+  void standFor(Usage command) {
+    sentByClient = command;
   }
 
   boolean mayReadAll() {

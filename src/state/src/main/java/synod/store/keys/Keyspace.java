@@ -1,6 +1,5 @@
 package synod.store.keys;
 
-import synod.commands.LockGrants;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import synod.commands.CompiledScripts;
 import synod.commands.Database;
 import synod.commands.Database.Names;
 import synod.commands.Imports;
+import synod.commands.LockGrants;
 import synod.commands.Reply;
 import synod.commands.ScriptCredit;
 import synod.commands.StringParts;
@@ -521,6 +521,11 @@ public final class Keyspace extends CommandContext {
   @Override
   public boolean mayRead(Bytes key) {
     return rights.mayRead(key);
+  }
+
+  @Override
+  public Predicate<Bytes> listableKeys() {
+    return rights.listableKeys();
   }
 
   @Override

@@ -9,7 +9,8 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 
 /** A request that reads one state outside the log: a command, or a transaction of such commands. */
-public sealed interface Query permits Query.Single, Query.Transaction, PrefixEntries {
+public sealed interface Query
+    permits Query.Single, Query.Transaction, Query.ListingFor, PrefixEntries {
   static Query of(List<Bytes> arguments) {
     return new Single(new Arguments(arguments));
   }
@@ -57,6 +58,30 @@ public sealed interface Query permits Query.Single, Query.Transaction, PrefixEnt
     @Override
     public List<Bytes> keys() {
       return usage().keys().of(arguments);
+    }
+  }
+
+  /** A listing that a replica runs for another command, whose rights decide what it shows. */
+  record ListingFor(Usage command, Query listing) implements Query {
+    @Override
+    public Reply run(Keyspace keys) {
+      keys.rights().standFor(command);
+      return listing.run(keys);
+    }
+
+    @Override
+    public List<Single> commands() {
+      return listing.commands();
+    }
+
+    @Override
+    public int size() {
+      return listing.size();
+    }
+
+    @Override
+    public List<Bytes> keys() {
+      return listing.keys();
     }
   }
 
