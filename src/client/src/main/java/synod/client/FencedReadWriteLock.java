@@ -10,7 +10,8 @@ import synod.client.core.LockTerms;
  *
  * <p>Threads are served in the order of their requests. A reader that comes after a waiting writer
  * waits too, so no writer starves. Each grant has a fencing token above those of all earlier
- * readers and writers.
+ * readers and writers. The protected resource remembers only the highest token of a write, and
+ * refuses each read or write with a lower one.
  *
  * <p>A writer can also take the read lock, and keep it after it has released the write lock. A
  * thread that has only the read lock cannot get the write lock: {@code tryLock} returns false at

@@ -17,7 +17,7 @@ import synod.client.host.ClientFuture;
  *
  * <p>An owner that was paused can only know afterwards that it has lost the lock. So pass {@link
  * #token} to the resource that the lock protects, and let it refuse a token that is lower than one
- * it has seen.
+ * it has seen. A {@link Semaphore} and a {@link FencedReadWriteLock} have rules of their own.
  */
 public final class HeldLock implements AutoCloseable {
   private final Context context;
@@ -42,6 +42,15 @@ public final class HeldLock implements AutoCloseable {
   public long token() {
     wasUsed = true;
     return ownership.token();
+  }
+
+  /**
+   * The key that the store has granted: the name of a plain lock, or {@code name/1} for the first
+   * permit of a semaphore. A resource compares only the {@linkplain #token tokens} of one permit.
+   */
+  public String key() {
+    wasUsed = true;
+    return ownership.name();
   }
 
   /**

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * A distributed semaphore. Each permit is a {@link Lock}, with the same rules for ownership and
  * cancellation. The waiters of all clients get permits in the order of their requests.
+ *
+ * <p>Valid holders have different fencing tokens. So the protected resource remembers the highest
+ * token for each {@link HeldLock#key}, and refuses a lower one with that key.
  */
 public final class Semaphore {
   private final Lock permit;

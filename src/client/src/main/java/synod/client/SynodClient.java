@@ -235,8 +235,8 @@ public final class SynodClient implements AutoCloseable {
   /**
    * A fair semaphore, whose permits are the locks {@code name/1}, {@code name/2} and so on.
    *
-   * @param permits how many owners there can be at a time, from 1 to 100,000; the same in all
-   *     clients
+   * @param permits how many owners there can be at a time, from 1 to 100,000. A request waits while
+   *     so many permits are held, whichever number their owners have named
    * @param timeToLive how long a permit lasts after its owner has died
    */
   public Semaphore semaphore(String name, int permits, Duration timeToLive) {

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -81,6 +83,22 @@ final class SharedLockClientTest extends ClientFixture {
 
     assertTrue(requests.get(3).getNow(null).isHeld());
     assertEquals(0, store().lockWaiters());
+  }
+
+  @Test
+  void aResourceThatComparesTheTokensOfEachPermitRefusesOnlyAFormerOwner() {
+    var requests = holdersAnd(1);
+    write("del", "s/1");
+    pass(100);
+    Map<String, Long> highest = new TreeMap<>();
+
+    List<Boolean> accepted =
+        requests.reversed().stream()
+            .map(CompletableFuture::join)
+            .map(permit -> highest.merge(permit.key(), permit.token(), Math::max) == permit.token())
+            .toList();
+
+    assertEquals(List.of(true, true, false), accepted);
   }
 
   @Test
