@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import synod.client.core.Connection;
+import synod.client.core.Origin;
 import synod.client.host.Machine;
 
 /** The clocks, sockets and threads of the JVM. All threads are daemons. */
@@ -24,6 +25,7 @@ final class ThisMachine implements Machine {
 
   private final Clock clock;
   private final Dialer dialer;
+  private final Origin origin = ThisProcess.ORIGIN;
   private final RandomGenerator random = new SecureRandom();
   private final ClientThread thread = new ClientThread(daemons("synod-client"), this::logFailure);
   private final ThreadPoolExecutor callbacks = pool("synod-client-callbacks");
@@ -71,6 +73,11 @@ final class ThisMachine implements Machine {
   @Override
   public RandomGenerator random() {
     return random;
+  }
+
+  @Override
+  public Origin origin() {
+    return origin;
   }
 
   @Override

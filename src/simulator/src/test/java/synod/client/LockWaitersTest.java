@@ -129,4 +129,20 @@ final class LockWaitersTest extends ClientFixture {
 
     assertEquals(List.of("the next one has it: true"), events);
   }
+
+  @Test
+  void ownersWaitersAndConnectionsNameTheirProcess() {
+    acquired();
+    var waiting = newMachine().newClient(clientSettings()).lock("l", TIME_TO_LIVE).acquire();
+    pass(200);
+
+    String locks = ask("SYNOD", "LOCKS", "0");
+    String clients =
+        connect(local.connected().orElseThrow(), network().drawLine()).ask("CLIENT LIST");
+
+    assertFalse(waiting.isDone());
+    assertTrue(locks.matches(".*l, #1@app0/.*#1@app1/.*"), locks);
+    assertTrue(
+        clients.matches("(?s).* name=1@app0 [^\\n]* lib-name=synod-java lib-ver=0.*"), clients);
+  }
 }

@@ -49,7 +49,7 @@ public final class ClientCore {
     this.watches = new Watches(link);
     this.renewals = new Renewals(this, settings, environment);
     link.open();
-    this.locks = new Locks(this, random);
+    this.locks = new Locks(this, random, environment.origin());
     timers.after(TICK, this::tick);
   }
 

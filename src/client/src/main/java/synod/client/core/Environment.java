@@ -9,6 +9,8 @@ public interface Environment {
 
   RandomGenerator random();
 
+  Origin origin();
+
   /** Writes to the log of the application. */
   void warn(String text);
 }

@@ -168,7 +168,11 @@ final class Link {
   }
 
   private void greet() {
-    send(Request.words("HELLO", 3), reply -> require(reply, ""));
+    Origin origin = environment.origin();
+    send(Request.words("HELLO", 3, "SETNAME", origin.process()), reply -> require(reply, ""));
+    // A user without the right to these can still work.
+    send(Request.words("CLIENT", "SETINFO", "LIB-NAME", Origin.LIBRARY), _ -> {});
+    send(Request.words("CLIENT", "SETINFO", "LIB-VER", origin.version()), _ -> {});
     int database = settings.database();
     if (database != 0) {
       send(

@@ -12,11 +12,13 @@ public final class Locks {
   final Set<Claim> claims = new LinkedHashSet<>();
 
   private final ClientCore core;
+  private final String process;
   private final long clientId;
   private long lastOwner;
   private boolean isClosed;
 
-  Locks(ClientCore core, RandomGenerator random) {
+  Locks(ClientCore core, RandomGenerator random, Origin origin) {
+    this.process = origin.process();
     this.core = core;
     this.clientId = random.nextLong();
     this.lastOwner = random.nextLong();
@@ -42,8 +44,10 @@ public final class Locks {
     return claim;
   }
 
+  /** Observers of an election see the name up to the {@code #}. */
   private Owner newOwner(LockTerms terms) {
-    return new Owner(terms, terms.candidate() + "#" + new UUID(clientId, ++lastOwner));
+    return new Owner(
+        terms, terms.candidate() + "#" + process + "/" + new UUID(clientId, ++lastOwner));
   }
 
   /** Frees a lock that the owner may have got. It retries for as long as that lock can last. */

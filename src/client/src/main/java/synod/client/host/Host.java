@@ -8,6 +8,7 @@ import synod.client.core.ClientCore;
 import synod.client.core.Connection;
 import synod.client.core.Environment;
 import synod.client.core.Moment;
+import synod.client.core.Origin;
 
 /**
  * Runs the steps of a {@link ClientCore}. Callers {@link #post} their events to the client's
@@ -86,6 +87,11 @@ public final class Host {
     @Override
     public RandomGenerator random() {
       return machine.random();
+    }
+
+    @Override
+    public Origin origin() {
+      return machine.origin();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import synod.client.core.Connection;
+import synod.client.core.Origin;
 
 /** The clocks, sockets and threads that a client gets from its JVM, or from the simulator. */
 public interface Machine {
@@ -15,6 +16,8 @@ public interface Machine {
 
   /** No two clients may get the same numbers: they name the owners of locks. */
   RandomGenerator random();
+
+  Origin origin();
 
   /** Begins to connect to {@code host:port}. The listener is never called inside this method. */
   Connection connect(String address, Connection.Listener listener);

@@ -40,6 +40,11 @@ final class OtherStoresTest implements Environment, Connection {
   }
 
   @Override
+  public Origin origin() {
+    return new Origin("1@host", "0");
+  }
+
+  @Override
   public void warn(String text) {
     warnings.add(text);
   }
@@ -71,6 +76,8 @@ final class OtherStoresTest implements Environment, Connection {
     step(replica::opened);
     sent.clear();
     answer(List.of());
+    answer(new Failure("NOPERM no name of a library"));
+    answer(new Failure("NOPERM no version"));
     List<byte[]> members = Request.words("epoch", 0, "self", 1, "cluster_id", clusterId);
     members.addAll(Request.words("member.1", "host=a client=1", "member.2", "host=b client=2"));
     answer(members);

@@ -82,7 +82,8 @@ public final class ClientCommands {
         own("info", 2, "Describes this connection", ClientCommands::info),
         own("getname", 2, "The name of this connection", ClientCommands::getName),
         own("setname", 3, "Names this connection", ClientCommands::setName),
-        own("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo));
+        // A client that reconnects in a pause must get as far as the renewal of its locks.
+        own("setinfo", 4, "lib-name or lib-ver", ClientCommands::setInfo).with(Trait.PASSES_PAUSE));
   }
 
   private static CommandSpec own(String name, int arity, String summary, Consumer<Call> handler) {

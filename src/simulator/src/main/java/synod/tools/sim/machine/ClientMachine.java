@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import synod.client.ClientSettings;
 import synod.client.SynodClient;
 import synod.client.core.Connection;
+import synod.client.core.Origin;
 import synod.client.host.Machine;
 import synod.paxos.Epoch;
 import synod.paxos.ReplicaId;
@@ -97,6 +98,11 @@ public final class ClientMachine implements Machine {
   @Override
   public RandomGenerator random() {
     return random;
+  }
+
+  @Override
+  public Origin origin() {
+    return new Origin("1@" + name, "0");
   }
 
   @Override
