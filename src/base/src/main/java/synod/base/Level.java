@@ -239,6 +239,9 @@ public final class Level {
   /** A listing shows a key only if the user may read it with that command. */
   public static final int LISTING_RIGHTS = 15;
 
+  /** Tokens differ also as doubles, scripts print them whole, and each store has its own range. */
+  public static final int DISTINCT_TOKENS = 15;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

@@ -342,4 +342,19 @@ public record Rules(int level, Prices prices) {
   public boolean listsByCommand() {
     return level >= Level.LISTING_RIGHTS;
   }
+
+  /** Above 2^53, versions leave a gap after each slot, and after each grant of a lock. */
+  public boolean spacesTokens() {
+    return level >= Level.DISTINCT_TOKENS;
+  }
+
+  /** Lua writes all digits of a version that a command has given to the script. */
+  public boolean printsWholeVersions() {
+    return level >= Level.DISTINCT_TOKENS;
+  }
+
+  /** The first version of a new store follows from the time of its first slot. */
+  public boolean variesFirstVersion() {
+    return level >= Level.DISTINCT_TOKENS;
+  }
 }

@@ -1,7 +1,10 @@
 package synod.lua;
 
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.Prices;
@@ -23,6 +26,9 @@ import synod.base.Rules;
 public class Budget {
   /** No string and no table is larger, whatever the budget. */
   private static final long MAX_OBJECT_BYTES = 1 << 30;
+
+  /** The heap that an element of {@link #versions} takes. */
+  private static final int VERSION_BYTES = 64;
 
   /** A lap: the number of steps between two reports to the listener. */
   private static final long LAP = 1 << 18;
@@ -66,6 +72,9 @@ public class Budget {
 
   /** The number of loops that have begun. */
   long loops;
+
+  /** See {@link #keepDigitsOf}. Null while there are none. */
+  private @Nullable Set<Double> versions;
 
   public Budget(long steps, long memory, int depth, Rules rules) {
     this.rules = rules;
@@ -157,6 +166,29 @@ public class Budget {
   public final void chargeFormatting(double number) {
     int cost = Numerals.costOfFormatting(number);
     charge(cost >= Numerals.COST_OF_FRACTION ? 2L * cost : cost);
+  }
+
+  /**
+   * Makes the rest of the run write this number with all of its digits, where Lua writes only 14.
+   * It is a version or a fencing token, which must differ from the next one also as text.
+   */
+  public final void keepDigitsOf(long version) {
+    if (version < Numerals.FIRST_SHORTENED || !rules.printsWholeVersions()) {
+      return;
+    }
+    if (versions == null) {
+      versions = new TreeSet<>();
+    }
+    if (versions.add((double) version)) {
+      allocate(VERSION_BYTES);
+    }
+  }
+
+  /** As {@link Numerals#format(double, int)}, but see {@link #keepDigitsOf}. */
+  public final String format(double number, int precision) {
+    return versions != null && versions.contains(number)
+        ? Long.toString((long) number)
+        : Numerals.format(number, precision);
   }
 
   /**

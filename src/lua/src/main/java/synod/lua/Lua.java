@@ -91,6 +91,7 @@ public final class Lua {
   public static @Nullable Bytes string(Budget budget, Object value) {
     if (value instanceof Double number) {
       budget.chargeFormatting(number);
+      return Bytes.utf8(budget.format(number, Numerals.PRECISION));
     }
     return string(value);
   }

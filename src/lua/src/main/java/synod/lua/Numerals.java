@@ -13,6 +13,9 @@ public final class Numerals {
   /** The digits of a number that the conversion to a string keeps. */
   public static final int PRECISION = 14;
 
+  /** The least integer with more digits than that. */
+  static final long FIRST_SHORTENED = 100_000_000_000_000L;
+
   /** The steps to write a number with a fraction that is neither small nor large. */
   static final int COST_OF_FRACTION = 20;
 
@@ -136,7 +139,7 @@ public final class Numerals {
   /** As C prints the number with {@code %.<precision>g}. */
   public static String format(double number, int precision) {
     long integer = (long) number;
-    long limit = precision == PRECISION ? 100_000_000_000_000L : 10;
+    long limit = precision == PRECISION ? FIRST_SHORTENED : 10;
     if (integer == number && Math.abs(integer) < limit && integer != 0) {
       return Long.toString(integer);
     }

@@ -61,6 +61,20 @@ public class Dialect {
     return Versions.exact(reply);
   }
 
+  /**
+   * Refuses an argument that a double has made of the actual version. One that is far from it is an
+   * ordinary mismatch: the versions of old levels look like rounded ones.
+   */
+  public void requireUnrounded(long given, long actual) {
+    if (given != actual && isRoundingOf(given, actual)) {
+      throw Versions.rounded();
+    }
+  }
+
+  protected boolean isRoundingOf(long given, long actual) {
+    return Versions.mayBeRounded(given) && Math.abs(given - actual) < Versions.gapAfter(given);
+  }
+
   /** The reply within a slot. */
   public Reply.Failure reply(Refusal refusal) {
     return new Reply.Failure(refusal.sentence(), Optional.of(refusal));

@@ -7,13 +7,28 @@ import synod.base.Bytes;
  * which is exact only below {@link #FIRST_INEXACT} (rule 52).
  *
  * <p>A store that has passed that limit gives only odd versions. Each double of that size is even,
- * and so is its shortest decimal form. Therefore a rounded version never equals a real one.
+ * and so is each decimal form of it. Therefore a rounded version never equals a real one.
  */
 public final class Versions {
   /** 2^53. A double holds this number, but also rounds the next one to it. */
   public static final long FIRST_INEXACT = 1L << 53;
 
+  /**
+   * node-redis and ioredis round again after each digit that they read. So their result is up to
+   * 3.8 doubles away from the number, in either direction.
+   */
+  private static final int DOUBLES_IN_GAP = 8;
+
   private Versions() {}
+
+  /**
+   * The distance at which a greater version is greater for each client that rounds both; 0 for an
+   * exact version. It is at most 8,192.
+   */
+  public static long gapAfter(long version) {
+    // The greater version may lie beyond a power of two, where doubles are twice as far apart.
+    return version < FIRST_INEXACT ? 0 : DOUBLES_IN_GAP * (long) Math.ulp(version * 1.000001);
+  }
 
   /** Reads a version or a token. Lua writes a number of many digits with an exponent. */
   public static long parse(Bytes argument) {
@@ -25,15 +40,12 @@ public final class Versions {
     return argument.size() < 32 && argument.utf8().matches("[1-9](\\.[0-9]+)?e\\+1[4-8]");
   }
 
-  /** Refuses an argument that a double has made of the actual version. */
-  public static void requireUnrounded(long given, long actual) {
-    boolean isOfDouble = given >= FIRST_INEXACT && given % 2 == 0;
-    if (isOfDouble && given != actual && Double.compare((double) given, (double) actual) == 0) {
-      throw rounded();
-    }
+  /** Whether the number can be an inexact double, with all of its digits or with fewer ones. */
+  public static boolean mayBeRounded(long given) {
+    return given >= FIRST_INEXACT && ((long) (double) given == given || given % 10 == 0);
   }
 
-  private static CommandError rounded() {
+  public static CommandError rounded() {
     return CommandError.of(
         "the version or token was rounded by a floating-point number: keep all of its digits in a"
             + " string or a 64-bit integer");

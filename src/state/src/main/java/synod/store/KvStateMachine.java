@@ -16,6 +16,7 @@ import synod.commands.CalledCommands;
 import synod.commands.Database;
 import synod.commands.Reply;
 import synod.commands.Topic;
+import synod.commands.Versions;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Epoch;
@@ -27,6 +28,7 @@ import synod.store.caches.CacheEntry;
 import synod.store.caches.Caches;
 import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents;
+import synod.store.events.SlotEvents.KeyChange;
 import synod.store.events.SlotsOfVersions;
 import synod.store.held.StoredPops;
 import synod.store.keys.CallTrace;
@@ -195,6 +197,7 @@ public final class KvStateMachine implements StateMachine, StoreReader {
     Level.require(summary.levelWith(batch), slot);
     isApplying = true;
     begun = slot;
+    boolean wasCounting = summary.versions().isCounting();
     LogApplier.Applied done = applier.apply(summary, batch);
     summary = done.summary();
     history.add(summary);
@@ -203,8 +206,22 @@ public final class KvStateMachine implements StateMachine, StoreReader {
       epoch = StoredEpoch.read(storage.tables());
     }
     isApplying = false;
+    if (!wasCounting && summary.versions().isCounting()) {
+      beginCounting(done.events().changes());
+    }
     tellFollowers(done.events());
     return done.results();
+  }
+
+  /**
+   * No watch can resume from a version before the first counted one if that is of another store, or
+   * if it looks like a rounded one.
+   */
+  private void beginCounting(List<KeyChange> ofSlot) {
+    long first = ofSlot.isEmpty() ? nextVersion() : ofSlot.getFirst().version();
+    if (applied() == 1 || first >= Versions.FIRST_INEXACT) {
+      changes.forgetBefore(first);
+    }
   }
 
   private long nextVersion() {

@@ -31,22 +31,21 @@ public final class StateRepair {
 
   private static void skipVersions(RestoreOffset epoch, Tables state) {
     StateSummary before = StateSummary.read(state);
-    VersionCounter counter = before.versions();
-    if (counter.isCounting()) {
-      counter = counter.raisedAbove(counter.boundAt(epoch), epoch.timeOfDay());
-    } else {
+    if (!before.versions().isCounting()) {
       long slot = epoch.lastSkippedSlot();
       long used = VersionOffset.addTo(before.applied(), state);
       Invariant.check(slot >= used, "a restore goes back to slot %s", slot);
     }
+    VersionCounter counter = VersionCounter.toRestore(state);
+    counter = counter.spacedAbove(VersionCounter.bound(counter.lead(), epoch), epoch.timeOfDay());
     long sessions = before.sessions() + VersionOffset.forget(state);
     store(before.withCounts(before.keys(), before.digest(), sessions), counter, state);
   }
 
-  /** Sets the {@linkplain VersionCounter#lead lead} of a state that counts its versions. */
+  /** Sets the {@linkplain VersionCounter#lead lead} with which a state is restored. */
   public static StateSummary setLead(long lead, Tables state) {
-    StateSummary before = StateSummary.read(state);
-    store(before, new VersionCounter(before.versions().next(), lead), state);
+    long next = VersionCounter.toRestore(state).next();
+    store(StateSummary.read(state), new VersionCounter(next, lead), state);
     return StateSummary.read(state);
   }
 

@@ -42,8 +42,11 @@ public final class Transfers {
   public static Batch put(long slot, Bytes value, String... keys) {
     List<Bytes> arguments = new ArrayList<>(List.of(Bytes.utf8("mset")));
     List.of(keys).forEach(key -> arguments.addAll(List.of(Bytes.utf8(key), value)));
-    Command put = new Command.Call(arguments, CallLimits.NONE);
-    return new Batch(slot, CommandCodec.encode(new CommandId(SESSION, slot, slot), put));
+    return of(slot, new Command.Call(arguments, CallLimits.NONE));
+  }
+
+  public static Batch of(long slot, Command command) {
+    return new Batch(slot, CommandCodec.encode(new CommandId(SESSION, slot, slot), command));
   }
 
   /** Transfers pieces until the receiver has this many bytes. */

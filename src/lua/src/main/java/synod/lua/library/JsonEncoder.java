@@ -8,7 +8,6 @@ import synod.lua.Lua;
 import synod.lua.LuaException;
 import synod.lua.LuaRun;
 import synod.lua.LuaTable;
-import synod.lua.Numerals;
 
 /** The function {@code cjson.encode}. It keeps its own stack, because tables may nest deeply. */
 final class JsonEncoder {
@@ -135,7 +134,7 @@ final class JsonEncoder {
   private void writeNumber(double number) {
     if (Double.isFinite(number)) {
       run.chargeFormatting(number);
-      output.write(Numerals.format(number, options.precision));
+      output.write(run.format(number, options.precision));
       return;
     }
     switch (options.encodeInvalid) {

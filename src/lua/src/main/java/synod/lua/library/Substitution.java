@@ -34,7 +34,7 @@ final class Substitution {
     long most = (int) LuaArguments.integer(run, arguments, 4, text.size() + 1L);
     Object replacement = LuaArguments.get(arguments, 3);
     if (replacement instanceof Double number) {
-      replacement = Bytes.utf8(Numerals.format(number));
+      replacement = Bytes.utf8(run.format(number, Numerals.PRECISION));
     }
     if (!(replacement instanceof Bytes
         || replacement instanceof LuaTable

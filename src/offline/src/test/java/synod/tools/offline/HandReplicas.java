@@ -55,6 +55,7 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
   private final Map<Integer, DataDirectory> running = new TreeMap<>();
   private final Map<Long, Cluster> clusters = new TreeMap<>();
   private final List<String> written = new ArrayList<>();
+  private int level = Level.NEWEST;
 
   /**
    * A cluster that has served.
@@ -75,6 +76,11 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
   /** From now on, no replica tells a tool whether it serves. */
   public void requirePassword() {
     hasPassword = true;
+  }
+
+  /** The clusters that begin from now on have this level. */
+  public void beginAt(int other) {
+    level = other;
   }
 
   public Path data(int id) {
@@ -119,7 +125,7 @@ public final class HandReplicas implements RunningReplicas, AutoCloseable {
     try (Stream<Path> snapshots = Files.list(data(1).resolve("snapshots"))) {
       state = snapshots.findAny().map(BackupReader::load).orElseGet(Tables::new);
     }
-    var backups = new WrittenHistory(root.resolve("backups"), id, now, state);
+    var backups = new WrittenHistory(root.resolve("backups"), id, now, state).atLevel(level);
     Cluster cluster = new Cluster(id, backups, new TreeMap<>(), keys(1));
     clusters.put(id, cluster);
     for (DataDirectory data : running.values()) {

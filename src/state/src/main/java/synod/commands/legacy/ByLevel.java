@@ -10,6 +10,7 @@ import synod.commands.usage.RedisCommand;
 
 /** The one place that chooses between the present commands and those of an older level. */
 public final class ByLevel {
+  private static final Dialect OF_LEVEL_14 = new DialectOfLevel14();
   private static final Dialect OF_LEVEL_13 = new DialectOfLevel13();
   private static final Dialect OF_LEVEL_8 = new DialectOfLevel8();
   private static final Dialect OF_LEVEL_7 = new DialectOfLevel7();
@@ -31,6 +32,7 @@ public final class ByLevel {
       case 5, 6, 7 -> OF_LEVEL_7;
       case 8 -> OF_LEVEL_8;
       case 9, 10, 11, 12, 13 -> OF_LEVEL_13;
+      case 14 -> OF_LEVEL_14;
       default -> Dialect.PRESENT;
     };
   }

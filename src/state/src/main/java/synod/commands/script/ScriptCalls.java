@@ -66,9 +66,21 @@ public class ScriptCalls {
     if (hasFailed) {
       return ofServer.isEmpty() ? asRedis(reply, arguments) : reply;
     }
-    return ofStore.orElse(name).startsWith("synod ")
-        ? database.dialect().withExactVersions(reply)
-        : reply;
+    return ofStore.orElse(name).startsWith("synod ") ? withExactVersions(reply) : reply;
+  }
+
+  private Reply withExactVersions(Reply reply) {
+    Reply exact = database.dialect().withExactVersions(reply);
+    keepDigitsIn(exact);
+    return exact;
+  }
+
+  private void keepDigitsIn(Reply reply) {
+    if (reply instanceof Reply.Int integer) {
+      run.keepDigitsOf(integer.value());
+    } else if (reply instanceof Reply.Array array) {
+      array.items().forEach(this::keepDigitsIn);
+    }
   }
 
   /** Its limits would replace the budget of the script. An older level does not know it. */

@@ -134,9 +134,9 @@ public final class ConditionalCommands {
     Bytes expected = comparison.expected();
     boolean exists = key.type().isPresent();
     return switch (comparison.property()) {
-      case VERSION -> isNumber(expected, key.version());
+      case VERSION -> isNumber(expected, key.version(), database);
       // A free lock has no token, so a program that has got none cannot write.
-      case TOKEN -> isNumber(expected, exists ? key.token() : -1);
+      case TOKEN -> isNumber(expected, exists ? key.token() : -1, database);
       // The lengths come first, so that a short request copies no long value.
       case VALUE ->
           database.string(comparison.key()).length() == expected.size()
@@ -144,12 +144,12 @@ public final class ConditionalCommands {
     };
   }
 
-  private static boolean isNumber(Bytes argument, long actual) {
+  private static boolean isNumber(Bytes argument, long actual, Database database) {
     long expected = Versions.parse(argument);
     if (expected < 0) {
       throw CommandError.of("a version or token is never negative");
     }
-    Versions.requireUnrounded(expected, actual);
+    database.dialect().requireUnrounded(expected, actual);
     return expected == actual;
   }
 }

@@ -196,7 +196,7 @@ public final class PutCommands {
     long expected = Versions.parse(arguments.get(3));
     Reply reply = setIfVersion(expected, arguments, database);
     if (reply instanceof Reply.Array) {
-      Versions.requireUnrounded(expected, database.key(arguments.get(2)).version());
+      database.dialect().requireUnrounded(expected, database.key(arguments.get(2)).version());
     }
     return reply;
   }

@@ -228,7 +228,8 @@ public final class ChangeHistory {
     }
   }
 
-  private void forgetBefore(long version) {
+  /** Treats all changes before this version as unknown. */
+  public synchronized void forgetBefore(long version) {
     knownFrom = Math.max(knownFrom, version);
     values.forgetBefore(knownFrom);
     merged.headMap(knownFrom).clear();

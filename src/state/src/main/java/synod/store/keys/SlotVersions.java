@@ -1,5 +1,6 @@
 package synod.store.keys;
 
+import synod.commands.Versions;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
 import synod.store.tables.VersionCounter;
@@ -44,22 +45,37 @@ abstract sealed class SlotVersions {
   /** Makes later versions greater than a token, unless the running command is undone. */
   abstract void raiseAbove(long token);
 
-  /** What the state keeps after the slot. */
-  abstract VersionCounter counter();
+  /** Makes later versions greater than that of the running command, also as doubles. */
+  void leaveGap() {}
+
+  /** Ends the slot, and returns what the state keeps. */
+  abstract VersionCounter end();
 
   /** A slot that has no commands and changes nothing takes no version. */
   private static final class Counted extends SlotVersions {
     private final long timeOfDay;
+    private final boolean hasGaps;
+    private final long first;
     private long next;
     private long lead;
 
     Counted(Keyspace keys, StateSummary before, long timeOfDay) {
       super(keys);
       this.timeOfDay = timeOfDay;
-      use(
-          before.versions().isCounting()
-              ? before.versions()
-              : VersionCounter.continuing(keys.tables(), timeOfDay));
+      this.hasGaps = keys.rules().spacesTokens();
+      if (before.versions().isCounting()) {
+        use(before.versions());
+      } else if (before.applied() == 0 && keys.rules().variesFirstVersion()) {
+        use(VersionCounter.ofNewStore(timeOfDay));
+      } else {
+        use(VersionCounter.continuing(keys.tables(), timeOfDay));
+      }
+      next = after(next - 1);
+      first = next;
+    }
+
+    private long after(long version) {
+      return hasGaps ? VersionCounter.spacedAfter(version) : VersionCounter.after(version);
     }
 
     private void use(VersionCounter counter) {
@@ -75,7 +91,7 @@ abstract sealed class SlotVersions {
     @Override
     void endCleanup() {
       if (keys.events().hasChanges()) {
-        next = VersionCounter.after(next);
+        next = after(next);
       }
     }
 
@@ -87,7 +103,7 @@ abstract sealed class SlotVersions {
     @Override
     long take() {
       long version = super.take();
-      next = VersionCounter.after(version);
+      next = after(version);
       return version;
     }
 
@@ -95,10 +111,10 @@ abstract sealed class SlotVersions {
     @Override
     void raiseAbove(long token) {
       long running = keys.nextVersion();
-      if (token < running) {
+      if (token + (hasGaps ? Versions.gapAfter(token) : 0) < running) {
         return;
       }
-      VersionCounter before = counter();
+      VersionCounter before = new VersionCounter(next, lead);
       if (keys.undo().isActive()) {
         keys.undo()
             .add(
@@ -108,13 +124,27 @@ abstract sealed class SlotVersions {
                   keys.useVersion(running);
                 });
       }
-      use(before.raisedAbove(token, timeOfDay));
+      use(hasGaps ? before.spacedAbove(token, timeOfDay) : before.raisedAbove(token, timeOfDay));
       keys.useVersion(next);
-      next = VersionCounter.after(next);
+      next = after(next);
     }
 
     @Override
-    VersionCounter counter() {
+    void leaveGap() {
+      leaveGapAfter(keys.nextVersion());
+    }
+
+    private void leaveGapAfter(long version) {
+      if (hasGaps) {
+        next = Math.max(next, after(version + Versions.gapAfter(version)));
+      }
+    }
+
+    @Override
+    VersionCounter end() {
+      if (next > first) {
+        leaveGapAfter(next - 1);
+      }
       return new VersionCounter(next, lead);
     }
   }
@@ -147,7 +177,7 @@ abstract sealed class SlotVersions {
     }
 
     @Override
-    VersionCounter counter() {
+    VersionCounter end() {
       return VersionCounter.NONE;
     }
   }

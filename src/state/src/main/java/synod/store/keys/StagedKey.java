@@ -442,6 +442,7 @@ final class StagedKey extends CachedRecord implements Database.Key {
     if (keys.rules().evicts() && !StoredValue.isLock(header)) {
       long token = StoredValue.token(header);
       replace(KeyRecord.of(StoredValue.lock(keys.nextVersion(), expiry(), token, copyOfValue())));
+      keys.versions().leaveGap();
     }
   }
 

@@ -348,7 +348,7 @@ public final class StagedSlot {
     sessions += cached == null ? 0 : cached.caches().write();
     StateSummary after =
         before
-            .next(batch, keys.databases().keys(), digest, sessions, versions.counter())
+            .next(batch, keys.databases().keys(), digest, sessions, versions.end())
             .withLastTime(keys.lastTime());
     after.stage(changes);
     return after;

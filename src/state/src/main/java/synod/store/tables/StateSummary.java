@@ -24,7 +24,7 @@ import synod.store.encoding.MalformedException;
  * @param sessions a hash over the records of all sessions, scripts and users
  * @param level the highest {@link Level} of a batch so far
  * @param lastTime what {@code TIME} has answered; only since {@link Level#ARGUMENTS}
- * @param versions only since {@link Level#COUNTED_VERSIONS}
+ * @param versions only since {@link Level#COUNTED_VERSIONS}, or since a restore
  */
 public record StateSummary(
     long applied,
@@ -196,8 +196,11 @@ public record StateSummary(
    * read it.
    */
   private int format() {
+    if (versions.isCounting()) {
+      return FORMAT;
+    }
     if (level >= Level.RUNS) {
-      return versions.isCounting() ? FORMAT : FORMAT_WITH_KEEPER;
+      return FORMAT_WITH_KEEPER;
     }
     if (level == Level.FIRST) {
       return FORMAT_WITHOUT_LEVEL;

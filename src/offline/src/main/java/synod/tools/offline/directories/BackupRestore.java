@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import synod.base.Invariant;
 import synod.base.StoreException;
@@ -29,8 +30,8 @@ import synod.store.tables.Hash64;
 import synod.store.tables.RestoreOffset;
 import synod.store.tables.StateSummary;
 import synod.store.tables.StoredValue;
+import synod.store.tables.Table;
 import synod.store.tables.Tables;
-import synod.store.tables.VersionCounter;
 import synod.store.tables.VersionOffset;
 
 /**
@@ -54,9 +55,6 @@ public final class BackupRestore {
   private final TrimmedBackup backup;
   private final Tables tables;
   private final TokenLead lead;
-
-  /** The counter as the backup has it. */
-  private final VersionCounter counter;
 
   /** Only the lead changes: see {@link #useLead}. */
   private StateSummary state;
@@ -134,9 +132,10 @@ public final class BackupRestore {
     this.lead = new TokenLead(tables);
     this.state = StateSummary.read(tables);
     long sessions = ExactlyOnce.load(tables).lastSession();
-    this.counter = state.versions();
     long ofVersions =
-        counter.isCounting() ? state.applied() : VersionOffset.addTo(state.applied(), tables);
+        state.versions().isCounting()
+            ? state.applied()
+            : VersionOffset.addTo(state.applied(), tables);
     this.used = Math.max(ofVersions, sessions * RestoreOffset.SLOTS_PER_SESSION);
   }
 
@@ -225,21 +224,49 @@ public final class BackupRestore {
    * lead, so the {@linkplain #sign signed} number of the cluster depends on it.
    */
   public void useLead(long wanted) {
-    if (counter.isCounting()) {
-      state = lead.set(wanted);
-    }
+    state = lead.set(wanted);
   }
 
-  /** The lead of the new cluster, if it is greater than that of the backup. */
-  public OptionalLong raisedLead() {
-    return lead.raised();
+  /** Takes the lead that the first machine has {@linkplain #unusualLead printed}, if any. */
+  public void useLead(OptionalLong printed) {
+    useLead(printed.orElse(lead.usual()));
+  }
+
+  /** The lead of the new cluster, if other machines cannot tell it from the backup. */
+  public OptionalLong unusualLead() {
+    return lead.unusual();
+  }
+
+  /** Whether the versions of the new cluster are further ahead than the backup knows. */
+  public boolean raisesLead() {
+    return lead.isRaised();
+  }
+
+  /** How far the versions of the backup itself have got. */
+  public Reached versions() {
+    return lead.ofBackup();
+  }
+
+  /**
+   * Whether another backup has a key with the same version and value as this one. A file does not
+   * name its store, but no other store has such a key.
+   */
+  public boolean sharesKeyWith(SnapshotFile other) {
+    AtomicBoolean isFound = new AtomicBoolean();
+    other.forEach(records -> {
+      if (records.table() == Table.DATA && !isFound.get()) {
+        records.forEach((key, record) -> {
+          isFound.set(tables.get(Table.DATA, key).equals(Optional.of(record)));
+          return !isFound.get();
+        });
+      }
+    });
+    return isFound.get();
   }
 
   /** All versions and fencing tokens of the cluster with this number are at least as high. */
   public long firstVersion(long clusterId) {
-    return counter.isCounting()
-        ? lead.firstVersion(offset(clusterId))
-        : StoredValue.versionBefore(nextSlot(clusterId));
+    return lead.firstVersion(offset(clusterId));
   }
 
   /** A {@linkplain #newClusterId new number}, or the given one after {@link #requireAbove}. */
@@ -249,19 +276,16 @@ public final class BackupRestore {
   }
 
   /**
-   * The clock still counts: the operator may not know the last token. Counted versions exceed the
-   * token by their lead, so their slots and session ids need it only if the clock is of no use.
+   * The clock still counts: the operator may not know the last token. The versions exceed the token
+   * by their lead, so the slots and session ids need it only if the clock is of no use.
    */
   private long byToken(Known known) {
     long slot = reached(known);
     Optional<RestoreOffset> now = clock(known).filter(offset -> offset.lastSkippedSlot() >= slot);
-    if (counter.isCounting() && now.isPresent() && known.now() >= state.timeOfDay()) {
+    if (now.isPresent() && known.now() >= state.timeOfDay()) {
       return now.get().ms();
     }
-    long reached =
-        counter.isCounting()
-            ? Math.max(slot, TokenLead.skippedBefore(known.token().orElseThrow()))
-            : slot;
+    long reached = Math.max(slot, TokenLead.skippedBefore(known.token().orElseThrow()));
     RestoreOffset above =
         RestoreOffset.farAbove(reached)
             .orElseThrow(() -> new StoreException("no fencing tokens follow slot " + reached));
@@ -289,11 +313,9 @@ public final class BackupRestore {
     return RestoreOffset.of(known.now() - RestoreOffset.START_OF_2026);
   }
 
-  /** The slot that the new cluster must pass. At old levels it also decides the versions. */
+  /** The slot that the new cluster must pass. */
   private long reached(Known known) {
-    long slot = Math.max(used, known.slot());
-    long version = Math.max(known.token().orElse(0), known.versions().at(known.now()));
-    return counter.isCounting() ? slot : Math.max(slot, StoredValue.slotOf(version));
+    return Math.max(used, known.slot());
   }
 
   private StoreException needsToken(String problem, Known known) {
@@ -301,9 +323,7 @@ public final class BackupRestore {
         problem
             + ", so fencing tokens could fall. Set the clock, or add --above with the highest"
             + " token that any client has got. The data at hand reaches "
-            + (counter.isCounting()
-                ? Math.max(counter.next() - 1, known.versions().version())
-                : StoredValue.versionBefore(reached(known) + 1))
+            + known.versions().and(versions()).version()
             + " (docs/operate/backup.md#fencing-tokens)");
   }
 
@@ -368,7 +388,8 @@ public final class BackupRestore {
     return offset(clusterId).lastSkippedSlot() + 1;
   }
 
-  private static RestoreOffset offset(long clusterId) {
+  /** Where the cluster with this number continues. */
+  public static RestoreOffset offset(long clusterId) {
     return new RestoreOffset(clusterId >>> RANDOM_BITS);
   }
 

@@ -12,8 +12,8 @@ import synod.tools.offline.directories.BackupRestore.Known;
 
 /**
  * The {@linkplain VersionCounter#lead lead} of a restored state: how far its versions and fencing
- * tokens are ahead of the clock. A state of an old level has none, since its versions follow from
- * its slots.
+ * tokens are ahead of the clock. A state of an old level has none, and gets one that puts it above
+ * 2^53, unless a later state of its store shows that less is enough.
  */
 final class TokenLead {
   /**
@@ -26,57 +26,84 @@ final class TokenLead {
   private static final long MARGIN_OF_SLOTS = 1L << 52;
 
   private final Tables tables;
-  private final VersionCounter ofBackup;
+  private final Reached ofBackup;
 
-  /** The counter with the lead that the state has now. */
-  private VersionCounter present;
+  /** The lead with which the backup is restored if nothing else is known. */
+  private final long usual;
+
+  private long present;
 
   /** It changes the lead in these tables. */
   TokenLead(Tables tables) {
     this.tables = tables;
-    this.ofBackup = StateSummary.read(tables).versions();
-    this.present = ofBackup;
+    this.ofBackup = Reached.by(tables);
+    this.usual = VersionCounter.toRestore(tables).lead();
+    this.present = usual;
   }
 
-  /** Sets the lead of a state that has one, but not below that of the backup. */
+  long usual() {
+    return usual;
+  }
+
+  Reached ofBackup() {
+    return ofBackup;
+  }
+
+  /** Sets the lead, but not below that of the backup. */
   StateSummary set(long lead) {
-    StateSummary state = StateRepair.setLead(Math.max(lead, ofBackup.lead()), tables);
-    present = state.versions();
-    return state;
+    present = Math.max(lead, ofBackup.lead());
+    return StateRepair.setLead(present, tables);
   }
 
   /** The least lead with which a cluster that begins at this offset exceeds all known versions. */
   long needed(Known known, RestoreOffset offset) {
-    Reached all = known.versions().and(new Reached(ofBackup.next() - 1, ofBackup.lead()));
-    long clock = VersionCounter.ofClock(offset.timeOfDay());
-    long needed = all.lead() + clock;
-    if (all.version() > needed) {
-      needed = farAbove(all.version());
+    Reached later = known.versions();
+    long lead = aboveKnown(known, offset);
+    if (ofBackup.isCounted() || !later.follows(ofBackup)) {
+      lead = Math.max(lead, usual);
+    } else if (!later.isCounted() && later.version() < Versions.FIRST_INEXACT) {
+      long grown = Math.min(later.version() + later.growthBySlots(offset), Versions.FIRST_INEXACT);
+      lead = above(farAbove(grown), lead, offset);
     }
-    if (known.token().isPresent()) {
-      needed = Math.max(needed, farAbove(known.token().getAsLong()));
+    return VersionCounter.bound(lead, offset) == VersionCounter.bound(usual, offset) ? usual : lead;
+  }
+
+  private long aboveKnown(Known known, RestoreOffset offset) {
+    Reached all = known.versions().and(ofBackup);
+    long lead = all.lead();
+    if (all.version() > VersionCounter.bound(lead, offset)) {
+      lead = above(farAbove(all.version()), lead, offset);
     }
-    return needed <= ofBackup.boundAt(offset) ? ofBackup.lead() : needed - clock;
+    OptionalLong token = known.token();
+    return token.isPresent() ? above(farAbove(token.getAsLong()), lead, offset) : lead;
+  }
+
+  private static long above(long version, long lead, RestoreOffset offset) {
+    return Math.max(lead, VersionCounter.leadFor(version, offset.timeOfDay()));
   }
 
   private static long farAbove(long version) {
     return version + (version < Versions.FIRST_INEXACT ? MARGIN : MARGIN_OF_SLOTS);
   }
 
-  /** Whether the present lead is less than the {@linkplain #needed needed} one. */
+  /** Whether this machine knows of higher versions than the present lead allows for. */
   boolean isTooSmall(Known known, RestoreOffset offset) {
-    return ofBackup.isCounting() && needed(known, offset) > present.lead();
+    return VersionCounter.bound(aboveKnown(known, offset), offset) >= firstVersion(offset);
   }
 
-  /** The present lead, if it is greater than that of the backup. */
-  OptionalLong raised() {
-    long lead = present.lead();
-    return lead > ofBackup.lead() ? OptionalLong.of(lead) : OptionalLong.empty();
+  /** The present lead, unless it is the one that the backup alone would get. */
+  OptionalLong unusual() {
+    return present == usual ? OptionalLong.empty() : OptionalLong.of(present);
+  }
+
+  /** Whether a later restore needs to know the present lead, which the backup does not. */
+  boolean isRaised() {
+    return present > ofBackup.lead();
   }
 
   /** No version of a cluster that begins at this offset is lower. */
   long firstVersion(RestoreOffset offset) {
-    return present.boundAt(offset) + 1;
+    return VersionCounter.bound(present, offset) + 1;
   }
 
   /** The last slot that a restore can have skipped if its store has then given this token. */

@@ -2,6 +2,7 @@ package synod.tools.offline.restore;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import synod.base.StoreException;
@@ -9,6 +10,7 @@ import synod.base.UserText;
 import synod.storage.files.DurableFiles;
 import synod.storage.snapshots.SnapshotFile;
 import synod.store.encoding.MalformedException;
+import synod.store.tables.RestoreOffset;
 import synod.tools.offline.directories.BackupRestore;
 import synod.tools.offline.directories.Reached;
 
@@ -20,9 +22,36 @@ import synod.tools.offline.directories.Reached;
 final class NeighbouringBackups {
   private NeighbouringBackups() {}
 
+  /**
+   * A backup of an old level does not tell how far its store has got. The newest file beside it
+   * does, if it is of the same store. {@link #requireBelow} still checks all others.
+   */
+  static Reached ofSameStore(Path backup, BackupRestore restoration) {
+    if (restoration.versions().isCounted()) {
+      return Reached.NOTHING;
+    }
+    record Neighbour(Path file, Reached versions) {}
+    return besides(backup).stream()
+        .flatMap(file -> read(file).map(found -> new Neighbour(file, found)).stream())
+        .filter(later -> later.versions().isCounted())
+        .filter(later -> later.versions().follows(restoration.versions()))
+        .max(Comparator.comparingLong(later -> later.versions().timeOfDay()))
+        .filter(newest -> sharesKey(newest.file(), restoration))
+        .map(Neighbour::versions)
+        .orElse(Reached.NOTHING);
+  }
+
+  private static boolean sharesKey(Path file, BackupRestore restoration) {
+    try {
+      return restoration.sharesKeyWith(SnapshotFile.ofBackup(file));
+    } catch (MalformedException | StoreException unusable) {
+      return false;
+    }
+  }
+
   /** Refuses a new cluster whose tokens would be below those of such a file. */
   static void requireBelow(Path backup, BackupRestore restoration, long clusterId) {
-    long now = BackupRestore.madeAt(clusterId).toEpochMilli();
+    RestoreOffset now = BackupRestore.offset(clusterId);
     for (Path file : besides(backup)) {
       long reached = read(file).map(found -> found.at(now)).orElse(0L);
       if (reached >= restoration.firstVersion(clusterId)) {
@@ -38,7 +67,7 @@ final class NeighbouringBackups {
   }
 
   /** The user may have the right to read a file, and not to list its directory. */
-  private static Iterable<Path> besides(Path backup) {
+  private static List<Path> besides(Path backup) {
     Path directory = backup.toAbsolutePath().resolveSibling(".").normalize();
     return (Files.isReadable(directory) ? DurableFiles.list(directory) : List.<Path>of())
         .stream()

@@ -28,6 +28,7 @@ import synod.tools.offline.Surroundings;
 import synod.tools.offline.directories.BackupRestore;
 import synod.tools.offline.directories.BackupRestore.Known;
 import synod.tools.offline.directories.DirectorySwap;
+import synod.tools.offline.directories.Reached;
 import synod.tools.offline.replay.Catalog;
 import synod.tools.offline.replay.PastRestore;
 import synod.tools.offline.replay.PastState;
@@ -55,8 +56,13 @@ public final class RestoreCommand {
   /** Continuous backups and old directories may show tokens far above those of the backup. */
   private final ReachedVersions atHand;
 
-  /** The state to restore. {@code past} is empty for a backup file. */
-  private record Source(BackupRestore restoration, Optional<PastRestore> past) {}
+  /**
+   * The state to restore.
+   *
+   * @param past empty for a backup file
+   * @param beside what a later backup file of the same store shows
+   */
+  private record Source(BackupRestore restoration, Optional<PastRestore> past, Reached beside) {}
 
   public RestoreCommand(Settings settings, List<String> arguments, Surroundings around)
       throws WrongUse {
@@ -115,13 +121,13 @@ public final class RestoreCommand {
         KnownBackups configured = KnownBackups.of(settings, List.of(), unreadable -> {});
         ReachedVersions.newestOf(configured.histories()).ifPresent(atHand::add);
       }
-      return new Source(
-          BackupRestore.read(backup, roomForKeys(), arguments.clusterId()), Optional.empty());
+      BackupRestore file = BackupRestore.read(backup, roomForKeys(), arguments.clusterId());
+      return new Source(file, Optional.empty(), NeighbouringBackups.ofSameStore(backup, file));
     }
     Catalog catalog = Catalog.of(backup, times);
     settings.backup().directory().ifPresent(own -> catalog.requireCluster(settings.cluster(), own));
     PastRestore past = new PastRestore(catalog, arguments.target(), around.errors()::println);
-    return new Source(past.restoration(), Optional.of(past));
+    return new Source(past.restoration(), Optional.of(past), Reached.NOTHING);
   }
 
   /** A replica evicts down to a lower limit by itself, and chooses better. */
@@ -151,7 +157,7 @@ public final class RestoreCommand {
   private Known known(Source source) {
     OptionalLong given = arguments.clusterId();
     Known known = around.known(arguments.above()).with(atHand.except(given.orElse(0)));
-    return source.past().map(past -> past.addTo(known, given)).orElse(known);
+    return source.past().map(past -> past.addTo(known, given)).orElse(known.with(source.beside()));
   }
 
   private void requireUnused(long id, Source source) {
@@ -208,8 +214,7 @@ public final class RestoreCommand {
     around.known(arguments.above()).warningFor(clusterId).ifPresent(around.errors()::println);
     StateSummary state = source.restoration().state();
     Optional<PastState> past = source.past().map(PastRestore::state);
-    OptionalLong raisedLead = source.restoration().raisedLead();
-    String id = RestoreOptions.textOf(clusterId, raisedLead);
+    String id = RestoreOptions.textOf(clusterId, source.restoration().unusualLead());
     boolean isFirstOfSeveral =
         owners.size() < settings.replicas().size() && arguments.clusterId().isEmpty();
     around
@@ -225,7 +230,7 @@ public final class RestoreCommand {
             BackupRestore.nextSlot(clusterId),
             id,
             isFirstOfSeveral ? forOthers(past, id) : "");
-    if (raisedLead.isPresent()) {
+    if (source.restoration().raisesLead()) {
       around.out().println(RAISED);
     }
     if (source.restoration().leftOut() > 0) {

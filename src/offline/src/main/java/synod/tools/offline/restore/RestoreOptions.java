@@ -24,7 +24,8 @@ import synod.tools.offline.replay.RestoreTarget;
  * @param replicas those whose directories are made here
  * @param above the highest fencing token that the operator knows
  * @param clusterId as the restore on the first machine has printed it
- * @param lead the digits that follow the id if that restore has raised the tokens; otherwise 0
+ * @param lead the digits that follow the id if the tokens of that restore depend on more than the
+ *     backup
  */
 record RestoreOptions(
     Path backup,
@@ -32,7 +33,7 @@ record RestoreOptions(
     RestoreTarget target,
     OptionalLong above,
     OptionalLong clusterId,
-    long lead) {
+    OptionalLong lead) {
   static final String CLUSTER_ID = "--cluster-id";
   private static final int ID_DIGITS = 16;
 
@@ -78,12 +79,10 @@ record RestoreOptions(
     return OptionalLong.of(Long.parseUnsignedLong(id.get(), 0, ID_DIGITS, 16));
   }
 
-  private static long lead(Options options) throws WrongUse {
-    return options
-        .text(CLUSTER_ID)
-        .filter(id -> id.length() > ID_DIGITS)
-        .map(id -> Long.parseLong(id.substring(ID_DIGITS), 16))
-        .orElse(0L);
+  private static OptionalLong lead(Options options) throws WrongUse {
+    return options.text(CLUSTER_ID).filter(id -> id.length() > ID_DIGITS).stream()
+        .mapToLong(id -> Long.parseLong(id.substring(ID_DIGITS), 16))
+        .findAny();
   }
 
   /** The value of {@code --cluster-id} for the other machines. */

@@ -23,6 +23,7 @@ import synod.backup.WrittenHistory;
 import synod.base.Bytes;
 import synod.base.Level;
 import synod.base.StoreException;
+import synod.commands.Versions;
 import synod.fixtures.QuickSyncs;
 import synod.memory.state.MemoryState;
 import synod.storage.DataDirectory;
@@ -48,9 +49,9 @@ import synod.tools.offline.replay.RestoreTarget;
 
 /**
  * Random histories of backups, imports, restores and recoveries, with real files and a simulated
- * clock. Fencing tokens and session ids only rise. The store is upgraded at a random moment. The
- * operator follows the manual: {@code --above} with a wrong clock, while the slots are ahead of the
- * clock, and for a backup from before a jump of the tokens.
+ * clock. Fencing tokens and session ids only rise. An old store is upgraded by its first restore.
+ * The operator follows the manual: {@code --above} with a wrong clock, while the slots are ahead of
+ * the clock, and for a backup from before a jump of the tokens.
  */
 @Tag("full")
 class RisingTokensTest {
@@ -115,13 +116,14 @@ class RisingTokensTest {
       store = stateOf(data);
       StateSummary begun = StateSummary.read(store);
       assertTrue(VersionCounter.highest(store) >= highestToken, story::toString);
-      if (isAhead || (!begun.versions().isCounting() && level == Level.NEWEST)) {
+      boolean hasPassedLimit =
+          highestToken < Versions.FIRST_INEXACT && begun.versions().next() > Versions.FIRST_INEXACT;
+      if (isAhead || hasPassedLimit) {
         jumpedAt = begun.applied();
       }
-      level = random.nextInt(4) == 0 ? Level.NEWEST : level;
+      level = Level.NEWEST;
       long session = ExactlyOnce.load(store).lastSession();
-      assertTrue(
-          session >= highestSession || (hasLeftClock && level == Level.NEWEST), story::toString);
+      assertTrue(session >= highestSession || hasLeftClock, story::toString);
       serve(RestoreOffset.SLOTS_PER_MS);
     }
   }
@@ -211,7 +213,7 @@ class RisingTokensTest {
     StateSummary begun = first.write(data, SELF, clusterId);
 
     BackupRestore second = BackupRestore.read(saved.file());
-    first.raisedLead().ifPresent(second::useLead);
+    second.useLead(first.unusualLead());
     second.requireAbove(new Known(0, OptionalLong.empty(), 0), clusterId);
     assertEquals(begun, second.write(fresh("second"), SELF, clusterId));
   }

@@ -41,6 +41,7 @@ import synod.paxos.ReplicaId;
 import synod.paxos.acceptor.admission.StateComparison.Divergence;
 import synod.storage.DataDirectory;
 import synod.store.Transfers;
+import synod.store.log.Command;
 import synod.tools.console.shell.Options.WrongUse;
 import synod.tools.offline.OperatorDirectory;
 import synod.tools.offline.RunningReplicas;
@@ -237,11 +238,13 @@ class RecoverTest {
   @Test
   void aClusterOfAnOldLevelAheadOfTheClockIsRecoveredOnlyAboveAToken() throws Exception {
     long token = 8_000_000_000_000_000_000L;
-    Batch old = new Batch(Level.COUNTED_VERSIONS - 1, 0, 0, Transfers.put(1, "a").commands());
+    Command fence = Command.Call.of("synod", "fence", "" + token);
+    Batch old = new Batch(Level.COUNTED_VERSIONS - 1, 0, 0, Transfers.of(1, fence).commands());
     voter(1, data -> data.journal().accept(new Acceptance(1, ballot(1), old)));
+    assertRefused("add --above");
     assertSays(recover("--above", "" + token), "ahead of the clock: until 20");
     long first = applied(1);
-    assertTrue(first > token >> 20);
+    assertTrue(first > token >> 20 && highestVersion(1) > token);
 
     assertRefused("add --above", "--dry-run");
     assertRefused("add --above");

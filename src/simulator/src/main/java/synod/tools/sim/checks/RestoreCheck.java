@@ -21,8 +21,8 @@ import synod.store.log.CommandCodec;
 import synod.store.log.CommandId;
 import synod.store.log.SessionId;
 import synod.store.tables.RestoreOffset;
-import synod.store.tables.StateSummary;
 import synod.store.tables.Tables;
+import synod.store.tables.VersionCounter;
 import synod.tools.sim.world.SimulatedReplica;
 import synod.tools.sim.world.State;
 import synod.tools.sim.world.World;
@@ -30,8 +30,8 @@ import synod.tools.sim.world.World;
 /**
  * Restores a backup from the middle of a run after the run, as if the store had been lost. Then it
  * restores a backup of the restored store twice, and then the first backup again. A restored store
- * must not give a version or a session id again that a lost store has given (I10): with it a client
- * could change a value that it has never seen. So could a client that rounds a version.
+ * must not give a version, slot or session id again that a lost store has given (I10): with it a
+ * client could change a value that it has never seen. So could a client that rounds a version.
  */
 public final class RestoreCheck {
   /** In ms since the beginning of 2026. */
@@ -49,10 +49,10 @@ public final class RestoreCheck {
     this.world = world;
   }
 
-  /** A version and a session id that a store has given. */
-  private record Given(long version, long session) {
+  /** A version, a slot and a session id that a store has given. */
+  private record Given(long version, long slot, long session) {
     boolean isAbove(Given other) {
-      return version > other.version && session > other.session;
+      return version > other.version && slot > other.slot && session > other.session;
     }
   }
 
@@ -84,7 +84,8 @@ public final class RestoreCheck {
     Invariant.check(then.isAbove(lost), "I10: %s is given after a restore, %s before", then, lost);
     Invariant.check(
         then.version() < Versions.FIRST_INEXACT
-            || !StateSummary.read(saved).versions().isCounting(),
+            || VersionCounter.bound(VersionCounter.toRestore(saved).lead(), new RestoreOffset(0))
+                >= Versions.FIRST_INEXACT,
         "I10: a double rounds the version %s after a restore",
         then.version());
     return restored;
@@ -112,7 +113,7 @@ public final class RestoreCheck {
     CommandResult result = apply(machine, new CommandId(session, 2, 1), open);
     var opened = (SessionAnswer.Alive) AnswerCodec.decode(result.answer());
     long version = machine.versions(List.of(Bytes.utf8(KEY))).get(0);
-    return new Given(version, opened.session());
+    return new Given(version, machine.applied(), opened.session());
   }
 
   private static CommandResult apply(KvStateMachine machine, CommandId id, Command command) {
