@@ -332,7 +332,7 @@ final class ServerParts implements AutoCloseable {
             .specs());
     var turns = new BlockingAcquire(changeWaits, access);
     commands.addBelow("synod", store.specsBelow("synod").stream().map(turns::addTo).toList());
-    commands.addBelow("synod", new WatchCommands(pubSub, store, access).specs());
+    commands.addBelow("synod", new WatchCommands(pubSub, replica, store, access).specs());
     commands.addBelow("synod", List.of(new ChangesCommand(replica, changeWaits, access).spec()));
   }
 

@@ -62,6 +62,18 @@ final class WatchesTest extends ClientFixture {
   }
 
   @Test
+  void reportsAGapAndGoesOnIfItsVersionIsOfAnotherStore() {
+    client.watch("k", set() + 1_000_000, listener);
+    pass(200);
+    long next = store().tokenBound() + 1;
+
+    long written = set();
+
+    assertEquals(List.of("lost " + next, "set " + written), events);
+    assertEquals(2, sent("SYNOD WATCH").size());
+  }
+
+  @Test
   void doesNotGoBackAtALaggingReplicaAfterItsVersionWasTooOld() {
     pass(20);
     SimulatedReplica first = local.connected().orElseThrow();

@@ -39,6 +39,9 @@ public final class Subscription {
   /** Tells the answer to the last request from those to earlier ones. */
   private long generation;
 
+  /** The generation of the request that has followed a refusal of the version by its replica. */
+  private long afterRefusal = -1;
+
   /** Wakes a caller that waits until the store has told where "now" is. */
   private Optional<Runnable> caller = Optional.empty();
 
@@ -179,6 +182,7 @@ public final class Subscription {
       confirmed(((Push) reply).number(2));
     } else if (failure.is("TOOOLD")) {
       hasGap = true;
+      afterRefusal = generation + 1;
       request();
     } else if (failure.is("ERR") && skipsRenewals) {
       request(false); // a replica of version 0.8 lacks the option
@@ -192,7 +196,7 @@ public final class Subscription {
 
   private void confirmed(long next) {
     isConfirmed = true;
-    if (hasGap && next <= version) {
+    if (hasGap && next <= version && generation != afterRefusal) {
       // Another replica has reported the gap. This one lags, and would repeat older changes.
       hasGap = false;
       request();

@@ -21,6 +21,7 @@ import synod.server.call.CommandSpec;
 import synod.server.call.Outcomes;
 import synod.server.call.Watch;
 import synod.server.pubsub.ChangeReader.Batch;
+import synod.store.events.ChangeHistory;
 import synod.store.events.SlotEvents.KeyChange;
 import synod.store.log.Outcome;
 
@@ -43,6 +44,9 @@ public final class ChangesCommand {
               SYNOPSIS + ": the version to go on from, and the changes since the given one")
           .in(Category.PUBSUB, Category.BLOCKING)
           .with(Trait.NOT_IN_TRANSACTION, Trait.ONLY_ASKS);
+
+  static final Reply OF_ANOTHER_STORE =
+      new Reply.Failure("TOOOLD this store has never had that version: read the keys");
 
   private final ReplicatedStore replica;
   private final ChangeWaits waits;
@@ -110,6 +114,7 @@ public final class ChangesCommand {
 
   private void execute(Call call) {
     Request request = parse(call);
+    request.from().ifPresent(from -> requireUnrounded(from, waits.history()));
     int database = call.database();
     Predicate<KeyChange> shows =
         change ->
@@ -124,6 +129,16 @@ public final class ChangesCommand {
     replica.read(time -> isUnknown(request), Outcomes.ifDone(call, begin));
   }
 
+  /**
+   * From a rounded version, a client would skip or repeat changes. One before the history is just
+   * too old: it may be of an old level, whose versions look like rounded ones.
+   */
+  static void requireUnrounded(long from, ChangeHistory history) {
+    if (Versions.mayBeRounded(from) && history.isKnown(from)) {
+      throw Versions.rounded();
+    }
+  }
+
   private boolean isUnknown(Request request) {
     return request.from().orElse(0) > waits.history().next();
   }
@@ -131,7 +146,7 @@ public final class ChangesCommand {
   /** A client with a version of an earlier store would otherwise miss all changes, and not know. */
   private void begin(Call call, Request request, ChangeWait wait, long beganAt) {
     if (isUnknown(request)) {
-      call.answer(new Reply.Failure("TOOOLD this store has never had that version: read the keys"));
+      call.answer(OF_ANOTHER_STORE);
     } else {
       wait.begin(request.from().orElseGet(waits.history()::next), beganAt, request.timeoutMs());
     }

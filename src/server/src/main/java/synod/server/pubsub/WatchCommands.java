@@ -13,11 +13,14 @@ import synod.commands.usage.Keys;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.commands.usage.Usage.Kind;
+import synod.replica.api.ReplicatedStore;
 import synod.server.auth.AccessControl;
 import synod.server.call.Call;
 import synod.server.call.CommandSpec;
+import synod.server.call.Outcomes;
 import synod.server.call.Watch;
 import synod.server.data.StoreAccess;
+import synod.store.events.ChangeHistory;
 import synod.store.keys.PrefixEntries;
 
 /**
@@ -52,11 +55,14 @@ public final class WatchCommands {
           + " | PREFIX prefix [FROM version] [SKIP RENEWALS] MARKS";
 
   private final PubSub pubSub;
+  private final ReplicatedStore replica;
   private final StoreAccess store;
   private final AccessControl access;
 
-  public WatchCommands(PubSub pubSub, StoreAccess store, AccessControl access) {
+  public WatchCommands(
+      PubSub pubSub, ReplicatedStore replica, StoreAccess store, AccessControl access) {
     this.pubSub = pubSub;
+    this.replica = replica;
     this.store = store;
     this.access = access;
   }
@@ -121,11 +127,39 @@ public final class WatchCommands {
         hasStart ? Versions.parse(call.argument(first + 1)) : next, hasMarks, skips);
   }
 
-  /** Answers the version from which the client would have to watch in order to miss nothing. */
+  /**
+   * A version that this replica has not reached comes from one that is ahead, or from another
+   * store. Only a read tells which. A waiter for a lock repeats its request anyway.
+   */
   private void watch(Call call) {
     Watch watch = watchOf(call);
+    ChangeHistory history = pubSub.history();
+    Watch.Options options = optionsOf(call, watch.kind(), history.next());
+    if (watch.kind().hasOwner()) {
+      begin(call, watch, options);
+      return;
+    }
+    ChangesCommand.requireUnrounded(options.from(), history);
+    if (options.from() <= history.next()) {
+      begin(call, watch, options);
+    } else {
+      replica.read(
+          time -> options.from() > history.next(),
+          Outcomes.ifDone(call, read -> beginAfterRead(call, watch, options)));
+    }
+  }
+
+  private void beginAfterRead(Call call, Watch watch, Watch.Options options) {
+    if (options.from() > pubSub.history().next() || call.connection().state().isClosing()) {
+      call.answer(ChangesCommand.OF_ANOTHER_STORE);
+    } else {
+      begin(call, watch, options);
+    }
+  }
+
+  /** Answers the version from which the client would have to watch in order to miss nothing. */
+  private void begin(Call call, Watch watch, Watch.Options options) {
     long next = pubSub.history().next();
-    Watch.Options options = optionsOf(call, watch.kind(), next);
     if (!call.connection().subscriptions().watch(call, watch, options)) {
       throw new CommandError(
           String.format(

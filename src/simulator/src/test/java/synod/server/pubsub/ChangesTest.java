@@ -43,6 +43,37 @@ final class ChangesTest extends WatchFixture {
   }
 
   @Test
+  void noWatchBeginsAtARoundedVersion() {
+    run("SYNOD FENCE 1695344645026873300");
+    run("SET p1 a");
+    long version = nextVersion();
+    for (int i = 0; i < 10; i++) {
+      run("SET p2 " + i);
+    }
+    long nearest = (long) (double) version;
+
+    for (long rounded : List.of(nearest, nearest + 256, version / 100 * 100)) {
+      for (String request : List.of("CHANGES PREFIX p", "WATCH PREFIX p", "WATCH p2")) {
+        String reply = client().ask("SYNOD " + request + " FROM " + rounded);
+        assertTrue(reply.contains("was rounded"), reply);
+      }
+    }
+    assertEquals(10, follow("PREFIX p", version, " COUNT 1").size());
+    assertEquals(9, follow("PREFIX p", version + 1, " COUNT 1").size());
+  }
+
+  @Test
+  void noWatchBeginsAtAVersionThatTheStoreHasNotReached() {
+    TestClient watcher = client();
+
+    String reply = watcher.ask("SYNOD WATCH PREFIX p FROM " + (nextVersion() + 1_000));
+
+    assertTrue(reply.contains("TOOOLD"), reply);
+    assertTrue(
+        brief(watcher.ask("SYNOD WATCH PREFIX p FROM " + nextVersion())).startsWith("watch"));
+  }
+
+  @Test
   void itReturnsEachKindOfChangeOfItsKeysAndDatabase() {
     long start = nextVersion();
     run("MSET p 1 q 2 p1 3");
