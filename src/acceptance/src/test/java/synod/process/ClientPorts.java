@@ -31,6 +31,13 @@ public interface ClientPorts extends RealCluster {
     }
   }
 
+  /** Any command at that replica. */
+  default Object call(int id, String name, String... arguments) {
+    try (Jedis jedis = connect(id)) {
+      return jedis.sendCommand(() -> name.getBytes(UTF_8), arguments);
+    }
+  }
+
   default Status status(int id) {
     return StatusParser.parse(fields(id, "STATUS"));
   }

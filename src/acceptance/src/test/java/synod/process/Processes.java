@@ -367,13 +367,6 @@ public final class Processes implements ClientPorts, AutoCloseable {
     return call(id, "SYNOD", arguments);
   }
 
-  /** Any command at that replica. */
-  public Object call(int id, String name, String... arguments) {
-    try (Jedis jedis = connect(id)) {
-      return jedis.sendCommand(() -> name.getBytes(UTF_8), arguments);
-    }
-  }
-
   /** A number in {@code INFO} of that replica. */
   public long info(int id, String field) {
     try (Jedis jedis = connect(id)) {

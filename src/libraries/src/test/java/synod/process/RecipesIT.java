@@ -1,6 +1,7 @@
 package synod.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +44,8 @@ final class RecipesIT {
 
   /** By the name of its lock. */
   private final Map<String, Program> programs = new LinkedHashMap<>();
+
+  private Map<String, String> variables = Map.of();
 
   @AfterEach
   void stop() {
@@ -85,9 +89,49 @@ final class RecipesIT {
   void theyDoNotRetryAWrongPassword(Processes cluster, @TempDir Path home) throws IOException {
     start(home, List.of(url("nobody:wrong@", cluster.clientPort(1))));
 
+    awaitLines(line -> line.contains("invalid username"));
+  }
+
+  @Test
+  void theyNameAnUnknownAuthorityAndWorkAboveExactDoubles(@TempDir Path home) throws IOException {
+    Path certificates = home.resolve("certificates");
+    try (TlsCluster cluster = new TlsCluster(home, certificates)) {
+      cluster.awaitSettled(Processes.THREE);
+      List<String> urls = List.of(cluster.url(1));
+      start(Files.createDirectory(home.resolve("untrusting")), urls);
+      awaitLines(line -> line.matches(".*cannot use the replica 127.0.0.1:\\d+: .*certificate.*"));
+      assertFalse(output().contains(urls.getFirst()));
+      stop();
+
+      cluster.call(1, "SYNOD", "FENCE", "1695344645026873300");
+      String authority = certificates.resolve("ca.pem").toString();
+      variables = Map.of("NODE_EXTRA_CA_CERTS", authority, "SSL_CERT_FILE", authority);
+      start(Files.createDirectory(home.resolve("trusting")), urls);
+      useInexactStore(cluster);
+    }
+  }
+
+  private void useInexactStore(TlsCluster cluster) {
+    awaitAll("copy");
+    cluster.call(1, "SET", "conf/step", "1");
+    awaitAll("first has");
+    programs.forEach((lock, program) ->
+        assertEquals(
+            ((List<?>) cluster.call(1, "SYNOD", "TOKEN", lock)).getFirst(),
+            number(program, "first has")));
+
+    cluster.call(1, "SYNOD", "LOCK", "conf/entry", "up", "PX", "60000");
+    awaitAll("copy entry=up step=1");
+    cluster.call(1, "SYNOD", "RENEW", "conf/entry", "up", "PX", "60000");
+    awaitRenewals(cluster, 1);
+    cluster.call(1, "SET", "conf/step", "2");
+    awaitAll("first kept it");
+    awaitAll("second has");
     for (Program program : programs.values()) {
-      Await.until(
-          "it fails", () -> program.lines().toString().contains("invalid username"), this::output);
+      assertEquals(
+          List.of("copy", "copy step=1", "copy entry=up step=1", "copy entry=up step=2"),
+          program.lines().stream().filter(line -> line.startsWith("copy")).toList());
+      assertTrue(number(program, "second has") > number(program, "first has"), this::output);
     }
   }
 
@@ -127,7 +171,9 @@ final class RecipesIT {
     List<String> command = new ArrayList<>(program);
     command.add(lock);
     command.addAll(urls);
-    programs.put(lock, Programs.launch(folder, command.toArray(String[]::new)));
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    builder.environment().putAll(variables);
+    programs.put(lock, Programs.launch(folder, builder));
   }
 
   /** The rest of the first line that begins so. */
@@ -146,6 +192,13 @@ final class RecipesIT {
     Await.until(
         start,
         () -> programs.values().stream().allMatch(each -> said(each, start).isPresent()),
+        this::output);
+  }
+
+  private void awaitLines(Predicate<String> isWanted) {
+    Await.until(
+        "each has the line",
+        () -> programs.values().stream().allMatch(each -> each.lines().stream().anyMatch(isWanted)),
         this::output);
   }
 
@@ -177,7 +230,7 @@ final class RecipesIT {
   }
 
   /** Afterwards the owners have left the replica that hangs. */
-  private void awaitRenewals(Processes cluster, int at) {
+  private void awaitRenewals(ClientPorts cluster, int at) {
     for (String lock : programs.keySet()) {
       long[] before = {Long.MAX_VALUE};
       Await.until(

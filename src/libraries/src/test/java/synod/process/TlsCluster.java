@@ -53,6 +53,10 @@ final class TlsCluster implements ClientPorts, AutoCloseable {
     return ports.get(3 * id - 1);
   }
 
+  String url(int id) {
+    return "rediss://:" + PASSWORD + "@127.0.0.1:" + clientPort(id);
+  }
+
   void kill(int id) {
     replicas.get(id - 1).kill();
   }
