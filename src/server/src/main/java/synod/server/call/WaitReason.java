@@ -52,7 +52,9 @@ public enum WaitReason {
   /** The event loop serves others. The connection's next time slice ends the wait. */
   SLICE(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
-  /** It would exceed {@code clients.max-in-flight}, or 1,024 arguments. Replies end the wait. */
+  /**
+   * It would exceed {@code clients.max-in-flight}, or 1,024 possible keys. Replies end the wait.
+   */
   IN_FLIGHT(ReadAhead.UNDER_OVERLOAD, Guard.OVERLOAD),
 
   /** The connection's requests in flight are expected to take long. Their replies end the wait. */

@@ -8,6 +8,7 @@ import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
+import synod.commands.usage.Usage;
 import synod.server.call.Call;
 import synod.server.call.CommandTable;
 import synod.server.call.Transaction;
@@ -22,7 +23,8 @@ import synod.server.pubsub.WatchCommands;
  * requests before it, which may have opened a transaction.
  *
  * @param bytes the size of the request, or of the transaction that it runs
- * @param arguments the number of arguments in that request or transaction
+ * @param arguments the number of arguments in that request or transaction; 1 for a write that names
+ *     one key and stores nothing
  * @param kind equal for commands that probably cost the same, such as the calls of one script
  */
 record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
@@ -85,7 +87,16 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     Order order = orderOf(call);
     Effort effort = order == Order.WRITE ? effortOf(call) : Effort.PLAIN;
     int kind = effort == Effort.PLAIN ? 0 : kindOfLong(call.arguments());
-    return new Demand(order, call.request().bytes(), call.size(), effort, kind);
+    long arguments = effort == Effort.PLAIN && isRemovalOfOneKey(call) ? 1 : call.size();
+    return new Demand(order, call.request().bytes(), arguments, effort, kind);
+  }
+
+  /**
+   * Such as the renewal of a lock. Beside long scripts a connection has few round trips, and the
+   * holder of thousands of locks must renew them all in those.
+   */
+  private static boolean isRemovalOfOneKey(Call call) {
+    return call.kind() == Usage.Kind.REMOVE && call.command().usage().keys().areOne();
   }
 
   private static Demand ofCarried(Call call, CommandList commands) {

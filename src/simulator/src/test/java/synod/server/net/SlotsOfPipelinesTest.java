@@ -2,9 +2,11 @@ package synod.server.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.tools.sim.script.WorldSettings;
@@ -47,6 +49,23 @@ final class SlotsOfPipelinesTest extends SimulatedFixture {
           """)
   void writesShareTheirSlotAcross(String first, String between, long slots) {
     assertEquals(slots, slotsOfWrites(first, between));
+  }
+
+  /** Beside long scripts, each slot takes a good part of a second. */
+  @ParameterizedTest
+  @ValueSource(strings = {"SYNOD RENEW lock ann PX 9000", "PEXPIRE lock 9000"})
+  void twoThousandRenewalsNeedFewSlots(String renewal) {
+    TestClient client = connect();
+    client.ask("SYNOD LOCK lock ann PX 9000");
+    long before = loggedSlots();
+
+    client.send((renewal + "\r\n").repeat(2000));
+
+    for (int i = 0; i < 2000; i++) {
+      assertTrue(client.reply().startsWith(":"));
+    }
+    long slots = loggedSlots() - before;
+    assertTrue(slots <= 4, slots + " slots");
   }
 
   /**

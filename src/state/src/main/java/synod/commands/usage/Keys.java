@@ -128,6 +128,11 @@ public enum Keys {
     return keys;
   }
 
+  /** Whether each request has exactly one key. */
+  public boolean areOne() {
+    return first == last && first > 0 && !areMovable();
+  }
+
   /** Whether the other arguments tell where the keys are. */
   public boolean areMovable() {
     return (this != NONE && first == 0) || this == FIRST_AND_COUNTED || haveMovableTarget();
