@@ -25,7 +25,10 @@ final class NamesTest extends ClientFixture {
   }
 
   private void assertHandsOver(Supplier<CompletableFuture<HeldLock>> acquire) {
-    assertEndsAfter(acquire.get().join()::close, acquire.get());
+    HeldLock first = acquire.get().join();
+    CompletableFuture<HeldLock> second = acquire.get();
+    assertEndsAfter(first::close, second);
+    second.join().release().join();
   }
 
   @ParameterizedTest(name = "{index}")
