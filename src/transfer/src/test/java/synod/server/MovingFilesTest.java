@@ -182,7 +182,7 @@ final class MovingFilesTest extends MovingFixture {
     assertRefuses(text.substring(0, whole.length / 2), "is truncated");
     assertRefuses(text.substring(0, whole.length - 1), "is truncated");
     assertRefuses(text.replace("value77", "value78"), "checksum does not match");
-    assertRefuses("REDIS0016c" + text.substring(9), "has a newer format");
+    assertRefuses("REDIS0099c" + text.substring(9), "has a newer format");
     assertRefuses(gzipped(whole), "gunzip");
     assertRefuses(commands, "(AOF)");
     assertRefuses(text + commands, "(AOF)");
