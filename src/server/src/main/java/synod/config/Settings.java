@@ -18,7 +18,6 @@ import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.proposer.ProposerSettings;
 import synod.store.log.Command.SessionRequest;
 
 /**
@@ -32,7 +31,7 @@ import synod.store.log.Command.SessionRequest;
  *   <li>Every queue has room for the requests that one connection has in flight.
  * </ol>
  *
- * @param downtime whether times to live count the time in which all replicas were down
+ * @param countsDowntime whether times to live count the time in which all replicas were down
  * @param effective every key with its value, as the file would have it, in a fixed order
  * @param warnings a line for each setting that has no effect any more, or probably another one than
  *     it seems to have
@@ -43,7 +42,7 @@ public record Settings(
     Quorums quorums,
     Liveness liveness,
     Ring ring,
-    ProposerSettings.Downtime downtime,
+    boolean countsDowntime,
     Proposing proposing,
     Gateway gateway,
     Sessions sessions,
@@ -418,7 +417,7 @@ public record Settings(
         epoch.quorums(),
         liveness,
         ring,
-        downtime,
+        countsDowntime,
         proposing,
         gateway,
         sessions,

@@ -72,7 +72,7 @@ final class SettingsReader {
             quorums(configured),
             liveness(),
             ring(),
-            downtime(),
+            countsDowntime(),
             proposing(),
             gateway(),
             sessions(),
@@ -192,11 +192,11 @@ final class SettingsReader {
         keys.flag("ring.replace-slow-leader", true));
   }
 
-  private ProposerSettings.Downtime downtime() {
+  private boolean countsDowntime() {
     String word =
         keys.text(
             "clocks.count-downtime", "auto", "(?i)auto|always|never", "auto, always or never");
-    return ProposerSettings.Downtime.valueOf(word.toUpperCase(Locale.ROOT));
+    return !word.equalsIgnoreCase("never");
   }
 
   private Proposing proposing() {

@@ -77,7 +77,8 @@ final class RoleFactory {
             ProposerSettings.Group.of(epoch),
             timing(settings),
             sizes(settings),
-            new ProposerSettings.Stamps(parts.platform().hooks().levels(), settings.downtime()));
+            new ProposerSettings.Stamps(
+                parts.platform().hooks().levels(), settings.countsDowntime()));
     Lease.Holder lease =
         epoch.leases() ? new LeaderLease(parts.lease(), epoch.voters()) : Lease.Holder.NONE;
     var proposer =

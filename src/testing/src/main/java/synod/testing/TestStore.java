@@ -57,7 +57,6 @@ public final class TestStore implements AutoCloseable {
       liveness { tick = 20 ms, keep-alive = 100 ms, suspect = 500 ms }
       ring.ping-interval = 150 ms
       log.max-slots = 10000
-      clocks.count-downtime = always
       sessions.time = 3650 d
       store.max-memory = 80 %
       """;

@@ -3,7 +3,6 @@ package synod.paxos.proposer;
 import java.util.ArrayList;
 import java.util.List;
 import synod.base.Invariant;
-import synod.base.Level;
 import synod.base.Levels;
 import synod.paxos.Epoch;
 import synod.paxos.Quorums;
@@ -41,7 +40,7 @@ public record ProposerSettings(
         new Group(0, 1, List.of()),
         timing,
         sizes,
-        new Stamps(Levels.SPOKEN, Downtime.AUTO));
+        new Stamps(Levels.SPOKEN, /* countsDowntime= */ true));
   }
 
   /** Returns all replicas that receive the batches: the voters, and then the non-voting members. */
@@ -73,26 +72,13 @@ public record ProposerSettings(
     }
   }
 
-  /** The settings that determine the level and the timestamp of a batch. */
-  public record Stamps(Levels levels, Downtime downtime) {}
-
   /**
-   * Whether the log time includes periods in which all replicas were down, as measured by wall
-   * clocks.
+   * The settings that determine the level and the timestamp of a batch.
+   *
+   * @param countsDowntime whether the log time includes periods in which all replicas were down, as
+   *     measured by wall clocks
    */
-  public enum Downtime {
-    /**
-     * Downtime counts, but not with a sole voter below {@link Level#LOCKS_IN_DOWNTIME}: one wrong
-     * wall clock would end locks.
-     */
-    AUTO,
-    ALWAYS,
-    NEVER;
-
-    boolean counts(int voters, int level) {
-      return this == ALWAYS || (this == AUTO && (voters > 1 || level >= Level.LOCKS_IN_DOWNTIME));
-    }
-  }
+  public record Stamps(Levels levels, boolean countsDowntime) {}
 
   /**
    * Intervals and timeouts, in ms.

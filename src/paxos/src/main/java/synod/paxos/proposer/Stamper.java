@@ -76,7 +76,7 @@ final class Stamper {
     long now = clock.source().elapsed();
     long passed = now - before.at();
     if (byDay > passed) {
-      boolean counts = settings.stamps().downtime().counts(settings.replicas().size(), level);
+      boolean counts = settings.stamps().countsDowntime();
       out.emit(new Event.Downtime(byDay - passed, counts));
       passed = counts ? byDay : passed;
     }

@@ -22,7 +22,6 @@ import synod.paxos.Probe;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
 import synod.paxos.Run;
-import synod.paxos.proposer.ProposerSettings.Downtime;
 import synod.paxos.time.LogClock;
 import synod.paxos.time.LogTime;
 
@@ -37,20 +36,20 @@ class StamperTest {
   private long elapsed;
   private final Probe probe = new Probe(1);
   private final LogClock clock = Clocks.by(() -> elapsed, () -> DAY + elapsed);
-  private Stamper stamper = stamper(3, Downtime.AUTO);
+  private Stamper stamper = stamper(3, true);
 
-  private Stamper stamper(int voters, Downtime downtime) {
-    return new Stamper(settings(voters, downtime), clock);
+  private Stamper stamper(int voters, boolean countsDowntime) {
+    return new Stamper(settings(voters, countsDowntime), clock);
   }
 
-  private static ProposerSettings settings(int voters, Downtime downtime) {
+  private static ProposerSettings settings(int voters, boolean countsDowntime) {
     return new ProposerSettings(
         Probe.replicas(voters),
         Quorums.majority(voters),
         new ProposerSettings.Group(0, 1, List.of()),
         new ProposerSettings.Timing(100, 50, 500),
         new ProposerSettings.Sizes(2, 8, 16),
-        new ProposerSettings.Stamps(Levels.SPOKEN, downtime));
+        new ProposerSettings.Stamps(Levels.SPOKEN, countsDowntime));
   }
 
   private boolean applied(long slot, long time, long timeOfDay) {
@@ -109,17 +108,9 @@ class StamperTest {
   // ---------------------------------------------------------------- downtime
 
   @ParameterizedTest
-  @CsvSource({
-    "3, AUTO, 13, true",
-    "2, AUTO, 13, true",
-    "1, AUTO, 13, false",
-    "1, AUTO, 14, true",
-    "1, ALWAYS, 13, true",
-    "3, NEVER, 14, false"
-  })
-  void downtimeCountsAsTheOperatorWantsAndIsReported(
-      int voters, Downtime rule, int level, boolean counts) {
-    stamper = stamper(voters, rule);
+  @CsvSource({"3, 14, true", "2, 14, true", "1, 13, true", "1, 14, true", "3, 14, false"})
+  void downtimeCountsAsTheOperatorWantsAndIsReported(int voters, int level, boolean counts) {
+    stamper = stamper(voters, counts);
     clock.applied(9, new LogTime(7_000, DAY - HOUR, FORMER), level);
     clock.timeOfDay().agreed(DAY, VOTERS);
 
@@ -138,9 +129,7 @@ class StamperTest {
     running.timeOfDay().agreed(DAY, VOTERS);
 
     Batch opening =
-        new Stamper(settings(3, Downtime.AUTO), running)
-            .open(OURS, 10, probe.outbox())
-            .orElseThrow();
+        new Stamper(settings(3, true), running).open(OURS, 10, probe.outbox()).orElseThrow();
 
     assertTrue(opening.time() >= 7_000 + HOUR - MARGIN_MS);
     assertEquals(opening.time() - 7_000, before.downtimeOf(opening));

@@ -198,8 +198,6 @@ public enum Knob {
   OVERLOAD(0),
   /** How much clocks may run too fast or too slowly, in a thousand. */
   SKEW(0),
-  /** 1: a sole voter counts downtime by its wall clock too. */
-  SOLE_DOWNTIME(0),
 
   /** Tasks of an event loop in ten thousand that take long. The acceptor's thread is late, too. */
   HICCUPS(0),

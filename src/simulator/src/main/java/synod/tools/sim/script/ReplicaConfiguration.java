@@ -14,7 +14,6 @@ import synod.paxos.Epoch;
 import synod.paxos.Members;
 import synod.paxos.Quorums;
 import synod.paxos.ReplicaId;
-import synod.paxos.proposer.ProposerSettings.Downtime;
 
 /**
  * The settings of a simulated replica. Its times are shorter than the defaults, so that a run of a
@@ -66,7 +65,7 @@ final class ReplicaConfiguration {
         isNew ? Quorums.majority(ids.size()) : members.quorums(),
         isShipped ? DEFAULTS.liveness() : liveness(),
         isShipped ? DEFAULTS.ring() : new Settings.Ring(ms(100), ms(150), ms(500), true),
-        world.is(Knob.SOLE_DOWNTIME) ? Downtime.ALWAYS : Downtime.AUTO,
+        DEFAULTS.countsDowntime(),
         isShipped ? DEFAULTS.proposing() : proposing(),
         isShipped ? DEFAULTS.gateway() : gateway(),
         new Settings.Sessions(ms(world.get(Knob.SESSION_TIME)), world.number(Knob.SESSION_COUNT)),
