@@ -242,6 +242,9 @@ public final class Level {
   /** Tokens differ also as doubles, scripts print them whole, and each store has its own range. */
   public static final int DISTINCT_TOKENS = 15;
 
+  /** While it builds its index, {@code XREADGROUP CLAIM} also searches the other entries. */
+  public static final int UNINDEXED_CLAIMS = 15;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import synod.base.Bytes;
 import synod.base.DatabaseKey;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
@@ -255,7 +254,7 @@ final class Attempts {
 
   /** The consumer may be deleted in a slot that this replica has not applied yet. */
   private boolean isReport(Waiter waiter) {
-    return waiter.isUnseen && host.level() >= Level.POLL_REPORTS && findsNothing(waiter);
+    return waiter.isUnseen && findsNothing(waiter);
   }
 
   private long bytesPerElement(Waiter waiter) {
@@ -284,7 +283,8 @@ final class Attempts {
       waiter.client().hasFailed(outcome);
     }
     if (isFruitless) {
-      waitOn(waiter, isNothing);
+      // A CLAIM may have used up its slot to build its index. Its next attempt continues.
+      waitOn(waiter, isNothing && (!waiter.request().claims() || areKeysEmpty(waiter)));
     } else if (take.isPresent() && !(outcome instanceof Outcome.NotDone)) {
       popped(waiter, take.get(), outcome, reply);
     } else {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.base.DatabaseKey;
-import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.table.Wait;
@@ -90,10 +89,7 @@ public final class Waiters {
 
   /** Starts a wait. The client is answered when a key has data, or when its timeout expires. */
   public void begin(WaitingClient client, Wait request) {
-    if (request.claims() && host.level() > 0 && host.level() < Level.COORDINATION) {
-      client.answer(
-          Reply.error("CLAIM is new in this version: 'upgrade finish' in the console permits it"));
-    } else if (request.onlyReads()) {
+    if (request.onlyReads()) {
       // The stream id $ means the latest entry, so it must be resolved on an up-to-date state.
       read(client, request, () -> enter(client, request).ifPresent(this::confirm), client::answer);
     } else {

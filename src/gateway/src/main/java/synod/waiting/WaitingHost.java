@@ -16,9 +16,6 @@ import synod.store.log.Outcome;
 public interface WaitingHost {
   ReplicaId self();
 
-  /** The {@link synod.base.Level} of the log. */
-  int level();
-
   /** Returns the policy for popped elements whose delivery this replica never reports. */
   Orphans orphans();
 

@@ -713,11 +713,6 @@ final class WaitersTest {
     }
 
     @Override
-    public int level() {
-      return log.level;
-    }
-
-    @Override
     public Orphans orphans() {
       return Orphans.RETURN;
     }

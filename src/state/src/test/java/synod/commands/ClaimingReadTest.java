@@ -201,14 +201,33 @@ class ClaimingReadTest {
 
   @Test
   @Tag("slow")
-  void severalCallsIndexALargeBacklog() {
+  void theFirstCallFindsAnIdleEntryBeyondItsIndex() {
     add(60_000);
     read("a count 30000");
     read("a count 30000");
-    call("xclaim s g a 0 60000 idle 5000");
+    call("xclaim s g a 0 59999 60000 idle 5000");
+    call("xdel s 59999");
 
-    assertEquals("-", read("b claim 5000"));
     assertEquals("[s [[60000-0 [f v] 5000 2]]]", read("b claim 5000"));
+    assertEquals("-", read("b claim 5000"));
+    state.advance(5000);
+    assertTrue(read("c count 1 claim 5000").startsWith("[s [[1-0"));
+  }
+
+  @Test
+  @Tag("slow")
+  void atTheLevelBeforeSeveralCallsIndexALargeBacklog() {
+    StateMachineFixture old = new StateMachineFixture();
+    old.useLevel(Level.UNINDEXED_CLAIMS - 1);
+    old.call("xgroup create s g 0 mkstream");
+    IntStream.rangeClosed(1, 60_000).forEach(id -> old.call("xadd s " + id + " f v"));
+    old.call("xreadgroup group g a count 30000 streams s >");
+    old.call("xreadgroup group g a count 30000 streams s >");
+    old.call("xclaim s g a 0 60000 idle 5000");
+    String claim = "xreadgroup group g b claim 5000 streams s >";
+
+    assertEquals("-", shown(old.call(claim)));
+    assertEquals("[s [[60000-0 [f v] 5000 2]]]", shown(old.call(claim)));
   }
 
   @Test

@@ -197,11 +197,6 @@ public final class BlockedClients implements StoreEvents.Listener, WaitingHost {
   }
 
   @Override
-  public int level() {
-    return replica.level();
-  }
-
-  @Override
   public Orphans orphans() {
     return orphans;
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import synod.base.Level;
 import synod.server.SimulatedFixture;
@@ -121,11 +122,22 @@ final class WaitingForIdleEntriesTest extends SimulatedFixture {
     assertClaimed(waiting(request.split(" ")).reply(), 300, 1);
   }
 
+  /** At this level, a call finds only the entries that it has indexed. */
   @Test
-  void theLevelBeforeAsksToFinishTheUpgrade() {
-    startAtLevel(Level.COORDINATION - 1);
+  @Tag("slow")
+  @Tag("limits")
+  void theTimeoutDoesNotEndAWaitThatStillBuildsTheIndex() {
+    startAtLevel(Level.UNINDEXED_CLAIMS - 1);
     createGroup();
+    for (int i = 0; i < 11; i++) {
+      ask("EVAL", "for i = 1, 10000 do redis.call('XADD', KEYS[1], '0-*', 'f', 'v') end", "1", "s");
+      ask(request("busy", "COUNT 10000"));
+    }
+    ask("XCLAIM", "s", "g", "failed", "0", "0-110000", "IDLE", "7200000", "JUSTID");
 
-    assertTrue(ask(request("a", "BLOCK 0 CLAIM 300")).contains("upgrade finish"));
+    String reply = ask(request("a", "BLOCK 1 CLAIM 3600000"));
+
+    assertTrue(reply.startsWith("[[s, [[0-110000, [f, v], :72"), reply);
+    assertEquals("nil array", ask(request("a", "BLOCK 1 CLAIM 3600000")));
   }
 }

@@ -19,6 +19,7 @@ import synod.commands.stream.EntryId;
 import synod.commands.stream.GroupCommands;
 import synod.commands.stream.PendingEntryCommands;
 import synod.commands.stream.StreamEntry;
+import synod.commands.stream.StreamReadCommands;
 import synod.commands.table.WaitingCommands;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.StreamRead;
@@ -27,6 +28,8 @@ import synod.commands.usage.StreamRead;
 final class OldStreams {
   static final List<Difference> ALL =
       List.of(
+          below(Level.UNINDEXED_CLAIMS, "xreadgroup")
+              .runs((arguments, database) -> new IndexedClaims(arguments, database).readAll()),
           below(Level.POLL_REPORTS, "synod take").runs(WaitingCommands::takeInTime),
           below(Level.COORDINATION, "synod take").checks(OldStreams::checkHasNoClaim),
           below(Level.WHOLE_STREAM_READS, "xread", "xreadgroup")
@@ -109,6 +112,18 @@ final class OldStreams {
       if (arguments.size() < start + 3 || arguments.size() > start + 4) {
         throw CommandError.syntax();
       }
+    }
+  }
+
+  /** {@code CLAIM} finds only the entries that its index covers. */
+  private static final class IndexedClaims extends StreamReadCommands {
+    IndexedClaims(Arguments arguments, Database database) {
+      super(StreamRead.parse(arguments), database);
+    }
+
+    @Override
+    protected int searchedPerIndexed() {
+      return 0;
     }
   }
 

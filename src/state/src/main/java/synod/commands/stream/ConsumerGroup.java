@@ -399,19 +399,24 @@ public final class ConsumerGroup {
     return hasIndex() && !id.isAfter(indexed);
   }
 
-  /** Adds the next pending entries to {@link #byTime}, as many as the portion allows. */
-  void extendIndex(Portion portion) {
-    Optional<EntryId> from = indexed.next();
-    if (from.isEmpty()) {
-      return;
+  /** Visits the pending entries that {@link #byTime} does not cover yet, in the order of ids. */
+  void scanUnindexed(Predicate<Pending> visitor) {
+    indexed.next().ifPresent(from -> scanPending(from, visitor));
+  }
+
+  /** Adds as many pending entries to {@link #byTime} as the portion allows, and counts them. */
+  int extendIndex(Portion portion) {
+    if (indexed.equals(EntryId.MAX)) {
+      return 0;
     }
     List<Pending> next = new ArrayList<>();
-    scanPending(from.get(), entry -> next.add(entry) && portion.add(0));
+    scanUnindexed(entry -> next.add(entry) && portion.add(0));
     if (next.size() > MAX_PENDING_IF_OVERFULL && stream.isStoreOverfull()) {
       throw RefusalCode.NO_ROOM.error();
     }
     next.forEach(byTime()::add);
     indexed = next.isEmpty() || portion.hasRoom() ? EntryId.MAX : next.getLast().id();
     save();
+    return next.size();
   }
 }

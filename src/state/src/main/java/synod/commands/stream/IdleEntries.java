@@ -14,14 +14,19 @@ import synod.commands.stream.ConsumerGroup.Pending;
  * pending entries.
  */
 final class IdleEntries {
+  /** To visit so many pending entries costs about as much as to index one. */
+  static final int SEARCHED_PER_INDEXED = 20;
+
   private final ConsumerGroup group;
   private final Portion portion;
   private final Database database;
+  private final int searchedPerIndexed;
 
   private final List<StreamEntry> found = new ArrayList<>();
   private final List<EntryId> deleted = new ArrayList<>();
 
-  IdleEntries(ConsumerGroup group, Portion portion, Database database) {
+  IdleEntries(ConsumerGroup group, Portion portion, Database database, int searchedPerIndexed) {
+    this.searchedPerIndexed = searchedPerIndexed;
     this.group = group;
     this.portion = portion;
     this.database = database;
@@ -39,9 +44,12 @@ final class IdleEntries {
    * need not skip it again.
    */
   List<Reply> claim(Bytes consumer, long minIdleMs, long count) {
-    group.extendIndex(portion);
+    long indexed = group.extendIndex(portion);
     group.byTime().scanUpTo(database.now() - minIdleMs, id -> gather(id) && found.size() < count);
     deleted.forEach(id -> group.byTime().remove(group.pending(id).orElseThrow()));
+    if (found.isEmpty() && indexed * searchedPerIndexed > 0) {
+      searchUnindexed(minIdleMs, indexed * searchedPerIndexed);
+    }
     List<Reply> replies = new ArrayList<>(found.size());
     for (StreamEntry entry : found) {
       Pending old = group.pending(entry.id()).orElseThrow();
@@ -52,6 +60,21 @@ final class IdleEntries {
       group.setActive(consumer, database.now());
     }
     return replies;
+  }
+
+  /**
+   * Finds one idle entry beyond an incomplete index, so that an empty reply does not hide it. The
+   * look-up of a deleted entry counts as much as indexing it.
+   */
+  private void searchUnindexed(long minIdleMs, long maxVisits) {
+    long[] left = {maxVisits};
+    group.scanUnindexed(entry -> {
+      if (entry.idle(database.now()) >= minIdleMs) {
+        group.stream().get(entry.id()).ifPresent(found::add);
+        left[0] -= searchedPerIndexed;
+      }
+      return found.isEmpty() && --left[0] > 0;
+    });
   }
 
   private boolean gather(EntryId id) {

@@ -65,7 +65,7 @@ public class StreamReadCommands {
   private final MemoryLimit memory;
   private final Portion portion;
 
-  private StreamReadCommands(StreamRead request, Database database) {
+  protected StreamReadCommands(StreamRead request, Database database) {
     this(request, Portion.largest(request.keys().size(), database), database);
   }
 
@@ -176,7 +176,7 @@ public class StreamReadCommands {
   private List<Reply> claimAndDeliver(StreamRead.Reader reader, ConsumerGroup group, long room) {
     long most = Math.min(request.count(), room);
     List<Reply> all =
-        new IdleEntries(group, portion, database)
+        new IdleEntries(group, portion, database, searchedPerIndexed())
             .claim(reader.consumer(), reader.minIdleMs().orElseThrow(), most);
     int claimed = all.size();
     if (claimed == 0 || (claimed < most && portion.hasRoom())) {
@@ -184,6 +184,11 @@ public class StreamReadCommands {
           .forEach(entry -> all.add(IdleEntries.reply(entry, 0, 0)));
     }
     return all;
+  }
+
+  /** For each pending entry that a claim indexes, it may search so many of the others. */
+  protected int searchedPerIndexed() {
+    return IdleEntries.SEARCHED_PER_INDEXED;
   }
 
   /** Without room it still finds one entry, which the group then refuses with an error. */
