@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import synod.base.UserText;
 import synod.diagnostics.Entry;
 import synod.diagnostics.Fact;
 import synod.diagnostics.MessageSummary;
@@ -168,7 +169,7 @@ public final class Ladder {
         replica -> head.append(String.format(Locale.ROOT, "%-" + COLUMN + "d", replica)));
     List<String> lines = new ArrayList<>(List.of(head.toString().stripTrailing()));
     for (Row row : rows) {
-      String line = row.text(columns, began);
+      String line = UserText.inLine(row.text(columns, began));
       lines.add(line.substring(0, Math.min(WIDTH, line.length())).stripTrailing());
     }
     return lines;

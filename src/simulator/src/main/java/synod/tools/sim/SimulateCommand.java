@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import synod.base.UserText;
 import synod.tools.sim.script.Script;
 import synod.tools.sim.swarm.Swarm;
 
@@ -34,12 +36,17 @@ final class SimulateCommand {
 
   private int runOne(Script script, SimulateOptions options) {
     RunOutput output = new RunOutput(script, options, out);
-    script.lines().forEach(out::println);
+    print(script.lines().stream());
     Simulation.Result result = new Simulation(script, output.observers()).go();
     out.println("----");
-    out.println(result);
+    print(result.toString().lines());
     output.finish();
     return result.failure().isPresent() ? VIOLATED : SOUND;
+  }
+
+  /** The keys and values of a script may have characters that steer a terminal. */
+  private void print(Stream<String> lines) {
+    lines.map(UserText::inLine).forEach(out::println);
   }
 
   private int runCampaign(SimulateOptions.Seeds options) {

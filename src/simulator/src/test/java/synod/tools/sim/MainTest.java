@@ -58,6 +58,19 @@ class MainTest {
     assertTrue(ladder.indexOf(accept) < ladder.indexOf(chosen), ladder);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--transcript", "--ladder"})
+  void noCharacterOfAScriptSteersTheTerminal(String option, @TempDir Path directory)
+      throws IOException {
+    String text = Files.readString(Path.of(SCRIPT)).replace("put 2 x 1", "put 2 x\033[2J 1\033c");
+    Path script = Files.writeString(directory.resolve("script.txt"), text);
+
+    assertEquals(0, simulate("--script", script.toString(), option), this::errorOutput);
+
+    assertTrue(output().contains("put 2 x\\x1b[2J 1\\x1bc"), this::output);
+    assertEquals(List.of(), output().lines().filter(line -> line.contains("\033")).toList());
+  }
+
   @Test
   void printsCommandsAsWords() {
     assertEquals(0, simulate("--script", SCRIPT, "--transcript"), this::errorOutput);

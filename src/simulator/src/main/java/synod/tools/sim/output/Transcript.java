@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import synod.base.UserText;
 import synod.paxos.Batch;
 import synod.paxos.CommandResult;
 import synod.paxos.Envelope;
@@ -36,7 +37,9 @@ public final class Transcript implements Observer {
 
   private void line(String text) {
     long micros = clock.getAsLong();
-    lines.accept(String.format(Locale.ROOT, "%6d.%03d %s", micros / 1_000, micros % 1_000, text));
+    lines.accept(
+        String.format(
+            Locale.ROOT, "%6d.%03d %s", micros / 1_000, micros % 1_000, UserText.inLine(text)));
   }
 
   @Override
