@@ -532,7 +532,12 @@ public final class KvStateMachine implements StateMachine, StoreReader {
   @Override
   public long memory() {
     Tables tables = storage.tables();
-    return Math.max(tables.footprint(), tables.memory() + applier.memoryOfScripts());
+    return Math.max(tables.footprint(), tables.memory() + memoryOfScripts());
+  }
+
+  @Override
+  public long memoryOfScripts() {
+    return applier.memoryOfScripts();
   }
 
   /** The part of {@link #footprint} that eviction cannot free. Only this makes a store full. */

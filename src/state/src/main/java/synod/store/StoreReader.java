@@ -78,6 +78,9 @@ public interface StoreReader {
   /** The heap memory that the state takes, in bytes. */
   long memory();
 
+  /** The part of {@link #memory} that compiled scripts and functions take, in bytes. */
+  long memoryOfScripts();
+
   /** The memory of the state as all replicas count it. The limit applies to this. */
   long footprint();
 

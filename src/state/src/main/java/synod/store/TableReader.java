@@ -234,6 +234,11 @@ final class TableReader implements StoreReader {
   }
 
   @Override
+  public long memoryOfScripts() {
+    return machine.memoryOfScripts();
+  }
+
+  @Override
   public long footprint() {
     return machine.footprint();
   }

@@ -104,6 +104,7 @@ public final class ReplicaInfo {
     Status.Resources resources = replica.status().resources();
     lines.put("used_memory_dataset", resources.memory());
     usage.bytesOfMachine().ifPresent(bytes -> putSize(lines, "total_system_memory", bytes));
+    putSize(lines, "used_memory_lua", replica.state().memoryOfScripts());
     putSize(lines, "maxmemory", resources.maxMemory());
     Caches caches = replica.state().caches();
     lines.put("maxmemory_policy", caches.policyOf(call.database()).text());

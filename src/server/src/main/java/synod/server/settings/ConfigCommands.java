@@ -1,5 +1,7 @@
 package synod.server.settings;
 
+import static java.util.Map.entry;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,16 +46,28 @@ public final class ConfigCommands {
   /** It is in the log, and not in the file. */
   private static final String POLICY = "maxmemory-policy";
 
-  /** The limits of small collections. They are a part of the level, so nothing changes them. */
+  /**
+   * The limits of small collections, also by the names that they had before Redis 7. They are a
+   * part of the level, so nothing changes them.
+   */
   private static final Map<String, String> PACKED_LIMITS =
-      Map.of(
-          "hash-max-listpack-entries", "512",
-          "hash-max-listpack-value", "64",
-          "set-max-intset-entries", "512",
-          "set-max-listpack-entries", "128",
-          "set-max-listpack-value", "64",
-          "zset-max-listpack-entries", "128",
-          "zset-max-listpack-value", "64");
+      Map.ofEntries(
+          entry("hash-max-listpack-entries", "512"),
+          entry("hash-max-ziplist-entries", "512"),
+          entry("hash-max-listpack-value", "64"),
+          entry("hash-max-ziplist-value", "64"),
+          entry("set-max-intset-entries", "512"),
+          entry("set-max-listpack-entries", "128"),
+          entry("set-max-listpack-value", "64"),
+          entry("zset-max-listpack-entries", "128"),
+          entry("zset-max-ziplist-entries", "128"),
+          entry("zset-max-listpack-value", "64"),
+          entry("zset-max-ziplist-value", "64"),
+          // A positive size counts items. A run of a list also ends at 512 bytes.
+          entry("list-max-listpack-size", "128"),
+          entry("list-max-ziplist-size", "128"),
+          entry("stream-node-max-bytes", "4096"),
+          entry("stream-node-max-entries", "100"));
 
   private final ServerSettings server;
   private final RunningSettings settings;

@@ -100,6 +100,16 @@ final class MonitoringTest extends SimulatedFixture {
     assertEquals(full, memoryField(client, "used_memory_peak"));
   }
 
+  @Test
+  void theMemoryOfLuaGrowsWithACompiledScript() {
+    TestClient client = connect();
+    long before = memoryField(client, "used_memory_lua");
+
+    client.call("EVAL", "return redis.call('SET', 'a', 'b')", "0").reply();
+
+    assertTrue(memoryField(client, "used_memory_lua") > before);
+  }
+
   private static long memoryField(TestClient client, String name) {
     String info = client.call("INFO", "memory").reply();
     return Long.parseLong(info.replaceFirst("(?s).*\n" + name + ":(\\d+).*", "$1"));

@@ -64,6 +64,10 @@ class ConfigCommandsTest extends SimulatedFixture {
   @ParameterizedTest
   @CsvSource({
     "hash-max-listpack-entries, HSET k f# v, listpack, hashtable",
+    "hash-max-ziplist-entries, HSET k f# v, listpack, hashtable",
+    "zset-max-ziplist-entries, ZADD k 0 m#, listpack, skiplist",
+    "list-max-listpack-size, RPUSH k 1, listpack, quicklist",
+    "list-max-ziplist-size, RPUSH k 1, listpack, quicklist",
     "set-max-intset-entries, SADD k #, intset, hashtable",
     "set-max-listpack-entries, SADD k m#, listpack, hashtable",
     "zset-max-listpack-entries, ZADD k 0 m#, listpack, skiplist"
@@ -84,6 +88,8 @@ class ConfigCommandsTest extends SimulatedFixture {
   @ParameterizedTest
   @CsvSource({
     "hash-max-listpack-value, HSET k f, hashtable",
+    "hash-max-ziplist-value, HSET k f, hashtable",
+    "zset-max-ziplist-value, ZADD k 0, skiplist",
     "set-max-listpack-value, SADD k, hashtable",
     "zset-max-listpack-value, ZADD k 0, skiplist"
   })
