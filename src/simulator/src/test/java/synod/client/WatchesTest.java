@@ -86,7 +86,7 @@ final class WatchesTest extends ClientFixture {
     refuse(request -> request.startsWith("SYNOD WATCH") && sent("SYNOD WATCH").size() == 2, "BUSY");
 
     client.watch("k", version, listener);
-    pass(100);
+    pass(400);
     world.network().heal();
     pass(3_000);
 
