@@ -245,6 +245,9 @@ public final class Level {
   /** While it builds its index, {@code XREADGROUP CLAIM} also searches the other entries. */
   public static final int UNINDEXED_CLAIMS = 15;
 
+  /** The state knows when each {@code CLIENT KILL} was sent. */
+  public static final int DATED_KILLS = 15;
+
   /**
    * The highest level that this version knows. It stamps its batches with this one.
    *

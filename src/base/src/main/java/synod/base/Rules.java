@@ -357,4 +357,9 @@ public record Rules(int level, Prices prices) {
   public boolean variesFirstVersion() {
     return level >= Level.DISTINCT_TOKENS;
   }
+
+  /** The record of a {@code CLIENT KILL} has the time at which it was sent. */
+  public boolean datesKills() {
+    return level >= Level.DATED_KILLS;
+  }
 }

@@ -158,7 +158,7 @@ final class ServerParts implements AutoCloseable {
     this.startupHold = new StartupHold(replica, replica, events, this::triedToCatchUp);
     holds.add(startupHold);
     this.pause = new Pause(holds, replica, replica::lacksQuorum, loop, connections);
-    this.kills = new Kills(replica, connections);
+    this.kills = new Kills(replica, replica::lacksQuorum, loop, connections);
     this.metrics =
         new Metrics(settings.cluster(), replica, stats, connections, memory, commands, loop);
     Passwords passwords = new Passwords();

@@ -281,7 +281,16 @@ final class WaitersTest {
     var miss = new SlotEvents.Miss(3, new DatabaseKey(0, Bytes.utf8("jobs")));
     role.applied(
         new SlotEvents(
-            List.of(), List.of(), List.of(), List.of(miss), List.of(), false, 0, 0, List.of()));
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(miss),
+            List.of(),
+            false,
+            List.of(),
+            0,
+            0,
+            List.of()));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import synod.base.Bytes;
 import synod.commands.CalledCommands;
 import synod.heap.Account;
 import synod.heap.Accounts;
@@ -80,6 +81,8 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
 
     /** Precedes the other events of its slot, so that they are checked against the new rights. */
     default void usersChanged() {}
+
+    default void killed(SlotEvents.Kill kill) {}
 
     default void applied(SlotEvents events) {}
 
@@ -162,6 +165,9 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
     changes += events.changes().size();
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
+    }
+    for (SlotEvents.Kill kill : events.kills()) {
+      post(kill.request().stream().mapToLong(Bytes::size).sum(), listener -> listener.killed(kill));
     }
     if (!any(Listener::wantsChanges)) {
       return;

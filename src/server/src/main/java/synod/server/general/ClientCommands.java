@@ -193,23 +193,32 @@ public final class ClientCommands {
    */
   private void kill(Call call) {
     if (call.size() == 3) {
-      int closed = closeAll(each -> each.client().address().equals(call.text(2)), call);
-      call.answer(closed == 0 ? Reply.error("No such client") : Reply.OK);
+      List<Connection> found = find(each -> each.client().address().equals(call.text(2)), call);
+      closeAll(found, call);
+      call.answer(found.isEmpty() ? Reply.error("No such client") : Reply.OK);
       return;
     }
     ClientFilters filters = ClientFilters.of(call, users);
-    Reply closed = new Reply.Int(closeAll(filters, call));
+    List<Connection> found = find(filters, call);
+    Reply closed = new Reply.Int(found.size());
     if (filters.concernsAllReplicas()) {
-      kills.passOn(call, () -> call.answer(closed));
+      kills.passOn(call, () -> closeAll(found, call), () -> call.answer(closed));
     } else {
+      closeAll(found, call);
       call.answer(closed);
     }
   }
 
-  private int closeAll(Predicate<Connection> isMeant, Call call) {
-    List<Connection> found = connections.present().filter(isMeant).toList();
+  /** A request may wait before it starts, and concerns no connection that has come meanwhile. */
+  private List<Connection> find(Predicate<Connection> isMeant, Call call) {
+    return connections
+        .present()
+        .filter(isMeant.and(each -> each.client().connectedAt() - call.arrivedAt() <= 0))
+        .toList();
+  }
+
+  private static void closeAll(List<Connection> found, Call call) {
     found.forEach(each -> close(each, call));
-    return found.size();
   }
 
   /** A client that closes its own connection still receives the reply. */

@@ -111,7 +111,7 @@ final class Requests {
               words.get(2).utf8().equals("write"),
               words.getFirst().utf8().equals("pause"));
       case "unpause" -> new Command.OfClients.Unpause();
-      case "kill" -> new Command.OfClients.Kill(new ReplicaId(1), words);
+      case "kill" -> new Command.OfClients.Kill(new ReplicaId(1), words, 0);
       default -> throw new IllegalArgumentException("no order for clients: " + words);
     };
   }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -167,20 +169,6 @@ final class ClientOrdersTest extends SimulatedFixture {
     assertEquals("[jobs, job]", worker.reply());
   }
 
-  @Test
-  void duringAnUpgradeOrdersHoldOnlyAtTheirReplica() {
-    startAtLevel(Level.CLIENT_ORDERS - 1);
-    TestClient other = at(3);
-    assertEquals("+OK", ask("CLIENT", "PAUSE", "5000", "WRITE"));
-    assertEquals(":0", ask("CLIENT", "KILL", "NAME", "none"));
-    TestClient writer = connect().call("SET", "k", "v");
-
-    assertEquals(0, loggedCommands());
-    assertEquals("+OK", other.ask("SET k v"));
-    assertFalse(writer.hasReply());
-    assertEquals("+OK", writer.reply());
-  }
-
   // ---------------------------------------------------------------- CLIENT KILL
 
   private TestClient annAt(int replica) {
@@ -218,20 +206,78 @@ final class ClientOrdersTest extends SimulatedFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, ClientOrders.KEPT_KILLS})
-  void aReplicaThatCatchesUpFromASnapshotObeysTheKills(int laterKills) {
+  @ValueSource(ints = {Level.OLDEST_SPOKEN, Level.NEWEST})
+  void hundredsOfKillsAtOnceCloseOnlyTheConnectionsThatTheyName(int level) {
+    startAtLevel(level);
     TestClient ann = annAt(3);
-    TestClient operator = at(1);
+    TestClient other = at(3);
+    List<TestClient> callers = Stream.generate(() -> at(1)).limit(200).toList();
     world.network().isolate(machine(3).self());
-    operator.send("CLIENT KILL USER ann\r\n" + "CLIENT KILL NAME none\r\n".repeat(laterKills));
-    TestClient writer = at(1);
-    while (machine(1).disk().truncated() <= machine(3).state().applied()) {
-      writer.ask("INCR k");
+
+    callers.getFirst().call("CLIENT", "KILL", "NAME", "shop");
+    callers.stream().skip(1).forEach(each -> each.call("CLIENT", "KILL", "NAME", "nobody"));
+    world.network().heal();
+    pass(2_000);
+
+    assertFalse(ann.holdsASocket());
+    assertEquals("+PONG", other.ask("PING"));
+    callers.forEach(each -> assertEquals(":0", each.reply()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLateKillSparesTheConnectionsThatCameAfterIt(boolean skipsToASnapshot) {
+    world.network().isolate(machine(3).self());
+    TestClient earlier = at(3);
+    pass(10);
+    at(1).ask("CLIENT KILL USER default");
+    TestClient later = at(3);
+    pass(100);
+    if (skipsToASnapshot) {
+      truncateBeyondReplica3();
     }
+
+    world.network().heal();
+
+    await("the connection is closed", () -> !earlier.holdsASocket());
+    assertEquals("+PONG", later.ask("PING"));
+  }
+
+  @Test
+  void aClientThatConnectsAgainAtOnceIsClosedOnce() {
+    TestClient ann = annAt(1);
+    TestClient operator = at(1).call("CLIENT", "KILL", "NAME", "shop");
+    await("the connection is closed", () -> !ann.holdsASocket());
+
+    TestClient again = at(3).call("CLIENT", "SETNAME", "shop");
+    pass(1_000);
+
+    assertEquals(":1", operator.reply());
+    assertTrue(again.holdsASocket());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2 * ClientOrders.KEPT_KILLS})
+  void aReplicaThatCatchesUpFromASnapshotObeysTheLastKills(int earlierKills) {
+    TestClient ann = annAt(3);
+    TestClient other = at(3);
+    List<TestClient> callers = Stream.generate(() -> at(1)).limit(earlierKills).toList();
+    world.network().isolate(machine(3).self());
+    callers.forEach(each -> each.call("CLIENT", "KILL", "NAME", "nobody"));
+    at(1).ask("CLIENT KILL USER ann");
+    truncateBeyondReplica3();
     assertTrue(ann.holdsASocket());
 
     world.network().heal();
 
     await("the connection is closed", () -> !ann.holdsASocket());
+    assertEquals("+PONG", other.ask("PING"));
+  }
+
+  private void truncateBeyondReplica3() {
+    TestClient writer = at(1);
+    while (machine(1).disk().truncated() <= machine(3).state().applied()) {
+      writer.ask("INCR k");
+    }
   }
 }

@@ -21,7 +21,8 @@ import synod.store.tables.StoredValue;
  * @param messages of {@code PUBLISH}
  * @param misses the attempts of blocked clients that found nothing to take
  * @param log lines that scripts have written
- * @param changeUsers whether a user has changed, or the orders for clients
+ * @param changeUsers whether a user has changed, or the pause of clients
+ * @param kills of {@code CLIENT KILL}
  * @param expired how many expired keys were removed, by the clean-up or by a write
  * @param evicted how many of the changes are evictions
  * @param orphaned held pops whose replicas have not reported on them
@@ -33,6 +34,7 @@ public record SlotEvents(
     List<Miss> misses,
     List<String> log,
     boolean changeUsers,
+    List<Kill> kills,
     int expired,
     int evicted,
     List<Orphaned> orphaned) {
@@ -64,6 +66,14 @@ public record SlotEvents(
    * dropped.
    */
   public record Orphaned(ReplicaId replica, long returned, long dropped) {}
+
+  /**
+   * A {@code CLIENT KILL} that a replica has passed on.
+   *
+   * @param number counts the kills of the log, from 1
+   * @param sentAt the time of the log when its client sent it, or a later one
+   */
+  public record Kill(long number, long sentAt, ReplicaId replica, List<Bytes> request) {}
 
   /**
    * A change of a key.
@@ -153,6 +163,7 @@ public record SlotEvents(
         && misses.isEmpty()
         && log.isEmpty()
         && orphaned.isEmpty()
+        && kills.isEmpty()
         && !changeUsers;
   }
 
@@ -183,6 +194,6 @@ public record SlotEvents(
   public SlotEvents withoutValues() {
     List<KeyChange> bare = changes.stream().map(KeyChange::superseded).toList();
     return new SlotEvents(
-        bare, notifications, messages, misses, log, changeUsers, expired, evicted, orphaned);
+        bare, notifications, messages, misses, log, changeUsers, kills, expired, evicted, orphaned);
   }
 }

@@ -9,6 +9,7 @@ import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.store.encoding.ByteReader;
 import synod.store.encoding.ByteWriter;
+import synod.store.events.SlotEvents;
 import synod.store.log.ClientsCodec;
 import synod.store.log.Command.OfClients;
 import synod.store.tables.LoggedTable;
@@ -18,13 +19,13 @@ import synod.store.tables.Undo;
 
 /**
  * What {@code CLIENT PAUSE} and {@code CLIENT KILL} have ordered for the clients of all replicas.
- * It is kept among the settings, so a replica that restarts or loads a snapshot misses nothing.
+ * It is kept among the settings, so a replica that restarts or loads a snapshot learns of it.
  *
  * <p>The replicas hold their clients during a pause. A replica may learn of it late, so the log
  * refuses the writes that reach it nevertheless.
  */
 public final class ClientOrders {
-  /** The state keeps this many of the last kills. */
+  /** The state keeps this many of the last kills, for a replica that skips to a snapshot. */
   public static final int KEPT_KILLS = 64;
 
   private static final Bytes PAUSE = Bytes.utf8("client-pause");
@@ -74,10 +75,16 @@ public final class ClientOrders {
     return settings.apply(KILLS).map(count -> ByteReader.of(count).readLong()).orElse(0L);
   }
 
-  /** One of the last {@link #KEPT_KILLS} kills. */
-  public OfClients.Kill kill(long number) {
-    Bytes record = settings.apply(nameOfKill(number)).orElseThrow();
-    return (OfClients.Kill) ClientsCodec.decode(ByteReader.of(record));
+  /**
+   * One of the last {@link #KEPT_KILLS} kills.
+   *
+   * @param time that of the state. It stands for the time of a kill whose record has none
+   */
+  public SlotEvents.Kill kill(long number, long time) {
+    ByteReader record = ByteReader.of(settings.apply(nameOfKill(number)).orElseThrow());
+    var kill = (OfClients.Kill) ClientsCodec.decode(record);
+    long sentAt = record.atEnd() ? time : record.readLong();
+    return new SlotEvents.Kill(number, sentAt, kill.replica(), kill.request());
   }
 
   private static Bytes nameOfKill(long number) {
@@ -105,14 +112,24 @@ public final class ClientOrders {
     if (command instanceof OfClients.Pause asked) {
       Pause pause = new Pause(keys.now() + asked.ms(), asked.isOfWrites(), asked.isEnforced());
       table.put(PAUSE, before.pauseAt(keys.now()).map(pause::and).orElse(pause).encode());
-    } else if (command instanceof OfClients.Kill) {
-      long number = before.kills() + 1;
-      table.put(KILLS, new ByteWriter(Long.BYTES).putLong(number).done());
-      table.put(nameOfKill(number), ClientsCodec.encode(command));
+      keys.events().userChanged();
+    } else if (command instanceof OfClients.Kill kill) {
+      keep(kill, before.kills() + 1, keys);
     } else {
       unpause(table);
+      keys.events().userChanged();
     }
-    keys.events().userChanged();
+  }
+
+  private static void keep(OfClients.Kill kill, long number, Keyspace keys) {
+    long sentAt = keys.now() - kill.waitedMs();
+    Bytes record = ClientsCodec.encode(kill);
+    if (keys.rules().datesKills()) {
+      record = new ByteWriter(record.size() + Long.BYTES).raw(record).putLong(sentAt).done();
+    }
+    keys.settings().put(KILLS, new ByteWriter(Long.BYTES).putLong(number).done());
+    keys.settings().put(nameOfKill(number), record);
+    keys.events().killed(new SlotEvents.Kill(number, sentAt, kill.replica(), kill.request()));
   }
 
   /** {@code WATCH} and {@code SCRIPT} pass through the log, but change no data. */

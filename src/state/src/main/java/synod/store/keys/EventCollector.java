@@ -54,6 +54,7 @@ public final class EventCollector {
   private long recordBytes;
 
   private boolean changeUsers;
+  private final List<SlotEvents.Kill> kills = new ArrayList<>();
   private boolean hasChangedOldCollection;
   private int expired;
   private int evicted;
@@ -81,6 +82,7 @@ public final class EventCollector {
         misses,
         log,
         changeUsers,
+        kills,
         expired,
         evicted,
         orphaned);
@@ -122,6 +124,10 @@ public final class EventCollector {
       changes.subList(count, changes.size()).clear();
       recordBytes = bytes;
     };
+  }
+
+  void killed(SlotEvents.Kill kill) {
+    kills.add(kill);
   }
 
   void userChanged() {

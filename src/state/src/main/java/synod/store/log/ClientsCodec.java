@@ -14,12 +14,14 @@ import synod.store.log.Command.OfClients;
  *   1 pause     ms (varint); 1 if it is only of writes, else 0; 1 if it is enforced, else 0
  *   2 unpause
  *   3 kill      the replica (varint); the number of words (varint), and each with its length
+ *   4 kill      the same, and the ms that it has waited (varint)
  * </pre>
  */
 public final class ClientsCodec {
   private static final int PAUSE = 1;
   private static final int UNPAUSE = 2;
   private static final int KILL = 3;
+  private static final int LATE_KILL = 4;
 
   private ClientsCodec() {}
 
@@ -34,8 +36,12 @@ public final class ClientsCodec {
       to.putByte(PAUSE).varint(pause.ms());
       to.putByte(pause.isOfWrites() ? 1 : 0).putByte(pause.isEnforced() ? 1 : 0);
     } else if (command instanceof OfClients.Kill kill) {
-      to.putByte(KILL).varint(kill.replica().number()).varint(kill.request().size());
+      to.putByte(kill.waitedMs() > 0 ? LATE_KILL : KILL);
+      to.varint(kill.replica().number()).varint(kill.request().size());
       kill.request().forEach(to::bytes);
+      if (kill.waitedMs() > 0) {
+        to.varint(kill.waitedMs());
+      }
     } else {
       to.putByte(UNPAUSE);
     }
@@ -47,8 +53,11 @@ public final class ClientsCodec {
       case PAUSE ->
           new OfClients.Pause(from.readVarint(), from.readByte() != 0, from.readByte() != 0);
       case UNPAUSE -> new OfClients.Unpause();
-      case KILL ->
-          new OfClients.Kill(CallCodec.replica(from), from.readList(1, ByteReader::readBytes));
+      case KILL, LATE_KILL ->
+          new OfClients.Kill(
+              CallCodec.replica(from),
+              from.readList(1, ByteReader::readBytes),
+              code == KILL ? 0 : from.readVarint());
       default -> throw new MalformedException("unknown command for clients " + code);
     };
   }

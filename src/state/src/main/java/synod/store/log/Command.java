@@ -190,8 +190,13 @@ public sealed interface Command {
     /** Ends the pause. */
     record Unpause() implements OfClients {}
 
-    /** A {@code CLIENT KILL} that this replica has run. */
-    record Kill(ReplicaId replica, List<Bytes> request) implements OfClients {}
+    /**
+     * A {@code CLIENT KILL} that this replica has run.
+     *
+     * @param waitedMs how long the request had waited at the replica; 0 below {@link
+     *     Level#DATED_KILLS}
+     */
+    record Kill(ReplicaId replica, List<Bytes> request, long waitedMs) implements OfClients {}
   }
 
   /**

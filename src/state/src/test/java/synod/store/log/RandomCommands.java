@@ -88,7 +88,7 @@ final class RandomCommands {
                 new Command.OfClients.Pause(
                     number() >>> 1, random.nextBoolean(), random.nextBoolean());
             case 1 -> new Command.OfClients.Unpause();
-            default -> new Command.OfClients.Kill(new ReplicaId(1), List.of(bytes(9), bytes(9)));
+            default -> new Command.OfClients.Kill(new ReplicaId(1), List.of(bytes(9), bytes(9)), random.nextInt(3));
           };
       default ->
           new Command.Announce(
