@@ -245,6 +245,9 @@ public final class Level {
   /** While it builds its index, {@code XREADGROUP CLAIM} also searches the other entries. */
   public static final int UNINDEXED_CLAIMS = 15;
 
+  /** A write that reaches the log during {@code CLIENT PAUSE} is postponed, and not refused. */
+  public static final int PAUSED_WRITES = 15;
+
   /** The state knows when each {@code CLIENT KILL} was sent. */
   public static final int DATED_KILLS = 15;
 

@@ -362,4 +362,9 @@ public record Rules(int level, Prices prices) {
   public boolean datesKills() {
     return level >= Level.DATED_KILLS;
   }
+
+  /** A pause postpones a client's write, and the later writes of its gateway. */
+  public boolean postponesPausedWrites() {
+    return level >= Level.PAUSED_WRITES;
+  }
 }

@@ -92,6 +92,8 @@ import synod.server.settings.RunningSettings;
 import synod.server.tracking.Tracking;
 import synod.server.tracking.TrackingCommands;
 import synod.store.StoreReader;
+import synod.store.log.Outcome.Cause;
+import synod.store.log.Outcome.NotDone;
 import synod.transport.ClientScheduler;
 import synod.transport.EventLoop;
 
@@ -176,7 +178,7 @@ final class ServerParts implements AutoCloseable {
     connections.keepReserve(reserve);
     var databases = new DatabaseSelection(settings.databases());
     this.trials = new Trials(replica, events, stats.longScript, connections::free);
-    this.writes = new ScriptWrites(replica, trials, loop);
+    this.writes = new ScriptWrites(pause.writes(), trials, loop);
     var reads =
         new StoreRead.Starter(replica, access, stats, new CacheReads(replica, loop), trials);
     this.blocked = new BlockedClients(replica, events, settings.orphans());
@@ -361,6 +363,7 @@ final class ServerParts implements AutoCloseable {
     blocked.sweep();
     changeWaits.sweep();
     trials.sweep();
+    pause.writes().release();
     sentinel.publishChanges();
   }
 
@@ -380,6 +383,7 @@ final class ServerParts implements AutoCloseable {
   CompletableFuture<Void> finish() {
     blocked.stop();
     trials.stop();
+    pause.writes().refuseAll(NotDone.of(Cause.STOPPING));
     return CompletableFuture.allOf(
         connections.all().stream().map(Connection::finish).toArray(CompletableFuture<?>[]::new));
   }

@@ -315,7 +315,8 @@ public final class Call {
     if (outcome instanceof Outcome.Unknown
         || (outcome instanceof Outcome.NotDone not
             && not.isTemporary()
-            && not.cause() != Outcome.Cause.SCRIPT_DROPPED)) {
+            && not.cause() != Outcome.Cause.SCRIPT_DROPPED
+            && not.cause() != Outcome.Cause.LEFT_IN_PAUSE)) {
       connection.hasBlocked(Guards.Guard.OUTAGE);
     }
   }

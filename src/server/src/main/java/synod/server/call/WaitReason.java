@@ -28,6 +28,7 @@ import synod.server.call.Guards.Guard;
  *   scripts.FirstAttempts  it may be endless, as one in flight is   that script has returned
  *   scripts.Trials         it has exceeded its budget               its trial has ended
  *   scripts.Retries        a copy with its number has a trial       that copy has its outcome
+ *   PausedWrites           CLIENT PAUSE has begun since its start   the pause ends
  *   gateway.Sender         the leader cannot take it: see there     it can, or the command timeout
  *   proposer.CommandQueue  a batch gathers, or the window is full   a slot is opened
  * after its slot

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import synod.base.Bytes;
-import synod.base.Level;
 import synod.commands.Arguments;
 import synod.commands.Reply;
 import synod.commands.script.ReadOnlyScripts;
@@ -25,9 +24,11 @@ import synod.server.call.Connections;
 import synod.server.call.Hold;
 import synod.server.call.Holds;
 import synod.server.call.Outcomes;
+import synod.server.call.PausedWrites;
 import synod.server.call.StoreEvents;
 import synod.server.call.WaitReason;
 import synod.store.keys.ClientOrders;
+import synod.store.log.Command;
 import synod.store.log.Command.OfClients;
 import synod.store.log.Outcome;
 import synod.transport.EventLoop;
@@ -38,7 +39,8 @@ import synod.transport.EventLoop;
  *
  * <p>The pause is in the state ({@link ClientOrders}), and runs by the time of the log. It is first
  * announced, so that all replicas hold new writes while those in flight end. Then it is enforced,
- * and its caller gets the reply. Below {@link Level#CLIENT_ORDERS} it holds only at this replica.
+ * and its caller gets the reply. A write that has started and not ended by then waits in {@link
+ * PausedWrites}.
  */
 public final class Pause implements Hold, StoreEvents.Listener {
   static final long MAX_MS = TimeUnit.DAYS.toMillis(365);
@@ -55,19 +57,16 @@ public final class Pause implements Hold, StoreEvents.Listener {
   private final EventLoop loop;
   private final Connections connections;
   private final ClientOrders orders;
+  private final PausedWrites startedWrites;
 
   /**
    * The ids of the clients that had left before the pause began. Redis would have run their
-   * requests by then, so the pause neither holds nor drops them until it is enforced.
+   * requests by then, so the pause does not drop them, and holds their writes only once it is
+   * enforced.
    */
   private final Set<Long> exempt = new HashSet<>();
 
   private Optional<ClientOrders.Pause> ofCluster = Optional.empty();
-
-  /** The pause of only this replica lasts until then, by the clock of the loop. */
-  private long ownEnd;
-
-  private boolean isOwnOfWrites;
 
   /** Present during a pause. */
   private Optional<EventLoop.Timer> expectedEnd = Optional.empty();
@@ -101,10 +100,31 @@ public final class Pause implements Hold, StoreEvents.Listener {
     this.lacksQuorum = lacksQuorum;
     this.store = store;
     this.loop = loop;
-    this.ownEnd = loop.now();
     this.orders = new ClientOrders(name -> store.state().setting(name));
     this.holds = holds;
     this.connections = connections;
+    this.startedWrites = new PausedWrites(store, this::holdsStarted, this::hasLeftInPause);
+  }
+
+  public PausedWrites writes() {
+    return startedWrites;
+  }
+
+  private boolean holdsStarted(Command write) {
+    return ofCluster.isPresent()
+        && ofCluster.get().isEnforced()
+        && holdsRequests()
+        && write.calls().stream().anyMatch(this::isPausedWrite);
+  }
+
+  private boolean isPausedWrite(List<Bytes> request) {
+    return RedisCommands.find(new Arguments(request))
+        .filter(known -> writes(known.usage(), request) && ClientOrders.isPaused(known.usage()))
+        .isPresent();
+  }
+
+  private boolean hasLeftInPause(Connection connection) {
+    return connection.state().hasEnded() && !exempt.contains(connection.client().id());
   }
 
   @Override
@@ -117,9 +137,12 @@ public final class Pause implements Hold, StoreEvents.Listener {
         || passes(call)
         || (isOfWrites() && !mayWrite(call))
         || exempt.contains(call.client().id())
-        || remainingNanos() <= 0
-        // The time of the log stands still then, and the request could wait for good.
-        || (ownNanos() <= 0 && lacksQuorum.getAsBoolean());
+        || !holdsRequests();
+  }
+
+  /** Without a quorum the time of the log stands still, and a request could wait for good. */
+  private boolean holdsRequests() {
+    return remainingMs() > 0 && !lacksQuorum.getAsBoolean();
   }
 
   /** The commands that show or end a pause are never held. */
@@ -130,7 +153,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
 
   /** Names the pause in the status of this replica; empty if there is none. */
   String describe() {
-    long left = remainingNanos();
+    long left = remainingMs();
     if (left <= 0) {
       return "";
     }
@@ -139,41 +162,24 @@ public final class Pause implements Hold, StoreEvents.Listener {
         "%s of its clients wait for another %d s, as CLIENT PAUSE asked for; CLIENT UNPAUSE"
             + " ends that",
         isOfWrites() ? "writes" : "all commands",
-        TimeUnit.NANOSECONDS.toSeconds(left - 1));
+        TimeUnit.MILLISECONDS.toSeconds(left - 1));
   }
 
-  private long remainingNanos() {
-    return Math.max(ownNanos(), TimeUnit.MILLISECONDS.toNanos(msOfCluster()));
-  }
-
-  private long ownNanos() {
-    return ownEnd - loop.now();
-  }
-
-  private long msOfCluster() {
+  private long remainingMs() {
     return ofCluster.map(pause -> pause.until() - store.state().time()).orElse(0L);
   }
 
   private boolean isOfWrites() {
-    return (isOwnOfWrites || ownNanos() <= 0)
-        && ofCluster.map(ClientOrders.Pause::isOfWrites).orElse(true);
+    return ofCluster.map(ClientOrders.Pause::isOfWrites).orElse(true);
   }
 
   // ---------------------------------------------------------------- commands
 
   /** Answers the call once the pause holds. {@code ms}: from 0 to {@link #MAX_MS}. */
   void begin(Call call, long ms, boolean onlyWrites) {
-    if (store.level() < Level.CLIENT_ORDERS) {
-      isOwnOfWrites = onlyWrites && (isOwnOfWrites || ownNanos() <= 0);
-      ownEnd += Math.max(0, TimeUnit.MILLISECONDS.toNanos(ms) - ownNanos());
-      update();
-      exempt.remove(call.client().id());
-      call.answer(Reply.OK);
-    } else {
-      var announced = new OfClients.Pause(ms + NOTICE.toMillis(), onlyWrites, false);
-      var enforced = new OfClients.Pause(ms, onlyWrites, true);
-      announce(store, announced, call, () -> enforce(enforced, call, 1));
-    }
+    var announced = new OfClients.Pause(ms + NOTICE.toMillis(), onlyWrites, false);
+    var enforced = new OfClients.Pause(ms, onlyWrites, true);
+    announce(store, announced, call, () -> enforce(enforced, call, 1));
   }
 
   /** Writes an order, and goes on when the replicas that follow the log have had time for it. */
@@ -194,13 +200,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
 
   /** Answers the call once the pause has ended. */
   void end(Call call) {
-    ownEnd = loop.now();
-    update();
-    if (store.level() < Level.CLIENT_ORDERS) {
-      call.answer(Reply.OK);
-    } else {
-      store.write(new OfClients.Unpause(), Outcomes.ifDone(call, done -> call.answer(Reply.OK)));
-    }
+    store.write(new OfClients.Unpause(), Outcomes.ifDone(call, done -> call.answer(Reply.OK)));
   }
 
   // ---------------------------------------------------------------- the state
@@ -220,20 +220,18 @@ public final class Pause implements Hold, StoreEvents.Listener {
     expectedEnd.ifPresent(EventLoop.Timer::cancel);
     expectedEnd = Optional.empty();
     ofCluster = orders.pauseAt(store.state().time());
-    if (remainingNanos() > 0) {
+    if (remainingMs() > 0) {
       if (!wasOn) {
         connections.all().stream()
             .filter(each -> each.state().hasEnded())
             .forEach(left -> exempt.add(left.client().id()));
       }
-      if (ofCluster.filter(ClientOrders.Pause::isEnforced).isPresent()) {
-        exempt.clear();
-      }
       holds.add(this);
-      Duration left = Duration.ofNanos(remainingNanos()).plusMillis(1);
+      Duration left = Duration.ofMillis(remainingMs() + 1);
       expectedEnd = Optional.of(loop.after(left, this::endIfOver));
     } else if (wasOn) {
       holds.remove(this);
+      startedWrites.release();
       exempt.clear();
       connections.all().forEach(Connection::wake);
     }
@@ -241,7 +239,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
 
   /** Only a slot advances the time of the log. */
   private void endIfOver() {
-    if (msOfCluster() > 0) {
+    if (remainingMs() > 0) {
       store.readAfterSlot(outcome ->
           loop.after(outcome instanceof Outcome.Done ? Duration.ZERO : NOTICE, this::update));
     } else {

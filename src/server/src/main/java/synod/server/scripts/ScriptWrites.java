@@ -4,9 +4,9 @@ import java.util.IdentityHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
 import synod.gateway.PiggybackedReads;
-import synod.replica.api.ReplicatedStore;
 import synod.server.call.Call;
 import synod.server.call.Connection;
+import synod.server.call.PausedWrites;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
 import synod.store.log.Outcome.Cause;
@@ -21,7 +21,7 @@ public final class ScriptWrites {
   final FirstAttempts firstAttempts;
   final Retries retries;
 
-  private final ReplicatedStore replica;
+  private final PausedWrites log;
   private final IdentityHashMap<Connection, WriteOrder> orders = new IdentityHashMap<>();
 
   /**
@@ -29,8 +29,8 @@ public final class ScriptWrites {
    */
   private long generation = 1;
 
-  public ScriptWrites(ReplicatedStore replica, Trials trials, EventLoop loop) {
-    this.replica = replica;
+  public ScriptWrites(PausedWrites log, Trials trials, EventLoop loop) {
+    this.log = log;
     this.trials = trials;
     this.retries = new Retries(trials.freeConnections);
     this.firstAttempts = new FirstAttempts(loop, trials.freeConnections);
@@ -62,8 +62,7 @@ public final class ScriptWrites {
   }
 
   void send(Call call, Command command, PiggybackedReads piggybacked, Consumer<Outcome> then) {
-    Command sent = call.numbering().isPresent() ? call.numbering().get().execute(command) : command;
-    replica.write(sent, piggybacked, then);
+    log.write(call, command, piggybacked, then);
   }
 
   ScriptGrant.Terms newTerms() {

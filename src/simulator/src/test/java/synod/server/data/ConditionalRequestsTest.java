@@ -111,14 +111,15 @@ final class ConditionalRequestsTest extends SimulatedFixture {
   }
 
   @Test
-  void theLogRefusesOneThatArrivesDuringAPause() {
+  void theLogPostponesOneThatArrivesDuringAPause() {
     tap.hold();
     client.call(CREATE.split(" "));
     assertEquals("+OK", connectElsewhere().ask("CLIENT PAUSE 5000 WRITE"));
     tap.releaseAll();
 
-    assertContains("-TRYAGAIN", client.reply());
-    assertEquals(":0", client.ask("EXISTS n"));
+    assertEquals(":0", ask("EXISTS", "n"));
+    assertFalse(client.hasReply());
+    assertEquals("[:1, [:1]]", client.reply());
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.base.Level;
 import synod.server.SimulatedFixture;
@@ -16,6 +17,7 @@ import synod.store.keys.ClientOrders;
 import synod.tools.sim.net.Line;
 import synod.tools.sim.script.Knob;
 import synod.tools.sim.script.WorldSettings;
+import synod.tools.sim.world.SimulatedLoop;
 
 /** {@code CLIENT PAUSE} and {@code CLIENT KILL} reach the clients of all replicas. */
 final class ClientOrdersTest extends SimulatedFixture {
@@ -76,8 +78,111 @@ final class ClientOrdersTest extends SimulatedFixture {
 
     world.network().heal();
 
-    assertTrue(writer.reply().startsWith("-TRYAGAIN"));
+    pass(60_000);
+
+    assertFalse(writer.hasReply());
     assertEquals(":0", ask("EXISTS", "k"));
+    at(1).ask("CLIENT UNPAUSE");
+    assertFalse(writer.reply().startsWith("-"));
+    assertEquals(":1", ask("EXISTS", "k"));
+  }
+
+  /** Its requests have left the server, and reach the log during a pause. */
+  private TestClient late(TestClient client, String requests, long pauseMs) {
+    client.ask("PING");
+    tap.hold();
+    client.send(requests.replace(";", "\r\n") + "\r\n");
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE " + pauseMs + " WRITE"));
+    return client;
+  }
+
+  private static List<String> replies(TestClient client, int count) {
+    return Stream.generate(client::reply).limit(count).toList();
+  }
+
+  @Test
+  void theRestOfAPipelineDoesNotOvertakeItsLateWriteAfterThePause() {
+    TestClient writer = late(connect(), "APPEND k a;GET k;APPEND k b;GET k;APPEND k c", 100);
+
+    tap.releaseOldest();
+    pass(1_000);
+    tap.releaseAll();
+
+    assertEquals(List.of(":1", "a", ":2", "ab", ":3"), replies(writer, 5));
+  }
+
+  @Test
+  void lateNumberedWritesRunOnceAndInOrder() {
+    TestClient writer = connect();
+    String session = writer.ask("SYNOD SESSION OPEN").substring(1);
+    String first = "SYNOD DO " + session + " 1 APPEND k a";
+    late(writer, first + ";SYNOD DO " + session + " 2 AFTER 1 APPEND k b", 5_000);
+
+    tap.releaseAll();
+
+    assertEquals(List.of(":1", ":2"), replies(writer, 2));
+    assertEquals(":1", writer.ask(first));
+  }
+
+  @Test
+  void aLateWriteHoldsUpNoRenewalOfAnotherClient() {
+    TestClient owner = connect();
+    String token = owner.ask("SYNOD LOCK lock ann PX 2000");
+    TestClient writer = late(connect(), "SET k v", 600_000);
+    owner.call("SYNOD", "RENEW", "lock", "ann", "PX", "2000");
+
+    tap.releaseAll();
+
+    assertEquals(token, owner.reply());
+    assertEquals(token, owner.ask("SYNOD RENEW lock ann PX 2000"));
+    assertFalse(writer.hasReply());
+  }
+
+  @Test
+  void aLatePopWaitsToo() {
+    ask("RPUSH", "jobs", "job");
+    TestClient worker = late(connect(), "BLPOP jobs 0", 5_000);
+
+    tap.releaseAll();
+
+    assertEquals(":1", ask("LLEN", "jobs"));
+    assertEquals("[jobs, job]", worker.reply());
+  }
+
+  @Test
+  void aLateWriteIsDroppedIfItsClientLeavesDuringThePause() {
+    TestClient writer = late(connect(), "SET k v", 5_000);
+    tap.releaseAll();
+
+    writer.close();
+    pass(1_000);
+
+    assertTrue(ask("INFO", "all").contains("guard_blocked:1"));
+    pass(10_000);
+    assertEquals(":0", ask("EXISTS", "k"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"14, false", "15, false", "15, true"})
+  void scriptsWhoseTrialsEndDuringAPauseWait(int level, boolean haveLeft) {
+    startAtLevel(level);
+    String script = "for i = 1, 3000000 do end return redis.call('incr', 'n')";
+    SimulatedLoop loop = machine.process().orElseThrow().loop();
+    loop.hangWorkers("short-scripts", "long-scripts");
+    List<TestClient> clients =
+        Stream.generate(() -> connect().call("EVAL", script, "0").call("INCR", "n"))
+            .limit(2)
+            .toList();
+    pass(100);
+    clients.stream().filter(_ -> haveLeft).forEach(TestClient::close);
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 5000 WRITE"));
+
+    loop.hangWorkers();
+    pass(2_000);
+
+    assertEquals("nil", ask("GET", "n"));
+    pass(5_000);
+    assertEquals("4", ask("GET", "n"));
   }
 
   @Test
@@ -212,11 +317,10 @@ final class ClientOrdersTest extends SimulatedFixture {
     TestClient ann = annAt(3);
     TestClient other = at(3);
     List<TestClient> callers = Stream.generate(() -> at(1)).limit(200).toList();
-    world.network().isolate(machine(3).self());
+    at(1).ask("CLIENT PAUSE 1000 ALL"); // the kills start together at its end
 
     callers.getFirst().call("CLIENT", "KILL", "NAME", "shop");
     callers.stream().skip(1).forEach(each -> each.call("CLIENT", "KILL", "NAME", "nobody"));
-    world.network().heal();
     pass(2_000);
 
     assertFalse(ann.holdsASocket());

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import synod.base.Level;
 import synod.server.SimulatedFixture;
 import synod.server.TestClient;
 import synod.store.log.Outcome.Cause;
@@ -111,24 +110,6 @@ final class DepartureTest extends SimulatedFixture {
 
     assertEquals("+OK", operator.reply());
     operator.close();
-    assertFreed(client);
-    assertEquals("2", ask("GET", "n"));
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void aPauseOfOneReplicaSparesAClientThatHadLeftBefore(End end) {
-    startAtLevel(Level.CLIENT_ORDERS - 1);
-    TestClient operator = connect();
-    tap.hold();
-    TestClient client = sending("INCR n;HELLO 2;INCR n");
-    end.accept(client);
-    operator.call("CLIENT", "PAUSE", "60000", "WRITE");
-    tap.releaseNewest();
-    assertEquals("+OK", operator.reply());
-    operator.close();
-    tap.releaseAll();
-
     assertFreed(client);
     assertEquals("2", ask("GET", "n"));
   }

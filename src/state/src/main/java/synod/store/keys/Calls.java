@@ -65,7 +65,7 @@ public final class Calls {
       return AnswerCodec.DONE;
     }
     if (command instanceof Command.OfClients ofClients) {
-      ClientOrders.apply(ofClients, keys);
+      ClientOrders.apply(session, ofClients, keys);
       return AnswerCodec.DONE;
     }
     if (command instanceof Command.OfCaches ofCaches) {

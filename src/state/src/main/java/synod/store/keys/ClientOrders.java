@@ -22,7 +22,7 @@ import synod.store.tables.Undo;
  * It is kept among the settings, so a replica that restarts or loads a snapshot learns of it.
  *
  * <p>The replicas hold their clients during a pause. A replica may learn of it late, so the log
- * refuses the writes that reach it nevertheless.
+ * runs none of the writes that reach it nevertheless: see {@link LateWrites}.
  */
 public final class ClientOrders {
   /** The state keeps this many of the last kills, for a replica that skips to a snapshot. */
@@ -106,18 +106,21 @@ public final class ClientOrders {
 
   // ---------------------------------------------------------------- in a slot
 
-  static void apply(OfClients command, Keyspace keys) {
+  static void apply(long session, OfClients command, Keyspace keys) {
     LoggedTable table = keys.settings();
     ClientOrders before = new ClientOrders(table::get);
-    if (command instanceof OfClients.Pause asked) {
-      Pause pause = new Pause(keys.now() + asked.ms(), asked.isOfWrites(), asked.isEnforced());
-      table.put(PAUSE, before.pauseAt(keys.now()).map(pause::and).orElse(pause).encode());
-      keys.events().userChanged();
-    } else if (command instanceof OfClients.Kill kill) {
-      keep(kill, before.kills() + 1, keys);
-    } else {
-      unpause(table);
-      keys.events().userChanged();
+    switch (command) {
+      case OfClients.Pause asked -> {
+        Pause pause = new Pause(keys.now() + asked.ms(), asked.isOfWrites(), asked.isEnforced());
+        table.put(PAUSE, before.pauseAt(keys.now()).map(pause::and).orElse(pause).encode());
+        keys.events().userChanged();
+      }
+      case OfClients.Unpause _ -> {
+        unpause(table);
+        keys.events().userChanged();
+      }
+      case OfClients.Resume _ -> LateWrites.resume(session, keys);
+      case OfClients.Kill kill -> keep(kill, before.kills() + 1, keys);
     }
   }
 
@@ -139,14 +142,26 @@ public final class ClientOrders {
         && !write.name().startsWith("script ");
   }
 
-  /** Refuses the write of a client during a pause. It charges no work, as at earlier levels. */
-  static void checkWrite(Keyspace keys) {
-    if (keys.tables().size(Table.SETTINGS) > 0
+  /** Whether the log runs no writes of clients. It charges no work, as at earlier levels. */
+  static boolean isEnforced(Keyspace keys) {
+    return keys.tables().size(Table.SETTINGS) > 0
         && new ClientOrders(name -> keys.tables().get(Table.SETTINGS, name))
             .pauseAt(keys.now())
             .filter(Pause::isEnforced)
-            .isPresent()) {
+            .isPresent();
+  }
+
+  /** Undoes the write of a client during a pause. {@link LateWrites} may replace the error. */
+  static void checkWrite(Keyspace keys) {
+    if (isEnforced(keys)) {
       throw new CommandError("TRYAGAIN CLIENT PAUSE has begun, so this write has changed nothing");
+    }
+  }
+
+  /** A trial only measures a script, so its copy of the state is not paused. */
+  static void unpauseCopy(Keyspace copy) {
+    if (isEnforced(copy)) {
+      unpause(copy.settings());
     }
   }
 }

@@ -119,13 +119,15 @@ public final class StagedSlot {
    *
    * <p>A script that exceeds its budget ({@link ScriptGrant}) is undone, and its replica may resend
    * it. Later commands from that replica must not overtake the script. So they are postponed too,
-   * unless their {@linkplain ScriptGrant#generation generation} is newer than the script's.
+   * unless their {@linkplain ScriptGrant#generation generation} is newer than the script's. The
+   * same holds behind {@link LateWrites}.
    *
    * @return the encoded answer that postpones this command too, or empty if the command may run
    */
   public Optional<Bytes> skip(long session, Command command) {
+    Optional<Bytes> late = LateWrites.skip(session, command, keys);
     Optional<ScriptGrant> grant = ScriptGrant.in(command);
-    return grant.isPresent() ? Grants.skip(session, grant.get(), keys) : Optional.empty();
+    return late.isEmpty() && grant.isPresent() ? Grants.skip(session, grant.get(), keys) : late;
   }
 
   /** The changes so far have lower versions, and those of all later commands have no lower one. */
@@ -250,6 +252,10 @@ public final class StagedSlot {
           ? runWithin(grant.get(), session, command)
           : Calls.apply(session, command, keys);
     } catch (CommandError thrown) {
+      Optional<Bytes> late = LateWrites.postpone(session, command, keys);
+      if (late.isPresent()) {
+        return late.get();
+      }
       isDeferred = Calls.lacksHeap(thrown, keys) && shrinkCachesFor(RefusalCode.SMALL_HEAP);
       CommandError error = Calls.withEffectiveLimit(thrown, keys);
       error.refusal().ifPresent(keys.accounting()::refused);
@@ -319,6 +325,7 @@ public final class StagedSlot {
    * Runs the only command of a slot on a copy of the state. A refusal is thrown as an exception.
    */
   Bytes runAlone(Command command) {
+    ClientOrders.unpauseCopy(keys);
     removeExpired(1);
     keys.useVersion(versions.take());
     return Calls.apply(0, command, keys);

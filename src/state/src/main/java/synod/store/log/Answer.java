@@ -16,13 +16,16 @@ public sealed interface Answer {
   record Refused(String reason) implements Answer {}
 
   /**
-   * A command with a {@link ScriptGrant} has changed nothing, and its replica may send it again.
-   * Neither a client nor its session gets this answer.
+   * A command has changed nothing because of its {@link ScriptGrant} or a pause, and its replica
+   * may send it again. Neither a client nor its session gets this answer.
    *
    * @param hasRun whether it has exceeded its grant. Otherwise its generation was closed
    * @param closed the generations of the replica are closed up to this one
    */
-  record Postponed(boolean hasRun, long closed) implements Answer {}
+  record Postponed(boolean hasRun, long closed) implements Answer {
+    /** {@code CLIENT PAUSE} has postponed the command, or an earlier one of its gateway. */
+    public static final Postponed BY_PAUSE = new Postponed(false, 0);
+  }
 
   /** The answer to a {@link SessionRequest}. */
   sealed interface SessionAnswer extends Answer {

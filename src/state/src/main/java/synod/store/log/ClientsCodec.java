@@ -15,6 +15,7 @@ import synod.store.log.Command.OfClients;
  *   2 unpause
  *   3 kill      the replica (varint); the number of words (varint), and each with its length
  *   4 kill      the same, and the ms that it has waited (varint)
+ *   5 resume
  * </pre>
  */
 public final class ClientsCodec {
@@ -22,6 +23,7 @@ public final class ClientsCodec {
   private static final int UNPAUSE = 2;
   private static final int KILL = 3;
   private static final int LATE_KILL = 4;
+  private static final int RESUME = 5;
 
   private ClientsCodec() {}
 
@@ -43,7 +45,7 @@ public final class ClientsCodec {
         to.varint(kill.waitedMs());
       }
     } else {
-      to.putByte(UNPAUSE);
+      to.putByte(command instanceof OfClients.Resume ? RESUME : UNPAUSE);
     }
   }
 
@@ -53,6 +55,7 @@ public final class ClientsCodec {
       case PAUSE ->
           new OfClients.Pause(from.readVarint(), from.readByte() != 0, from.readByte() != 0);
       case UNPAUSE -> new OfClients.Unpause();
+      case RESUME -> new OfClients.Resume();
       case KILL, LATE_KILL ->
           new OfClients.Kill(
               CallCodec.replica(from),

@@ -183,12 +183,18 @@ public sealed interface Command {
     /**
      * Begins or prolongs a pause.
      *
-     * @param isEnforced whether the log refuses writes. Otherwise only the replicas hold them
+     * @param isEnforced whether the log runs no writes. Otherwise only the replicas hold them
      */
     record Pause(long ms, boolean isOfWrites, boolean isEnforced) implements OfClients {}
 
     /** Ends the pause. */
     record Unpause() implements OfClients {}
+
+    /**
+     * The log takes the writes of this gateway again, after a pause has postponed one. Since {@link
+     * Level#PAUSED_WRITES}.
+     */
+    record Resume() implements OfClients {}
 
     /**
      * A {@code CLIENT KILL} that this replica has run.

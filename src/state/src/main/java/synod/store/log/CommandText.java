@@ -62,6 +62,7 @@ final class CommandText {
         text.append(pause.isEnforced() ? "" : " announced");
       }
       case Command.OfClients.Unpause _ -> text.append("client unpause");
+      case Command.OfClients.Resume _ -> text.append("resume writes");
       case Command.OfClients.Kill kill -> arguments(kill.request());
       case SessionRequest request -> add(request);
       case Command.Announce announce -> {

@@ -91,6 +91,7 @@ public sealed interface Outcome {
         "the log is still at a level that this version does not serve, until a voter of this"
             + " version has led: upgrade a voter, or ask another replica"),
     SCRIPT_DROPPED(Code.BUSY, "the script takes long and its client has left; nothing has changed"),
+    LEFT_IN_PAUSE(Code.BUSY, "the client has left during CLIENT PAUSE; nothing has changed"),
     STOPPING(Code.BUSY, "this replica is stopping; the command was not sent. Try another"),
     NO_MEMBER(
         Code.BUSY, "this replica is no member of the cluster and only learns: ask another one"),

@@ -87,8 +87,13 @@ final class RandomCommands {
             case 0 ->
                 new Command.OfClients.Pause(
                     number() >>> 1, random.nextBoolean(), random.nextBoolean());
-            case 1 -> new Command.OfClients.Unpause();
-            default -> new Command.OfClients.Kill(new ReplicaId(1), List.of(bytes(9), bytes(9)), random.nextInt(3));
+            case 1 ->
+                random.nextBoolean()
+                    ? new Command.OfClients.Unpause()
+                    : new Command.OfClients.Resume();
+            default ->
+                new Command.OfClients.Kill(
+                    new ReplicaId(1), List.of(bytes(9), bytes(9)), random.nextInt(3));
           };
       default ->
           new Command.Announce(
