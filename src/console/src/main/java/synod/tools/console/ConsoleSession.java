@@ -19,8 +19,9 @@ import synod.tools.console.store.StoreCommands;
  * One run of the console, for the launcher.
  *
  * <p>Exit codes: 0 if all commands succeeded, 1 if one failed. {@code status} has its own: 0 if all
- * replicas are up and the store serves, 1 if it serves and some are down, do not vote or refuse to
- * store more, 2 if it does not serve, 3 if no replica runs, 4 if the console cannot log in.
+ * replicas are up and the store serves, 1 if it serves and some are down, do not vote, are paused
+ * or refuse to store more, 2 if it does not serve, 3 if no replica runs, 4 if the console cannot
+ * log in.
  */
 public final class ConsoleSession {
   private static final int DEGRADED = 1;
@@ -141,13 +142,13 @@ public final class ConsoleSession {
     if (asJson) {
       screen.beginJson();
     }
-    boolean isImporting = status.printTo(screen, commands.transfers()::printUnfinished);
+    boolean holdsWrites = status.printTo(screen, commands.transfers()::printUnfinished);
     screen.endJson();
     if (status.areAllDown()) {
       return NONE_RUNS;
     }
     return switch (status.verdict().service()) {
-      case WHOLE -> isImporting ? DEGRADED : 0;
+      case WHOLE -> holdsWrites ? DEGRADED : 0;
       case DEGRADED -> DEGRADED;
       case ELECTING, NO_QUORUM -> NOT_SERVING;
       case UNKNOWN -> CANNOT_LOG_IN;

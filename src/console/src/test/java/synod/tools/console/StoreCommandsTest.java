@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import synod.fixtures.Waits;
+import synod.tools.console.cluster.ClusterStatus;
 import synod.tools.console.remote.Daemon;
 import synod.tools.console.store.Words;
 
@@ -43,6 +44,31 @@ final class StoreCommandsTest extends StoreFixture {
     assertTrue(ok("info server").startsWith("# Server\n"));
     assertEquals("\\x1b[31m", ok("eval 'return {ok=ARGV[1]}' 0 \"\\x1b[31m\""));
     fails("lpush a 1", "(error) WRONGTYPE");
+  }
+
+  @Test
+  void endsAPauseOfAllCommands() {
+    ok("client setname operator", "select 1", "client pause 3600000 all");
+
+    assertEquals("OK", ok("client unpause"));
+    assertEquals("\"operator\"", ok("client getname"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"write, true", "all, false"})
+  void theStatusAsksForAttentionDuringAPause(String mode, boolean mayAskForImports)
+      throws IOException {
+    assertFalse(ClusterStatus.query(List.of(address)).printTo(screen, replica -> false));
+    other("client", "pause", "3600000", mode);
+
+    assertTrue(
+        ClusterStatus.query(List.of(address))
+            .printTo(
+                screen,
+                replica -> {
+                  assertTrue(mayAskForImports);
+                  return false;
+                }));
   }
 
   @Test

@@ -119,7 +119,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
 
   private boolean isPausedWrite(List<Bytes> request) {
     return RedisCommands.find(new Arguments(request))
-        .filter(known -> writes(known.usage(), request) && ClientOrders.isPaused(known.usage()))
+        .filter(known -> writes(known.usage(), request) && !known.usage().has(Trait.PASSES_PAUSE))
         .isPresent();
   }
 
@@ -169,7 +169,7 @@ public final class Pause implements Hold, StoreEvents.Listener {
     return ofCluster.map(pause -> pause.until() - store.state().time()).orElse(0L);
   }
 
-  private boolean isOfWrites() {
+  boolean isOfWrites() {
     return ofCluster.map(ClientOrders.Pause::isOfWrites).orElse(true);
   }
 

@@ -146,6 +146,9 @@ public final class SynodCommands {
             replica, replica.status(), call.connection().loop().timeOfDay());
     String paused = pause.describe();
     fields.put("busy", paused.isEmpty() ? costs.loudest() : paused);
+    if (!paused.isEmpty()) {
+      fields.put("client_pause", pause.isOfWrites() ? "write" : "all");
+    }
     if (call.client().isInReserve()) {
       fields.put("clients", FULL);
     }

@@ -158,7 +158,7 @@ public final class ClusterStatus {
   // ---------------------------------------------------------------- output
 
   /**
-   * Returns whether an import holds a database, which then refuses the writes of programs.
+   * Returns whether programs cannot write, because of {@code CLIENT PAUSE} or an import.
    *
    * @param printImports prints the unfinished imports that a replica knows, and has that answer
    */
@@ -179,8 +179,11 @@ public final class ClusterStatus {
     upgradeLine().ifPresent(screen::print);
     roomLines().forEach(screen::print);
     BackupLines.of(up.values()).forEach(screen::print);
-    // Without a quorum the read would wait.
-    return serves() && bestInformed().map(printImports::test).orElse(false);
+    List<String> pauses = up.values().stream().map(one -> one.text("client_pause")).toList();
+    // The read would wait without a quorum, or in a pause of all commands.
+    boolean isImporting =
+        serves() && !pauses.contains("all") && bestInformed().map(printImports::test).orElse(false);
+    return isImporting || pauses.stream().anyMatch(mode -> !mode.isEmpty());
   }
 
   /**

@@ -1,6 +1,7 @@
 package synod.tools.console.store;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,20 +71,26 @@ final class Connector {
 
   /** A connection in database 0 to the first replica that answers. The caller owns it. */
   RespConnection open() throws ConsoleCommand.Failed {
-    return client.openFirst(this::openAt);
+    return client.openFirst(replica -> openAt(replica, RespConnection.PING, settings.values()));
   }
 
-  private RespConnection openAt(Address replica) throws IOException {
+  /** The same with only the login, since {@code CLIENT PAUSE} holds a ping and the settings. */
+  RespConnection openInPause() throws ConsoleCommand.Failed {
+    return client.openFirst(replica -> openAt(replica, List.of("SYNOD", "LEADER"), List.of()));
+  }
+
+  private RespConnection openAt(Address replica, List<String> ping, Collection<Words> setUp)
+      throws IOException {
     List<Address> candidates = client.candidates();
     boolean isLast = replica.equals(candidates.getLast());
     int timeoutMs = isLast ? RespConnection.COMMAND_TIMEOUT_MS : PING_TIMEOUT_MS;
     RespConnection connection = new RespConnection(replica, pushes);
     try {
-      RespReply pong = connection.callWithin(RespConnection.PING, timeoutMs);
+      RespReply pong = connection.callWithin(ping, timeoutMs);
       if (pong instanceof RespReply.Failure error && error.is(ErrorCode.ERR)) {
         throw new IOException(error.message());
       }
-      for (Words setting : Stream.concat(login.stream(), settings.values().stream()).toList()) {
+      for (Words setting : Stream.concat(login.stream(), setUp.stream()).toList()) {
         RespReply reply = connection.callWithin(setting.all(), RespConnection.COMMAND_TIMEOUT_MS);
         if (reply instanceof RespReply.Failure error) {
           throw new IOException(

@@ -98,8 +98,19 @@ public final class StoreCommands {
       return printMessages(command, Math.max(1, command.arguments().size()));
     } else if (command.is("synod unwatch")) {
       return printMessages(command, 1);
+    } else if (command.is("client unpause")) {
+      return unpause(command);
     }
     return print(command, kept.call(command));
+  }
+
+  private Result unpause(Words command) throws ConsoleCommand.Failed {
+    try (RespConnection connection = connector.openInPause()) {
+      return print(
+          command, connection.callWithin(command.all(), RespConnection.COMMAND_TIMEOUT_MS));
+    } catch (IOException e) {
+      throw new ConsoleCommand.Failed("the pause may go on: " + Advice.on(e));
+    }
   }
 
   /** If {@code SELECT} failed within {@code EXEC}, the rest would run in the wrong database. */
