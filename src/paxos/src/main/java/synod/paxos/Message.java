@@ -523,7 +523,7 @@ public sealed interface Message {
 
   /**
    * From a replica whose subscribers have fallen behind their messages. The receiver slows its
-   * publishers. It is sent from {@link Level#MESSAGE_BACKLOGS} on.
+   * publishers. It exists since {@link Level#MESSAGE_BACKLOGS}.
    *
    * @param slot the messages up to this slot are handed over
    * @param isEmpty no message waits, although the sender may not have applied all slots yet

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import synod.base.Level;
 import synod.diagnostics.BackupState;
 import synod.diagnostics.Bottleneck;
 import synod.diagnostics.Contact;
@@ -260,11 +259,9 @@ final class ReplicaService implements Replica, AutoCloseable {
 
   @Override
   public void announce(Message.Backlog backlog) {
-    if (level() >= Level.MESSAGE_BACKLOGS) {
-      members().ids().stream()
-          .filter(member -> !member.equals(self()))
-          .forEach(peer -> router.send(new Envelope<>(self(), peer, backlog)));
-    }
+    members().ids().stream()
+        .filter(member -> !member.equals(self()))
+        .forEach(peer -> router.send(new Envelope<>(self(), peer, backlog)));
   }
 
   @Override

@@ -39,6 +39,9 @@ public interface ClientSubscriptions {
    */
   boolean watch(Call call, Watch watch, Watch.Options options);
 
+  /** The messages that the replica has numbered lower are older than the client's topics. */
+  void skipMessagesBelow(long number);
+
   void unwatch(Watch watch);
 
   List<Watch> watches();

@@ -41,7 +41,8 @@ import synod.transport.EventLoop;
  *   <li>A change of subscriptions, and a subscriber's {@code PING}, {@code QUIT} or {@code RESET},
  *       is held until the earlier messages of its topics have been handed over. So a client gets
  *       the messages that were applied between its {@code SUBSCRIBE} and its {@code UNSUBSCRIBE},
- *       and its rights are checked only when the request runs.
+ *       and its rights are checked only when the request runs. A client for which no message waits
+ *       is not held, and skips the earlier messages of its new topics.
  * </ol>
  */
 public final class FanOut implements Hold {
@@ -59,6 +60,9 @@ public final class FanOut implements Hold {
   private Deque<Arrived> arrived = new ArrayDeque<>();
   private Deque<Matched> matched = new ArrayDeque<>();
   private long queuedBytes;
+
+  /** The number of the next message that is matched. */
+  private long nextNumber;
 
   /** The number of matched messages for each topic that has any. */
   private final Map<Topic, Integer> pending = new HashMap<>();
@@ -82,7 +86,7 @@ public final class FanOut implements Hold {
 
   private record Unmatched(long slot, long bytes, Supplier<Delivery> match) implements Arrived {}
 
-  private record Ready(long slot, Delivery delivery) implements Matched {}
+  private record Ready(long slot, long number, Delivery delivery) implements Matched {}
 
   /** Travels through both queues behind the messages that a request may have to wait for. */
   private record Marker(long slot, Connection connection, Mark mark) implements Arrived, Matched {}
@@ -135,7 +139,7 @@ public final class FanOut implements Hold {
 
   /** Hands a message over at once, ahead of those that wait. */
   void deliverNow(Delivery delivery) {
-    handOver(delivery, Subscriptions::deliver);
+    handOver(delivery, nextNumber, Subscriptions::deliver);
   }
 
   /** Adds 1 or -1 to the subscribers whose messages wait only for a time slice. */
@@ -165,7 +169,11 @@ public final class FanOut implements Hold {
     boolean followsMessages = call.has(Trait.FOR_SUBSCRIBERS) && !call.is(0, "synod");
     if (followsMessages && (call.has(Trait.SUBSCRIBES) || connection.isSubscriber())) {
       Mark mark = markOf(call);
-      return mark.isHandedOver || (mark.isMatched && !hasPendingMessages(call));
+      if (mark.isMatched && !connection.subscriptions().hasAnyOf(pending.keySet())) {
+        connection.subscriptions().skipMessagesBelow(nextNumber);
+        return true;
+      }
+      return mark.isHandedOver;
     }
     if (call.kind() != Kind.LOCAL) {
       marks.remove(connection); // the requests behind it follow the messages that it publishes
@@ -182,16 +190,6 @@ public final class FanOut implements Hold {
       add(new Marker(reports.slot(), call.connection(), mark));
     }
     return mark;
-  }
-
-  /** Whether a matched message is for the client, or for a topic that the request names. */
-  private boolean hasPendingMessages(Call call) {
-    for (Topic.Kind kind : Topic.Kind.values()) {
-      if (call.from(1).stream().anyMatch(name -> pending.containsKey(new Topic(kind, name)))) {
-        return true;
-      }
-    }
-    return call.connection().subscriptions().hasAnyOf(pending.keySet());
   }
 
   // ---------------------------------------------------------------- the queues
@@ -256,7 +254,7 @@ public final class FanOut implements Hold {
 
   private void keep(long slot, Delivery delivery) {
     if (!delivery.parts().isEmpty()) {
-      matched.add(new Ready(slot, delivery));
+      matched.add(new Ready(slot, nextNumber++, delivery));
       count(delivery, 1);
     }
   }
@@ -278,15 +276,16 @@ public final class FanOut implements Hold {
     } else if (next instanceof Ready message) {
       count(message.delivery(), -1);
       long before = accounts.used(Account.MESSAGES);
-      guard(() -> handOver(message.delivery(), receiver));
+      guard(() -> handOver(message.delivery(), message.number(), receiver));
       roundBytes += Math.max(0, accounts.used(Account.MESSAGES) - before);
     }
   }
 
-  private void handOver(Delivery delivery, BiConsumer<Subscriptions, Message> receiver) {
+  private void handOver(
+      Delivery delivery, long number, BiConsumer<Subscriptions, Message> receiver) {
     for (Delivery.Part part : delivery.parts()) {
       for (Subscriptions client : topics.of(part.topic())) {
-        if (delivery.mayKnow().test(client)) {
+        if (!client.skips(number) && delivery.mayKnow().test(client)) {
           receiver.accept(client, part.message());
         }
       }

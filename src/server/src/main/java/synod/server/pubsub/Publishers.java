@@ -23,8 +23,8 @@ import synod.transport.EventLoop;
  * many subscribers get its messages, so nothing else would slow its client.
  *
  * <p>The {@link BacklogReports} of each replica say which writes have to wait. Their replies are
- * held until that replica has handed over their messages. A replica that is silent for a second, or
- * lags for another reason, holds up no reply.
+ * held until that replica has handed over their messages, and for a second at most. A replica that
+ * is silent for a second, or lags for another reason, holds up no reply.
  *
  * <p>Each connection has an allowance of notifications for which it never waits. The renewal of a
  * lock has notifications like any other write, and differs from a flood only by its rate.
@@ -32,6 +32,9 @@ import synod.transport.EventLoop;
 public final class Publishers {
   private static final Duration CHECK = Duration.ofMillis(100);
   private static final long MAX_SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A replica that has stood still may need many seconds for the messages that it has missed. */
+  private static final long MAX_HOLD_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** The allowance grows by 500 deliveries a second, up to 1,000. */
   private static final long NANOS_PER_DELIVERY = Duration.ofMillis(2).toNanos();
@@ -54,7 +57,7 @@ public final class Publishers {
   /** {@code passed}: the replies up to this slot need not wait for the replica. */
   private record Report(Backlog backlog, long passed, long heardAt) {}
 
-  private record Held(long slot, Runnable answer) {}
+  private record Held(long slot, long since, Runnable answer) {}
 
   public Publishers(ReplicatedStore replica, EventLoop loop) {
     this.replica = replica;
@@ -99,9 +102,12 @@ public final class Publishers {
     return fits;
   }
 
-  /** Runs the action once the messages that are applied here have been handed over. */
+  /**
+   * Runs the action once the messages that are applied here have been handed over, or after a
+   * second.
+   */
   void afterHandOver(Runnable answer) {
-    held.add(new Held(replica.applied(), answer));
+    held.add(new Held(replica.applied(), loop.now(), answer));
     release();
   }
 
@@ -132,7 +138,9 @@ public final class Publishers {
 
   private void release() {
     long passed = behind.values().stream().mapToLong(Report::passed).min().orElse(Long.MAX_VALUE);
-    while (!held.isEmpty() && held.element().slot() <= passed) {
+    long now = loop.now();
+    while (!held.isEmpty()
+        && (held.element().slot() <= passed || now - held.element().since() >= MAX_HOLD_NANOS)) {
       held.remove().answer().run();
     }
   }

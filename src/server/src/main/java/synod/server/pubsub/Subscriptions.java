@@ -44,6 +44,8 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   /** Whether the {@link FanOut} counts this one among the subscribers that it waits for. */
   private boolean isWriting;
 
+  private long firstMessage;
+
   /** The subscriptions to each kind of topic. */
   private final int[] counts = new int[Topic.Kind.values().length];
 
@@ -64,6 +66,15 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
   }
 
   // ---------------------------------------------------------------- messages
+
+  @Override
+  public void skipMessagesBelow(long number) {
+    firstMessage = number;
+  }
+
+  boolean skips(long number) {
+    return number < firstMessage;
+  }
 
   void deliver(Message message) {
     if (messages.isFull()) {

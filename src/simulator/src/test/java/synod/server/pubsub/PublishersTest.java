@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import synod.base.Level;
 import synod.commands.Reply;
 import synod.server.ExampleSettings;
 import synod.server.SimulatedFixture;
@@ -96,14 +95,17 @@ final class PublishersTest extends SimulatedFixture {
     "3, 'EVAL return(redis.call(\"publish\",\"a\",1)) 0'",
     "3, MULTI; PUBLISH a text; EXEC"
   })
-  void aWriteWithSubscribersIsAnsweredAfterTheBacklog(int replica, String requests) {
+  void aWriteWithSubscribersWaitsForTheBacklogForASecondAtMost(int replica, String requests) {
     beginBurst();
     String[] all = requests.split("; ");
 
     List<String> replies = send(at(replica), all);
 
-    assertTrue(world.timeline().runUntil(() -> replies.size() == all.length, Long.MAX_VALUE));
-    assertTrue(received > SUBSCRIBERS * BURST / 2, received + " messages have arrived");
+    elapse(900);
+    assertTrue(replies.size() < all.length);
+    elapse(SOON_MS);
+    assertEquals(all.length, replies.size());
+    assertTrue(received < SUBSCRIBERS * BURST, "the backlog has lasted longer");
     await("all have their messages", () -> received == SUBSCRIBERS * (BURST + 1));
   }
 
@@ -206,6 +208,26 @@ final class PublishersTest extends SimulatedFixture {
   }
 
   @Test
+  void aNewSubscriberOfABusyChannelSkipsItsBacklog() {
+    RedisConnection late = at(2);
+    List<String> messages = new ArrayList<>();
+    late.onMessage(
+        reply -> Replies.text(reply, 0).equals("message") && messages.add(Replies.text(reply, 2)));
+    pass(1_000); // the scheduler takes a new connection for a busy one
+    beginBurst();
+
+    List<String> replies = send(late, "SUBSCRIBE a");
+    elapse(2 * SOON_MS);
+
+    assertEquals(1, replies.size());
+    assertBurstGoesOn();
+    send(at(1), "PUBLISH a later");
+    await("all have their messages", () -> received == SUBSCRIBERS * (BURST + 1));
+    pass(100);
+    assertEquals(List.of("later"), messages);
+  }
+
+  @Test
   void aReplicaThatDiesWithABacklogHoldsAReplyForASecond() {
     beginBurst();
     List<String> replies = send(at(3), "PUBLISH a text");
@@ -248,29 +270,14 @@ final class PublishersTest extends SimulatedFixture {
     assertTrue(stalled.holdsASocket());
   }
 
-  /** Replicas of the last release could not decode the notice. */
-  @Test
-  void duringAnUpgradeOnlyTheOwnPublishersWait() {
-    startAtLevel(Level.MESSAGE_BACKLOGS - 1);
-    beginBurst();
-
-    List<String> own = send(at(2), "PUBLISH a text");
-    List<String> other = send(at(3), "PUBLISH a text");
-    elapse(SOON_MS);
-
-    assertEquals(List.of(0, 1), List.of(own.size(), other.size()));
-  }
-
   @Test
   void messagesThatFillTheMemoryCloseOnlyTheirOwnSubscribers() {
-    startAtLevel(Level.MESSAGE_BACKLOGS - 1);
     RedisConnection quiet = at(2);
     send(quiet, "SUBSCRIBE quiet");
     beginBurst();
 
-    RedisConnection publisher = at(3);
     for (int i = 0; i < 10; i++) {
-      publisher.send(burstOf(1_500), reply -> {});
+      at(3).send(burstOf(1_500), reply -> {});
       elapse(50);
     }
     pass(2_000);
