@@ -215,13 +215,14 @@ final class ServerParts implements AutoCloseable {
     this.lists = new ClientLists(scheduler);
     addRedisCommands(replica, pubSub, monitor, transactions);
     addSynodCommands(replica, pubSub, locks);
+    var executor = new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit);
     this.shared =
         new Shared(
             settings,
             connections,
             commands,
             holds,
-            new CommandExecutor(holds, access, transactions, monitor, costs, locks, audit),
+            executor,
             pubSub,
             tracking,
             events,
@@ -230,7 +231,7 @@ final class ServerParts implements AutoCloseable {
             loop.worker("slow-reads"),
             scheduler,
             overload,
-            new DepartedWrites(scheduler, memory),
+            new DepartedWrites(scheduler, memory, executor::mayRun),
             replica,
             new Estimates(state),
             memory);

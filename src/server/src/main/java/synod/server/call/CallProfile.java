@@ -2,6 +2,7 @@ package synod.server.call;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import synod.base.Clearing;
 import synod.store.log.Command;
 import synod.store.log.Outcome;
@@ -16,6 +17,8 @@ public final class CallProfile {
   private boolean isConfirmed;
   private boolean hasPlaceInLog;
   private boolean isInFirstAttempt;
+  private OptionalLong inTrialSince = OptionalLong.empty();
+  private boolean isOvertaken;
   private String note = "";
 
   CallProfile(long arrivedAt) {
@@ -64,6 +67,28 @@ public final class CallProfile {
 
   public void setInFirstAttempt(boolean isInFlight) {
     isInFirstAttempt = isInFlight;
+  }
+
+  /** Since when its script has been in a trial or has waited for one, by the clock of the loop. */
+  public OptionalLong inTrialSince() {
+    return inTrialSince;
+  }
+
+  public void beginTrial(long now) {
+    inTrialSince = OptionalLong.of(inTrialSince.orElse(now));
+  }
+
+  public void endTrial() {
+    inTrialSince = OptionalLong.empty();
+  }
+
+  /** Its client has left, and its write could replace a newer one that has not waited for it. */
+  public boolean isOvertaken() {
+    return isOvertaken;
+  }
+
+  public void overtake() {
+    isOvertaken = true;
   }
 
   void hasRun(Outcome.Done done) {

@@ -10,11 +10,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -23,11 +25,13 @@ import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
 import synod.commands.usage.RedisCommand;
+import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
 import synod.heap.Account;
 import synod.heap.Accounts;
 import synod.heap.ClientMemory;
 import synod.server.call.Call;
+import synod.server.call.Client;
 import synod.server.call.Connection;
 import synod.server.call.ConnectionState;
 import synod.server.call.Hold;
@@ -47,6 +51,10 @@ import synod.transport.ClientScheduler;
  *   <li>The claims of a client are collected when the first write asks, in that write's time
  *       slices.
  *   <li>A claim is a hash of the key's name, whatever its database. A collision only causes a wait.
+ *   <li>No write waits for a client that is <em>stalled</em> by the trial of a script. The writes
+ *       of that client which could replace the new one are dropped, with all later ones. Those that
+ *       only {@linkplain Trait#ACCUMULATES accumulate} run late. Only a call of the same script
+ *       still waits, since it is likely to need a trial too. Its client is then stalled as well.
  * </ol>
  *
  * <p>The order has these limits:
@@ -72,11 +80,13 @@ public final class DepartedWrites implements Hold {
 
   private final ClientScheduler scheduler;
   private final Accounts accounts;
+  private final BiPredicate<Client, List<Bytes>> mayRun;
   private final NavigableSet<Claim> claims =
       new TreeSet<>(
           Comparator.comparingLong(Claim::key)
               .thenComparingLong(Claim::departure)
-              .thenComparingLong(Claim::request));
+              .thenComparingLong(Claim::request)
+              .thenComparing(Claim::replaces));
   private final Map<Claim, Set<Connection>> waiting = new HashMap<>();
 
   /** Both are in the order of departure. */
@@ -86,9 +96,30 @@ public final class DepartedWrites implements Hold {
   private long departures;
 
   /** {@code request} counts the requests of the connection, from 0. */
-  private record Claim(long key, long departure, long request) {}
+  private record Claim(long key, long departure, long request, boolean replaces) {}
 
-  public DepartedWrites(ClientScheduler scheduler, Accounts accounts) {
+  /** The unfinished writes of a client that has left. */
+  interface Writer {
+    /** Has to {@link Claims#add} its writes. */
+    void collect();
+
+    /** Other clients that have left wait only for this request and later ones. */
+    long firstUnsent();
+
+    /** The start of its first trial, if it is stalled. */
+    OptionalLong stalledSince();
+
+    /** Whether the script that stalls it is among these commands. */
+    boolean awaitsScriptOf(List<List<Bytes>> commands);
+
+    /** This request must not run any more. */
+    void drop(long request);
+  }
+
+  /** {@code mayRun} tells whether a client has the right to a command. */
+  public DepartedWrites(
+      ClientScheduler scheduler, Accounts accounts, BiPredicate<Client, List<Bytes>> mayRun) {
+    this.mayRun = mayRun;
     this.scheduler = scheduler;
     this.accounts = accounts;
   }
@@ -103,14 +134,9 @@ public final class DepartedWrites implements Hold {
     return uncollected.size() + collected.size();
   }
 
-  /**
-   * A client has left.
-   *
-   * @param collect will be asked to {@link Claims#add} its writes
-   * @param firstUnsent other clients that have left wait only for this request and later ones
-   */
-  Claims leaves(ClientMemory memory, Consumer<Claims> collect, LongSupplier firstUnsent) {
-    Claims own = new Claims(++departures, memory, collect, firstUnsent);
+  /** A client has left. */
+  Claims leaves(ClientMemory memory, Writer writer) {
+    Claims own = new Claims(++departures, memory, writer);
     uncollected.add(own);
     return own;
   }
@@ -121,8 +147,8 @@ public final class DepartedWrites implements Hold {
       return WaitReason.NONE;
     }
     List<Long> keys = new ArrayList<>();
-    ConditionalCommands.unfold(UnfinishedWrites.commandsOf(call))
-        .forEach(command -> keys.addAll(keysOf(command)));
+    List<List<Bytes>> commands = ConditionalCommands.unfold(UnfinishedWrites.commandsOf(call));
+    commands.forEach(command -> keys.addAll(keysOf(command)));
     if (keys.isEmpty()) {
       return WaitReason.NONE;
     }
@@ -132,17 +158,42 @@ public final class DepartedWrites implements Hold {
       return WaitReason.DEPARTED_CLIENT;
     }
     boolean hasLeft = connection.state().compareTo(ConnectionState.LEFT) >= 0;
-    Claim claim = claimOn(keys, call.earlierDepartures(), each -> !hasLeft || !isSent(each));
+    Set<Claims> stalled = new LinkedHashSet<>();
+    Predicate<Claim> isAwaited =
+        claim -> {
+          Claims owner = ownerOf(claim);
+          boolean isPassed =
+              owner.writer.stalledSince().isPresent() && !owner.writer.awaitsScriptOf(commands);
+          if (isPassed) {
+            stalled.add(owner);
+          }
+          return !isPassed && (!hasLeft || claim.key() == ALL_KEYS || !isSent(claim));
+        };
+    Claim claim = claimOn(keys, call.earlierDepartures(), isAwaited);
+    call.profile().endTrial();
     if (claim == null) {
+      stalled.forEach(owner -> owner.overtake(permittedKeys(call.client(), commands)));
       return WaitReason.NONE;
     }
+    ownerOf(claim).writer.stalledSince().ifPresent(call.profile()::beginTrial);
     waiting.computeIfAbsent(claim, first -> new LinkedHashSet<>()).add(connection);
     return WaitReason.DEPARTED_CLIENT;
   }
 
+  private Claims ownerOf(Claim claim) {
+    return Objects.requireNonNull(collected.get(claim.departure()));
+  }
+
+  private List<Long> permittedKeys(Client client, List<List<Bytes>> commands) {
+    return commands.stream()
+        .filter(command -> mayRun.test(client, command))
+        .flatMap(command -> keysOf(command).stream())
+        .toList();
+  }
+
   /** A claim on one of the keys, by a client that has left up to this departure. */
   private @Nullable Claim claimOn(List<Long> keys, long departure, Predicate<Claim> counts) {
-    Claim found = lastClaim(ALL_KEYS, departure, any -> true);
+    Claim found = lastClaim(ALL_KEYS, departure, counts);
     for (int i = 0; i < keys.size() && found == null; i++) {
       long key = keys.get(i);
       found = key == ALL_KEYS ? anyClaim(departure, counts) : lastClaim(key, departure, counts);
@@ -151,8 +202,7 @@ public final class DepartedWrites implements Hold {
   }
 
   private boolean isSent(Claim claim) {
-    Claims owner = collected.get(claim.departure());
-    return owner != null && claim.request() < owner.firstUnsent.getAsLong();
+    return claim.request() < ownerOf(claim).writer.firstUnsent();
   }
 
   /** Returns false if the time slice has ended before that. */
@@ -167,16 +217,16 @@ public final class DepartedWrites implements Hold {
       }
       uncollected.remove(next);
       collected.put(next.departure, next);
-      next.collect.accept(next);
+      next.writer.collect();
     }
     return true;
   }
 
   /** A client's requests are sent in order, so its last claim stands for its earlier ones. */
   private @Nullable Claim lastClaim(long key, long departure, Predicate<Claim> counts) {
-    Claim last = claims.floor(new Claim(key, departure, Long.MAX_VALUE));
+    Claim last = claims.floor(new Claim(key, departure, Long.MAX_VALUE, true));
     while (last != null && last.key() == key && !counts.test(last)) {
-      last = claims.lower(new Claim(key, last.departure(), Long.MIN_VALUE));
+      last = claims.lower(new Claim(key, last.departure(), Long.MIN_VALUE, true));
     }
     return last != null && last.key() == key ? last : null;
   }
@@ -208,25 +258,26 @@ public final class DepartedWrites implements Hold {
   final class Claims {
     private final long departure;
     private final ClientMemory memory;
-    private final Consumer<Claims> collect;
-    private final LongSupplier firstUnsent;
+    private final Writer writer;
     private long wokenBelow;
 
     /** In the order of their requests. */
     private final Deque<Claim> own = new ArrayDeque<>(0);
 
-    private Claims(
-        long departure, ClientMemory memory, Consumer<Claims> collect, LongSupplier firstUnsent) {
-      this.firstUnsent = firstUnsent;
+    private Claims(long departure, ClientMemory memory, Writer writer) {
       this.departure = departure;
       this.memory = memory;
-      this.collect = collect;
+      this.writer = writer;
     }
 
     /** Claims the keys of a command. Call it in the order of the requests. */
     void add(long request, List<Bytes> command) {
+      boolean replaces =
+          RedisCommands.find(new Arguments(command))
+              .filter(known -> known.usage().has(Trait.ACCUMULATES))
+              .isEmpty();
       for (long key : keysOf(command)) {
-        Claim claim = new Claim(key, departure, request);
+        Claim claim = new Claim(key, departure, request, replaces);
         if (hasMemory() && claims.add(claim)) {
           own.add(claim);
           memory.add(Account.REQUESTS, CLAIM_BYTES);
@@ -255,11 +306,33 @@ public final class DepartedWrites implements Hold {
 
     /** Wakes the clients that wait for a request which has been sent since the last call. */
     void wakeBehindSent() {
-      long end = firstUnsent.getAsLong();
+      long end = writer.firstUnsent();
       if (end > wokenBelow) {
         own.stream().takeWhile(claim -> claim.request() < end).forEach(this::wakeBehind);
       }
       wokenBelow = end;
+    }
+
+    void wakeAll() {
+      own.forEach(this::wakeBehind);
+    }
+
+    /** A write to these keys goes first. */
+    private void overtake(List<Long> keys) {
+      if (keys.isEmpty()) {
+        return;
+      }
+      Stream<Claim> overtaken =
+          keys.contains(ALL_KEYS)
+              ? own.stream()
+              : Stream.concat(Stream.of(ALL_KEYS), keys.stream()).flatMap(this::onKey);
+      overtaken.filter(Claim::replaces).mapToLong(Claim::request).min().ifPresent(writer::drop);
+    }
+
+    private Stream<Claim> onKey(long key) {
+      return claims
+          .subSet(new Claim(key, departure, 0, false), new Claim(key, departure + 1, 0, false))
+          .stream();
     }
 
     /** Ends all claims, and makes no further ones. */

@@ -42,6 +42,8 @@ import synod.server.call.WaitReason;
  *   <li>A waiting long script is dropped if the same script fails meanwhile, if 16 others wait that
  *       the replica has never seen end, or if such scripts outnumber the free connections ({@code
  *       guard_script}). {@code scripts.ScriptQueue} decides that.
+ *   <li>A write in or behind a long trial is dropped if it could replace a newer one ({@code
+ *       guard_script}). {@link DepartedWrites} decides that.
  * </ul>
  */
 final class Departure {
@@ -165,6 +167,9 @@ final class Departure {
         end();
       }
       wasBlocked = isBlocked;
+      if (unfinished != null) {
+        unfinished.wakeIfStalled();
+      }
     }
   }
 

@@ -33,6 +33,7 @@ final class Retries {
         left.supersede();
       }
     }
+    write.call.profile().beginTrial(write.call.connection().loop().now());
     return copies.add(write);
   }
 

@@ -23,7 +23,11 @@ final class ScriptRead extends ScriptRequest {
     super(call, trials.history.of(call));
     this.read = read;
     this.state = trials.state();
-    this.then = then;
+    this.then =
+        reply -> {
+          call.profile().endTrial();
+          then.accept(reply);
+        };
   }
 
   @Override

@@ -101,7 +101,13 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   private void send(ScriptGrant grant, Consumer<Outcome> next) {
-    shared.send(call, grant.with(terms).addTo(command), piggybacked, next);
+    call.profile().endTrial();
+    if (call.profile().isOvertaken() && !grant.isAnswered()) {
+      dropLaterRequests();
+      next.accept(NotDone.of(Cause.SCRIPT_DROPPED));
+    } else {
+      shared.send(call, grant.with(terms).addTo(command), piggybacked, next);
+    }
   }
 
   private void postponed(Answer.Postponed later) {
@@ -172,6 +178,9 @@ final class ScriptWrite extends ScriptRequest {
   }
 
   private void runWith(Measured measured) {
+    if (call.profile().isOvertaken()) {
+      script.keepGrant(caller(), measured, now()); // so the retry of its client needs no trial
+    }
     send(
         measured.grant(),
         outcome -> {
@@ -212,20 +221,25 @@ final class ScriptWrite extends ScriptRequest {
     }
   }
 
-  /** The later requests of a pipeline may depend on a dropped script, so they are dropped too. */
   @Override
   void refuse(Cause cause) {
     if (cause == Cause.SCRIPT_DROPPED) {
-      call.connection().guarded(Guards.Guard.SCRIPT);
-      order.abandon();
-      if (!call.connection().state().isClosed()) {
-        call.afterAnswer(call.connection().endInput());
-      }
+      dropLaterRequests();
     }
     end(NotDone.of(cause));
   }
 
+  /** The later requests of a pipeline may depend on a dropped one. */
+  private void dropLaterRequests() {
+    call.connection().guarded(Guards.Guard.SCRIPT);
+    order.abandon();
+    if (!call.connection().state().isClosed()) {
+      call.afterAnswer(call.connection().endInput());
+    }
+  }
+
   private void end(Outcome outcome) {
+    call.profile().endTrial();
     if (needsTrial()) {
       shared.firstAttempts.settle(this, answerOf(outcome) instanceof Answer.Replied);
       shared.retries.ended(this);

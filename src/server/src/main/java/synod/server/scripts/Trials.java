@@ -161,6 +161,7 @@ public final class Trials implements AutoCloseable {
       if (isClosed) {
         request.refuse(Cause.STOPPING);
       } else {
+        request.call.profile().beginTrial(events.loop().now());
         queue.add(request);
         runNext();
       }

@@ -208,6 +208,83 @@ final class DepartedWritesTest extends SimulatedFixture {
 
   // ---------------------------------------------------------------- what does not
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "HELLO 2;"})
+  void aWriteGoesAheadOfALongTrialAndTheCountOfItsClientRunsLate(String barrier) {
+    leaveBehind(SLOW + frames(barrier + "INCR visits"));
+
+    TestClient other = connect().call("INCR", "visits");
+    pass(800);
+
+    assertTrue(other.hasReply());
+    assertEquals(":1", other.reply());
+    endTrials();
+    assertEquals("2", ask("GET", "visits"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INCR k;SET k old",
+        "HELLO 2;SET k old",
+        "FLUSHALL",
+        "MULTI;INCR k;DEL k;EXEC",
+        "EVAL redis.call('set',KEYS[1],'old') 1 k"
+      })
+  void aWriteBehindALongTrialIsDroppedIfItCouldReplaceANewerOne(String old) {
+    leaveBehind(SLOW + frames(old + ";SET later x"));
+    pass(500);
+
+    assertEquals("+OK", ask("SET", "k", "7"));
+    endTrials();
+
+    assertEquals(old.startsWith("INCR") ? "8" : "7", ask("GET", "k"));
+    assertEquals("nil", ask("GET", "later"));
+    assertTrue(ask("INFO", "all").contains("guard_script:1"));
+  }
+
+  @Test
+  void soIsTheScriptItselfAndItsRetryNeedsNoTrial() {
+    String script = WORK + "return redis.call('append', KEYS[1], '+script')";
+    leaveBehind(frame("EVAL", script, "1", "k"));
+    assertEquals("+OK", ask("SET", "k", "new"));
+    endTrials();
+    assertEquals("new", ask("GET", "k"));
+
+    TestClient retry = delayed(connect(), frame("EVAL", script, "1", "k"));
+
+    assertEquals(":10", retry.reply());
+  }
+
+  @Test
+  void aWriteDoesNotWaitForTheCallsThatWaitForALongTrial() {
+    String script = WORK + "redis.call('set', KEYS[1], ARGV[1])";
+    leaveBehind(frame("EVAL", script, "1", "k", "old"));
+    IntStream.range(0, 20).forEach(n -> connect().call("EVAL", script, "1", "k", "" + n).close());
+
+    TestClient other = connect().call("SET", "k", "new");
+    pass(800);
+
+    assertTrue(other.hasReply());
+    endTrials();
+    assertEquals("new", ask("GET", "k"));
+  }
+
+  @Test
+  void aLongTrialLosesNoWriteToOtherKeysOrToAUserWithoutTheRight() {
+    ask("ACL", "SETUSER", "reader", "on", "nopass", "~*", "+@all", "-@write");
+    leaveBehind(SLOW + frame("SET", "k", "old"));
+    pass(2_000);
+
+    assertEquals("+OK", ask("SET", "other", "new"));
+    TestClient reader = connect();
+    reader.ask("AUTH reader x");
+    assertTrue(reader.ask("SET k new").startsWith("-NOPERM"));
+    endTrials();
+
+    assertEquals("old", ask("GET", "k"));
+  }
+
   @Test
   void aBulkLoadThatHasClosedDelaysNoLockAndNoRead() {
     String load =

@@ -36,6 +36,7 @@ public final class HyperLogLogCommands {
                   O_M,
                   "Adds elements to a HyperLogLog",
                   HyperLogLogCommands::add)
+              .accumulates()
               .fast()
               .onlyWrites(),
           reads(

@@ -35,6 +35,7 @@ public final class StreamCommands {
                   "[NOMKSTREAM] [KEEPREF|DELREF|ACKED] [MAXLEN|MINID [~] n] *|id field value ...:"
                       + " adds an entry",
                   (arguments, database) -> add(arguments, database, new StreamTrim()))
+              .accumulates()
               .fast()
               .onlyWrites(),
           reads("xlen", 2, Keys.FIRST, O_1, "The number of entries", StreamCommands::length)

@@ -76,6 +76,7 @@ public final class HashCommands {
               .fast()
               .onlyWrites(),
           adds("hincrby", 4, Keys.FIRST, O_1, "Adds to the number in a field", HashCommands::add)
+              .accumulates()
               .fast(),
           adds(
                   "hincrbyfloat",
@@ -84,6 +85,7 @@ public final class HashCommands {
                   O_1,
                   "Adds to the number in a field",
                   HashCommands::addReal)
+              .accumulates()
               .fast(),
           removes("hdel", -3, Keys.FIRST, O_M, "Removes fields", HashCommands::delete)
               .fast()

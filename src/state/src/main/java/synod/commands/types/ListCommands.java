@@ -39,15 +39,19 @@ public final class ListCommands {
               "lrange", 4, Keys.FIRST, O_M, "Items from one index to another", ListCommands::range),
           reads("lindex", 3, Keys.FIRST, O_LOG_N, "The item with an index", ListCommands::at),
           adds("lpush", -3, Keys.FIRST, O_M, "Adds items in front", push(End.FIRST, false))
+              .accumulates()
               .fast()
               .onlyWrites(),
           adds("rpush", -3, Keys.FIRST, O_M, "Adds items at the end", push(End.LAST, false))
+              .accumulates()
               .fast()
               .onlyWrites(),
           adds("lpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.FIRST, true))
+              .accumulates()
               .fast()
               .onlyWrites(),
           adds("rpushx", -3, Keys.FIRST, O_M, "Adds to a list that exists", push(End.LAST, true))
+              .accumulates()
               .fast()
               .onlyWrites(),
           removes("lpop", -2, Keys.FIRST, O_M, "[count]: removes the first items", pop(End.FIRST))

@@ -63,7 +63,10 @@ public final class SetCommands {
               O_N,
               "The members of only the first",
               combined(SetOperation.DIFFERENCE)),
-          adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add).fast().onlyWrites(),
+          adds("sadd", -3, Keys.FIRST, O_M, "Adds members", SetCommands::add)
+              .accumulates()
+              .fast()
+              .onlyWrites(),
           adds("sunionstore", -3, Keys.ALL, O_N, "Keeps a union", stored(SetOperation.UNION))
               .accesses(KeyAccess.STORES_IN_FIRST)
               .mayTakeLong(),

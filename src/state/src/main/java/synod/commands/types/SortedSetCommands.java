@@ -66,6 +66,7 @@ public final class SortedSetCommands {
               .fast()
               .onlyWrites(),
           adds("zincrby", 4, Keys.FIRST, O_LOG_N, "Adds to a score", SortedSetCommands::increment)
+              .accumulates()
               .notifiesNothing()
               .fast(),
           removes("zrem", -3, Keys.FIRST, O_M, "Removes members", SortedSetCommands::remove)

@@ -55,6 +55,7 @@ public final class StringCommands {
               .returningData()
               .fast(),
           adds("append", 3, Keys.FIRST, O_1, "Appends to a value", append(STORED))
+              .accumulates()
               .fast()
               .onlyWrites(),
           adder("incr", 2, "Adds one to a number", arguments -> 1),
@@ -67,6 +68,7 @@ public final class StringCommands {
               .onlyWrites()
               .mayTakeLong(),
           adds("incrbyfloat", 3, Keys.FIRST, O_1, "Adds to a number", StringCommands::addReal)
+              .accumulates()
               .fast(),
           removes(
                   "getex",
@@ -178,6 +180,7 @@ public final class StringCommands {
             O_1,
             summary,
             (arguments, database) -> add(key(arguments, database), amount.applyAsLong(arguments)))
+        .accumulates()
         .fast()
         .notifies("incrby");
   }

@@ -101,6 +101,11 @@ public record RedisCommand(
     return with(usage.with(Trait.RETURNS_DATA));
   }
 
+  /** {@link Trait#ACCUMULATES}. */
+  public RedisCommand accumulates() {
+    return with(usage.with(Trait.ACCUMULATES));
+  }
+
   /** {@link Trait#PASSES_PAUSE}. */
   public RedisCommand passesPause() {
     return with(usage.with(Trait.PASSES_PAUSE));

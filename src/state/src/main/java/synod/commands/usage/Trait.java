@@ -15,6 +15,8 @@ public enum Trait {
   NO_DEFAULT_EVENT,
   /** It looks at its keys, and that does not keep them in a cache. */
   LEAVES_IDLE,
+  /** It adds to a number or a collection, so it erases no other write if it runs late. */
+  ACCUMULATES,
 
   /** Its reply may be much larger than its arguments suggest. */
   RUNS_SCRIPT,
