@@ -94,7 +94,8 @@
  *       Checked in the scenario {@code old-rights}.
  *   <li>I43: it starts no write of a client that has left. Checked in {@code late-writes}.
  *   <li>I44: without a fault, each request that has arrived whole is executed once and in order, no
- *       guard acts, and there is no election. Checked in {@code ordinary-day}.
+ *       guard acts, and there is no election. A kill or a pause closes or fails no other client.
+ *       Checked in {@code ordinary-day}.
  *   <li>I45: a full link or disk slows the cluster to its rate, and no further. Each payload
  *       crosses a link once and is written once, a follower catches up at the spare rate of its
  *       link, and there is no election or error. Checked in worlds with {@code saturation}.

@@ -149,10 +149,11 @@ public final class SlotOrderCheck implements Observer {
 
   /**
    * Several gateways may send a command of a client's session, each under a number of its own. An
-   * answer about the session is a refusal, or tells that the number was given up.
+   * answer about the session is a refusal, or tells that the number was given up. A postponed
+   * command has no answer yet.
    */
   private void answeredInSession(Id id, Bytes answer) {
-    if (!(AnswerCodec.decode(answer) instanceof SessionAnswer)) {
+    if (!(AnswerCodec.decode(answer) instanceof SessionAnswer || AnswerCodec.isPostponed(answer))) {
       checkRepeat(id, answer);
     }
   }

@@ -25,7 +25,8 @@ import synod.tools.sim.world.World;
  * Runs the habits of clients in a world without any fault.
  *
  * <p>I44: each request that has arrived whole is executed once and in order, also if its client
- * closes early, and beside slow scripts. No guard acts, and there is no election.
+ * closes early, and beside slow scripts. No guard acts, and there is no election. A kill or a pause
+ * closes or fails no other client.
  */
 public final class OrdinaryDay implements Observer {
   /** So low that scripts reach each budget and each kind of trial at little real cost. */
@@ -64,6 +65,8 @@ public final class OrdinaryDay implements Observer {
           .filter(habit -> !DISTURBING.contains(habit))
           .limit(OTHER_HABITS)
           .forEach(habit -> runner.accept(habit::run));
+      runner.accept(Bystanders::ofKills);
+      runner.accept(Bystanders::ofPauses);
       slowDown();
       runner.accept(OrdinaryDay::countInLongScripts);
       runner.accept(this::closeEarly);
