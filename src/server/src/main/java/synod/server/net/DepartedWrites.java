@@ -24,6 +24,7 @@ import synod.commands.table.ConditionalCommands;
 import synod.commands.table.RedisCommands;
 import synod.commands.usage.Category;
 import synod.commands.usage.Keys;
+import synod.commands.usage.NamedDatabases;
 import synod.commands.usage.RedisCommand;
 import synod.commands.usage.Trait;
 import synod.commands.usage.Usage;
@@ -50,7 +51,8 @@ import synod.transport.ClientScheduler;
  *       each other, and later departures starve nobody.
  *   <li>The claims of a client are collected when the first write asks, in that write's time
  *       slices.
- *   <li>A claim is a hash of the key's name, whatever its database. A collision only causes a wait.
+ *   <li>A claim is a hash of the key's name, whatever its database. So a write may wait for one to
+ *       another database, but does not drop it.
  *   <li>No write waits for a client that is <em>stalled</em> by the trial of a script. The writes
  *       of that client which could replace the new one are dropped, with all later ones. Those that
  *       only {@linkplain Trait#ACCUMULATES accumulate} run late. Only a call of the same script
@@ -112,6 +114,9 @@ public final class DepartedWrites implements Hold {
     /** Whether the script that stalls it is among these commands. */
     boolean awaitsScriptOf(List<List<Bytes>> commands);
 
+    /** Whether any of its writes may reach this database. */
+    boolean uses(int database);
+
     /** This request must not run any more. */
     void drop(long request);
   }
@@ -172,12 +177,21 @@ public final class DepartedWrites implements Hold {
     Claim claim = claimOn(keys, call.earlierDepartures(), isAwaited);
     call.profile().endTrial();
     if (claim == null) {
+      stalled.removeIf(
+          owner -> !owner.writer.uses(call.client().database()) && !nameDatabases(commands));
       stalled.forEach(owner -> owner.overtake(permittedKeys(call.client(), commands)));
       return WaitReason.NONE;
     }
     ownerOf(claim).writer.stalledSince().ifPresent(call.profile()::beginTrial);
     waiting.computeIfAbsent(claim, first -> new LinkedHashSet<>()).add(connection);
     return WaitReason.DEPARTED_CLIENT;
+  }
+
+  /** Whether any of the commands uses a database besides the selected one, or selects one. */
+  static boolean nameDatabases(List<List<Bytes>> commands) {
+    return commands.stream()
+        .flatMap(command -> RedisCommands.find(new Arguments(command)).stream())
+        .anyMatch(known -> known.usage().rights().databases() != NamedDatabases.NONE);
   }
 
   private Claims ownerOf(Claim claim) {

@@ -3,9 +3,11 @@ package synod.server.net;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import synod.base.Bytes;
 import synod.commands.Arguments;
@@ -44,6 +46,8 @@ final class UnfinishedWrites implements DepartedWrites.Writer {
   private final Dispatcher executor;
   private final DepartedWrites.Claims claims;
   private final boolean hasTimedOut;
+  private final Set<Integer> databases = new HashSet<>();
+  private boolean mayUseAllDatabases;
   private OptionalLong firstTrialAt = OptionalLong.empty();
 
   UnfinishedWrites(
@@ -79,14 +83,21 @@ final class UnfinishedWrites implements DepartedWrites.Writer {
                 .written()
                 .map(Command::calls)
                 .orElseGet(() -> DoCommand.commandsIn(call.arguments()));
+        databases.add(call.database());
         claim(number, commands);
       }
       number++;
     }
+    databases.add(connection.client().database());
     List<List<Bytes>> unstarted = new ArrayList<>();
     requests.next().ifPresent(call -> unstarted.add(call.arguments()));
     unstarted.addAll(input.lookAhead());
     collectUnstarted(number, unstarted);
+  }
+
+  @Override
+  public boolean uses(int database) {
+    return mayUseAllDatabases || databases.contains(database);
   }
 
   /** The requests before this one are in order, unless a script turns out to be long. */
@@ -173,6 +184,7 @@ final class UnfinishedWrites implements DepartedWrites.Writer {
     long number = first;
     for (List<Bytes> request : unstarted) {
       List<List<Bytes>> commands = DoCommand.commandsIn(request);
+      mayUseAllDatabases |= is(commands, "RESET");
       if (is(commands, "MULTI") && queued == null) {
         queued = new ArrayList<>();
       } else if (is(commands, "DISCARD") || is(commands, "RESET")) {
@@ -194,7 +206,9 @@ final class UnfinishedWrites implements DepartedWrites.Writer {
   }
 
   private void claim(long request, List<List<Bytes>> commands) {
-    for (List<Bytes> command : ConditionalCommands.unfold(commands)) {
+    List<List<Bytes>> unfolded = ConditionalCommands.unfold(commands);
+    mayUseAllDatabases |= DepartedWrites.nameDatabases(unfolded);
+    for (List<Bytes> command : unfolded) {
       if (executor.mayRun(connection.client(), command)) {
         claims.add(request, command);
       }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import synod.server.ExampleSettings;
@@ -283,6 +284,26 @@ final class DepartedWritesTest extends SimulatedFixture {
     endTrials();
 
     assertEquals("old", ask("GET", "k"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SET k old, SELECT 1;SET k new, old",
+    "SET k old, SELECT 1;FLUSHDB, old",
+    "HELLO 2;SET k old, SELECT 1;SET k new, old",
+    "HELLO 2;SELECT 1;SET k old;SELECT 0;SET k old, SELECT 1;SET k new, nil",
+    "MULTI;SELECT 1;SET k old;SELECT 0;SET k old;EXEC, SELECT 1;SET k new, nil",
+    "SET k old, SELECT 1;SET k new;MOVE k 0, new",
+    "SET k old, SELECT 1;FLUSHALL, nil"
+  })
+  void aLongTrialLosesNoWriteToAnotherDatabase(String old, String newer, String value) {
+    leaveBehind(SLOW + frames(old));
+
+    connect().send(frames(newer));
+    pass(2_000);
+    endTrials();
+
+    assertEquals(value, ask("GET", "k"));
   }
 
   @Test
