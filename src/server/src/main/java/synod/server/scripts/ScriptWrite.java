@@ -244,6 +244,9 @@ final class ScriptWrite extends ScriptRequest {
       shared.firstAttempts.settle(this, answerOf(outcome) instanceof Answer.Replied);
       shared.retries.ended(this);
     }
+    if (outcome instanceof NotDone dropped && dropped.cause() == Cause.LEFT_IN_PAUSE) {
+      order.abandon();
+    }
     then.accept(outcome);
     order.ended();
   }

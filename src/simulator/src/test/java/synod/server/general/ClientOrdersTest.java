@@ -162,6 +162,24 @@ final class ClientOrdersTest extends SimulatedFixture {
     assertEquals(":0", ask("EXISTS", "k"));
   }
 
+  @Test
+  void soAreTheWritesBehindAScriptIfItsClientLeavesJustBeforeTheEnd() {
+    SimulatedLoop loop = machine.process().orElseThrow().loop();
+    loop.hangWorkers("short-scripts", "long-scripts");
+    String script = "for i = 1, 3000000 do end redis.call('set', 'first', 1)";
+    TestClient writer = connect().call("EVAL", script, "0").call("SET", "second", "1");
+    pass(100);
+    assertEquals("+OK", at(1).ask("CLIENT PAUSE 600000 WRITE"));
+    loop.hangWorkers();
+    pass(2_000);
+
+    writer.close();
+    ask("CLIENT", "UNPAUSE");
+    pass(2_000);
+
+    assertEquals("[nil, nil]", ask("MGET", "first", "second"));
+  }
+
   @ParameterizedTest
   @CsvSource({"14, false", "15, false", "15, true"})
   void scriptsWhoseTrialsEndDuringAPauseWait(int level, boolean haveLeft) {
