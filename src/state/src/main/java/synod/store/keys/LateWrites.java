@@ -73,7 +73,7 @@ final class LateWrites {
 
   private static LongStream ofOtherReplicas(long session, Keyspace keys) {
     return sessions(keys.settings().get(SESSIONS).orElse(Bytes.EMPTY))
-        .filter(each -> !SessionId.of(each).replica().equals(SessionId.of(session).replica()));
+        .filter(each -> !SessionId.areOfOneReplica(each, session));
   }
 
   private static void write(LongStream sessions, Keyspace keys) {
