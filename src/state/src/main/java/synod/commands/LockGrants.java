@@ -19,7 +19,7 @@ public interface LockGrants {
   long maxCount(Bytes lock);
 
   /**
-   * Visits the keys of the lock's grants until the visitor returns false.
+   * Visits the keys of the lock's grants until the visitor returns false. Readers come last.
    *
    * @param skippedPermits leaves out the permits up to this number
    */

@@ -203,8 +203,11 @@ public final class AcquireCommands {
   }
 
   private static Reply checkedRelease(Arguments arguments, Database database) {
+    boolean isWaiter = Claim.at(Keys.MODE_OF_RELEASE, arguments).isWaiting(database);
     Reply reply = release(arguments, database);
-    return LockKinds.of(arguments, database).checkReleased(arguments.get(3), reply);
+    return isWaiter
+        ? reply
+        : LockKinds.of(arguments, database).checkReleased(arguments.get(3), reply);
   }
 
   public static Reply release(Arguments arguments, Database database) {

@@ -125,10 +125,17 @@ record LockKinds(Bytes lock, Database database) {
     throw CommandError.of("the owner waits for a " + nameOf(kind) + ": use SYNOD RELEASE " + mode);
   }
 
-  /** Throws if the owner holds a key of the shared lock, other than the first permits. */
+  /**
+   * Throws if the owner holds a key of the shared lock, other than the first permits. The search
+   * ends at the readers, which come last: the key of a reader follows from its name.
+   */
   void requireNoGrantOf(Bytes owner, int skippedPermits) {
+    Predicate<Bytes> isReader = key -> LockMode.kindOf(lock, key) == LockMode.Kind.READ;
     Optional<Bytes> held =
-        firstGrant(skippedPermits, key -> LockMode.isHeldBy(owner, key, database));
+        firstGrant(skippedPermits, isReader.or(key -> LockMode.isHeldBy(owner, key, database)));
+    if (held.filter(isReader).isPresent()) {
+      held = LockMode.READ.heldKey(lock, owner, database);
+    }
     if (held.isPresent()) {
       LockMode.Kind kind = LockMode.kindOf(lock, held.get());
       throw CommandError.formatted(

@@ -339,6 +339,29 @@ class SharedLocksTest {
     assertEquals(0, waiters());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "read, '', synod release k late read",
+    "read, '', synod renew k late px 5",
+    "read, write, synod release k late write",
+    "permits 300, permits 300, synod release k late permits 300"
+  })
+  void anOwnerWithoutAGrantLeavesWithoutVisitingTheOthers(
+      String held, String awaited, String request) {
+    for (int i = 0; i < 300; i++) {
+      await("owner" + i, held);
+    }
+    if (!awaited.isEmpty()) {
+      await("late", awaited);
+    }
+    long before = state.store.tables().steps();
+
+    assertEquals(request.contains("renew") ? "-" : "0", call(request));
+
+    long steps = state.store.tables().steps() - before;
+    assertTrue(steps < 300, steps + " steps");
+  }
+
   // ---------------------------------------------------------------- semaphores
 
   @Test
