@@ -40,9 +40,13 @@ public final class Versions {
     return argument.size() < 32 && argument.utf8().matches("[1-9](\\.[0-9]+)?e\\+1[4-8]");
   }
 
-  /** Whether the number can be an inexact double, with all of its digits or with fewer ones. */
+  /**
+   * Whether the number can be a rounded version, with all of its digits or with fewer ones. Below
+   * 2^54, an odd number lies midway between two doubles, and is rounded to the multiple of 4.
+   */
   public static boolean mayBeRounded(long given) {
-    return given >= FIRST_INEXACT && ((long) (double) given == given || given % 10 == 0);
+    boolean isDouble = (long) (double) given == given && given % 4 == 0;
+    return given >= FIRST_INEXACT && (isDouble || given % 10 == 0);
   }
 
   public static CommandError rounded() {

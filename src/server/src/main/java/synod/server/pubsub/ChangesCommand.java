@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import synod.base.Bytes;
+import synod.base.Level;
 import synod.commands.CommandError;
 import synod.commands.Reply;
 import synod.commands.Versions;
@@ -114,7 +115,7 @@ public final class ChangesCommand {
 
   private void execute(Call call) {
     Request request = parse(call);
-    request.from().ifPresent(from -> requireUnrounded(from, waits.history()));
+    request.from().ifPresent(from -> requireUnrounded(from, waits.history(), replica.level()));
     int database = call.database();
     Predicate<KeyChange> shows =
         change ->
@@ -131,10 +132,11 @@ public final class ChangesCommand {
 
   /**
    * From a rounded version, a client would skip or repeat changes. One before the history is just
-   * too old: it may be of an old level, whose versions look like rounded ones.
+   * too old: it may be of an old level, whose versions look like rounded ones. Until the versions
+   * are spaced, so can the successor of a version, from which a client may resume.
    */
-  static void requireUnrounded(long from, ChangeHistory history) {
-    if (Versions.mayBeRounded(from) && history.isKnown(from)) {
+  static void requireUnrounded(long from, ChangeHistory history, int level) {
+    if (level >= Level.DISTINCT_TOKENS && Versions.mayBeRounded(from) && history.isKnown(from)) {
       throw Versions.rounded();
     }
   }

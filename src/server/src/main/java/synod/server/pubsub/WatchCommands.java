@@ -139,7 +139,7 @@ public final class WatchCommands {
       begin(call, watch, options);
       return;
     }
-    ChangesCommand.requireUnrounded(options.from(), history);
+    ChangesCommand.requireUnrounded(options.from(), history, replica.level());
     if (options.from() <= history.next()) {
       begin(call, watch, options);
     } else {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import synod.base.Level;
 import synod.server.TestClient;
 
 /** {@code SYNOD CHANGES} at one replica. */
@@ -60,6 +61,21 @@ final class ChangesTest extends WatchFixture {
     }
     assertEquals(10, follow("PREFIX p", version, " COUNT 1").size());
     assertEquals(9, follow("PREFIX p", version + 1, " COUNT 1").size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 1695344645026873300", "0, 1695344645026873300", "0, 9007199254740992"})
+  void aClientMayAddOneToAVersionAlsoDuringAnUpgrade(int levels, long fence) {
+    startAtLevel(Level.DISTINCT_TOKENS + levels);
+    run("SYNOD FENCE " + fence);
+    for (int i = 0; i < 5; i++) {
+      run("SET p old");
+      long from = version(run("SYNOD VERSION p")) + 1;
+      run("SET p new");
+
+      assertEquals(List.of("set p new"), follow("p", from, ""));
+      watching("p FROM " + from);
+    }
   }
 
   @Test

@@ -32,7 +32,7 @@ public record VersionCounter(long next, long lead) {
 
   /**
    * The inexact versions are 1 more than a multiple of this step. So a client can add 1 to each,
-   * and from 2^54 on that sum is no {@linkplain Versions#mayBeRounded rounded} number.
+   * and that sum is no {@linkplain Versions#mayBeRounded rounded} number.
    */
   private static final long INEXACT_STEP = 20;
 

@@ -189,7 +189,19 @@ class DistinctTokensTest {
 
       assertTrue(Versions.mayBeRounded(rounded));
       assertFalse(Versions.mayBeRounded(version));
-      assertEquals(version < 1L << 54, Versions.mayBeRounded(version + 1));
+      assertFalse(Versions.mayBeRounded(version + 1));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("inexactFences")
+  void eachRoundingOfAnOddVersionIsRecognized(long fence) {
+    long first = Math.max(fence, Versions.FIRST_INEXACT) | 1;
+    for (long version = first; version < first + 2_000; version += 2) {
+      for (double rounded : new double[] {inNode(version), (double) version}) {
+        assertTrue(Versions.mayBeRounded((long) rounded), "all digits of " + rounded);
+        assertTrue(Versions.mayBeRounded(printed(rounded)), "the shortest form of " + rounded);
+      }
     }
   }
 
