@@ -41,10 +41,13 @@ final class PemText {
   /** A whole block of any kind but a certificate. An encrypted key has headers with dashes. */
   private static final Pattern OTHER_BLOCK =
       Pattern.compile(
-          "-----BEGIN ((?!(?:X509 |TRUSTED )?CERTIFICATE-|PKCS7|CMS)[A-Z0-9 ]+)-----"
+          "-----BEGIN ((?!(?:X509 |TRUSTED )?(?i:CERTIFICATE) *-|PKCS7|CMS)[\\w. ]+)-----"
               + "(?:[^-]++|-(?!-))*+-----END \\1-----");
 
-  /** What must not stand between the blocks. The base64 of a certificate begins with MI. */
+  /**
+   * What must not stand between the blocks. The base64 of a certificate begins with MI. A comment
+   * may mention BEGIN and END, so they count only as the first word of a line.
+   */
   private static final List<Damage> DAMAGE =
       List.of(
           new Damage(
@@ -53,7 +56,8 @@ final class PemText {
           new Damage(
               "BEGIN (PKCS7|CMS)", "begins PKCS #7: 'openssl pkcs7 -print_certs' converts it"),
           new Damage(
-              "-----(BEGIN|END)|(BEGIN|END) CERTIFICATE|\\bMI[A-Za-z0-9+/]{60}",
+              "(?m)^[\\W&&\\V]*(-----(BEGIN|END)|(BEGIN|END) CERTIFICATE(?! +\\w))"
+                  + "|\\bMI[A-Za-z0-9+/]{60}",
               "is in a certificate or key that is not whole: it needs its lines BEGIN and END, each"
                   + " with five dashes on both sides"));
 
@@ -122,7 +126,7 @@ final class PemText {
   }
 
   private static String blanked(String text, Pattern blocks) {
-    return blocks.matcher(text).replaceAll(block -> " ".repeat(block.group().length()));
+    return blocks.matcher(text).replaceAll(block -> "\n".repeat(block.group().length()));
   }
 
   private CertificateFileException damaged(int at, String cause) {

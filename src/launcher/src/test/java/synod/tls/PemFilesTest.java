@@ -278,6 +278,7 @@ class PemFilesTest {
     NO_FIRST_LINE("BEGIN and END"),
     NO_LAST_LINE("BEGIN and END"),
     ONLY_BASE64("BEGIN and END"),
+    LOWER_CASE("BEGIN and END"),
     CUT_IN_THE_FIRST_LINE("BEGIN and END"),
     PKCS_7("PKCS #7"),
     COMMENTED_OUT("comment");
@@ -299,6 +300,7 @@ class PemFilesTest {
         case DASHES_OF_A_WORD_PROCESSOR -> pem.replace("--", "\u2014").getBytes(UTF_8);
         case NO_FIRST_LINE -> pem.replaceFirst(".*\\R", "").getBytes(UTF_8);
         case NO_LAST_LINE -> pem.replaceFirst("-----END.*\\R", "").getBytes(UTF_8);
+        case LOWER_CASE -> pem.replace("CERTIFICATE", "Certificate").getBytes(UTF_8);
         case ONLY_BASE64 -> base64.getBytes(UTF_8);
         case CUT_IN_THE_FIRST_LINE -> "-----BEGIN CERT\n".getBytes(UTF_8);
         case PKCS_7 -> pem.replace("CERTIFICATE", "PKCS7").getBytes(UTF_8);
@@ -326,6 +328,24 @@ class PemFilesTest {
     Files.write(file, damage.write(whole));
     Files.writeString(file, whole, StandardOpenOption.APPEND);
     assertRefused(file, "is damaged: line 1 ", files);
+  }
+
+  @Test
+  void textThatHidesNoCertificateMayStandBetweenThem(@TempDir Path directory) throws IOException {
+    Path file = copyOfReplica1(directory).resolve("ca.pem");
+    String whole = Files.readString(file);
+    for (String between :
+        List.of(
+            "-----BEGIN X9.42 DH PARAMETERS-----\nMIIB\n-----END X9.42 DH PARAMETERS-----\n",
+            "-----BEGIN OpenVPN Static key V1-----\n0a\n-----END OpenVPN Static key V1-----\n",
+            "# Paste each authority from BEGIN CERTIFICATE to END CERTIFICATE\n",
+            "# Each one begins with -----BEGIN CERTIFICATE-----\n",
+            "##### BEGIN CERTIFICATE BUNDLE #####\n",
+            "\0")) {
+      Files.writeString(file, whole + between + whole);
+
+      assertEquals(2, PemText.read(file).certificates().size(), between);
+    }
   }
 
   /** {@code openssl ecparam -genkey} and {@code openssl genrsa -traditional} write them. */
