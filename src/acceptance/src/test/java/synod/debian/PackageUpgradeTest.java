@@ -107,6 +107,18 @@ class PackageUpgradeTest {
   }
 
   @Test
+  void aQuoteInOneVariableHidesNoOther() throws Exception {
+    write("units", "synod@1.service\n");
+    write("properties/Environment", "\"SYNOD_REQUIREPASS=a\\\" \\$b'\" SYNOD_RUN=/data\n");
+    write("etc/default/synod", "JAVA_HOME=" + root.resolve("17"));
+    assertFails(run("preinst", "upgrade", ""), "java is Java 17");
+
+    program("bin/synod", "echo \"$SYNOD_REQUIREPASS $SYNOD_RUN\" >\"$ROOT/seen\"");
+    run("postinst", "configure", "");
+    assertEquals("a\" $b' /data\n", Files.readString(root.resolve("seen")));
+  }
+
+  @Test
   void anyJavaWillDoWhileNoReplicaRuns() throws Exception {
     java(".", 17);
     write("units", "");
