@@ -8,7 +8,7 @@ services:
       - -ec
       - |
         printf %s "$$SETTINGS" >"$$SYNOD_CONF"
-        # At the first start, and when they are a year old.
+        # Creates the certificates at the first start, and renews them when they are a year old.
         find certificates/client.pem -mtime -365 2>/dev/null | grep -q . ||
           synod certificates certificates >/dev/null
         exec synod "$$@"
@@ -21,7 +21,7 @@ services:
           { id = 1, host = 127.0.0.1, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = redis }
         ]
         listen.client-host = 0.0.0.0
-        # Certificates close the ports for replicas.
+        # Only a replica with a certificate can use the ports between replicas.
         tls.certificates = /var/lib/synod/certificates
         # As with the image of Redis, clients need neither TLS nor a password.
         tls.clients = off

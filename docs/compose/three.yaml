@@ -15,7 +15,7 @@ x-program: &program
         { id = 3, host = replica-3, artery-port = 2551, link-port = 2561, client-port = 6379, announce.host = synod-3 }
       ]
       listen.client-host = 0.0.0.0
-      # Certificates close the ports for replicas.
+      # Only a replica with a certificate can use the ports between replicas.
       tls.certificates = /etc/synod-certificates
       # As with the image of Redis, clients need neither TLS nor a password.
       tls.clients = off
@@ -36,7 +36,8 @@ x-replica: &replica
   restart: unless-stopped
 
 services:
-  # Makes the certificates, or renews them, and ends. A new volume at this path belongs to its user.
+  # Creates or renews the certificates, and ends. It mounts their volume at /var/lib/synod, since
+  # only there a new volume belongs to the user of the image.
   certificates:
     <<: *program
     command: [certificates, /var/lib/synod]
