@@ -23,11 +23,14 @@ import synod.server.pubsub.WatchCommands;
  * requests before it, which may have opened a transaction.
  *
  * @param bytes the size of the request, or of the transaction that it runs
- * @param arguments the number of arguments in that request or transaction; 1 for a write that names
- *     one key and stores nothing
+ * @param arguments the number of arguments in that request or transaction; 1 for a short write that
+ *     names one key and stores nothing
  * @param kind equal for commands that probably cost the same, such as the calls of one script
  */
 record Demand(Order order, long bytes, long arguments, Effort effort, int kind) {
+  /** Those of {@code SYNOD RENEW}. */
+  private static final int FEW_ARGUMENTS = 6;
+
   /** How a request is kept in order with the others. */
   enum Order {
     /** It concerns the connection or the server, and notices no read or write. */
@@ -87,7 +90,7 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
     Order order = orderOf(call);
     Effort effort = order == Order.WRITE ? effortOf(call) : Effort.PLAIN;
     int kind = effort == Effort.PLAIN ? 0 : kindOfLong(call.arguments());
-    long arguments = effort == Effort.PLAIN && isRemovalOfOneKey(call) ? 1 : call.size();
+    long arguments = effort == Effort.PLAIN && isShortRemoval(call) ? 1 : call.size();
     return new Demand(order, call.request().bytes(), arguments, effort, kind);
   }
 
@@ -95,8 +98,10 @@ record Demand(Order order, long bytes, long arguments, Effort effort, int kind) 
    * Such as the renewal of a lock. Beside long scripts a connection has few round trips, and the
    * holder of thousands of locks must renew them all in those.
    */
-  private static boolean isRemovalOfOneKey(Call call) {
-    return call.kind() == Usage.Kind.REMOVE && call.command().usage().keys().areOne();
+  private static boolean isShortRemoval(Call call) {
+    return call.size() <= FEW_ARGUMENTS
+        && call.kind() == Usage.Kind.REMOVE
+        && call.command().usage().keys().areOne();
   }
 
   private static Demand ofCarried(Call call, CommandList commands) {

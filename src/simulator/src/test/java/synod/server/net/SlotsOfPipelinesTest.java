@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,21 @@ final class SlotsOfPipelinesTest extends SimulatedFixture {
     }
     long slots = loggedSlots() - before;
     assertTrue(slots <= 4, slots + " slots");
+  }
+
+  /** The writes of other clients come between them. */
+  @Test
+  void removalsOfManyMembersTakeSeveralSlots() {
+    TestClient client = connect();
+    long before = loggedSlots();
+
+    client.send(("ZREM set" + " m".repeat(62) + "\r\n").repeat(160));
+
+    for (int i = 0; i < 160; i++) {
+      assertEquals(":0", client.reply());
+    }
+    long slots = loggedSlots() - before;
+    assertTrue(slots >= 10, slots + " slots");
   }
 
   /**
