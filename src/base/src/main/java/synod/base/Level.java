@@ -41,7 +41,9 @@ package synod.base;
  *       messages. The report of a poll creates no consumer. A pause refuses the writes of
  *       clients. Sessions have owners. Versions count the commands. Downtime shortens no lock.
  *       {@code XREAD} gives all entries.</td></tr>
- *   <tr><td>15</td><td>The rules of version 0.9.</td></tr>
+ *   <tr><td>15</td><td>The rules of version 0.9. Tokens differ also as doubles, and a new store
+ *       has its own range of versions. A name is one lock. A pause postpones the writes of clients.
+ *       A listing asks for a key with its own command.</td></tr>
  * </table>
  *
  * <p>No release has written the levels 2, 3, 4 and 6, and this version refuses them. Recorded logs
