@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import synod.paxos.flow.FairQueue;
@@ -21,9 +22,9 @@ import synod.paxos.flow.FairQueue;
  *   <li>The slices of one pass take 10 ms. Then timers, links and roles run. If those take longer,
  *       so may the next slices, up to 100 ms.
  *   <li>A slice runs at once while none waits. Otherwise it waits in one of four lanes, which get
- *       equal time: for light connections, busy or new ones, subscribers, and shared jobs. So
- *       neither a crowd of new or busy connections nor a burst of messages delays a connection that
- *       only renews its lock.
+ *       equal time: for light connections, busy or new ones, those with messages, and shared jobs.
+ *       So neither a crowd of new or busy connections nor a burst of messages delays a connection
+ *       that only renews its lock.
  *   <li>In the lane of busy connections, a long slice delays the next one of its connection until
  *       the others have had as much time, and by a second at most.
  * </ol>
@@ -84,14 +85,17 @@ public final class ClientScheduler {
     return new ClientScheduler(task -> loop.after(Duration.ZERO, task), loop::now);
   }
 
-  /** Returns the job of a new connection. {@code slice} must not throw. */
-  public Job newJob(Runnable slice) {
-    return new Job(slice, false);
+  /**
+   * Returns the job of a new connection. {@code slice} must not throw. {@code hasMessages} tells
+   * whether messages of its subscriptions wait to be written.
+   */
+  public Job newJob(Runnable slice, BooleanSupplier hasMessages) {
+    return new Job(slice, false, hasMessages);
   }
 
   /** Returns a job that works for many connections, and so gets as much time as all of them. */
   public Job newSharedJob(Runnable slice) {
-    return new Job(slice, true);
+    return new Job(slice, true, () -> false);
   }
 
   /** Whether the running slice should end. A slice does one step before it asks. */
@@ -112,6 +116,7 @@ public final class ClientScheduler {
   public final class Job {
     private final Runnable slice;
     private final boolean isShared;
+    private final BooleanSupplier hasMessages;
     private final long createdAt = now();
 
     /** A moving average of its slices. One that a collection has hit does not make it busy. */
@@ -121,9 +126,9 @@ public final class ClientScheduler {
     private long arrival;
     private boolean isWaiting;
     private boolean isNew = true;
-    private boolean isSubscriber;
 
-    private Job(Runnable slice, boolean isShared) {
+    private Job(Runnable slice, boolean isShared, BooleanSupplier hasMessages) {
+      this.hasMessages = hasMessages;
       this.slice = slice;
       this.isShared = isShared;
     }
@@ -131,10 +136,6 @@ public final class ClientScheduler {
     /** Records that its connection was read at this time. */
     public void hasRead(long at) {
       isNew &= at - origin - createdAt < NEW_NANOS;
-    }
-
-    public void setSubscriber(boolean listens) {
-      isSubscriber = listens;
     }
 
     /** Runs a slice now or later. A job waits only once, however often it asks. */
@@ -176,7 +177,7 @@ public final class ClientScheduler {
   private void enqueue(Job job) {
     long now = now();
     boolean isLight = !job.isNew && job.cost < MIN_SLICE;
-    Lane ofHeavy = job.isShared ? shared : job.isSubscriber ? subscribers : busy;
+    Lane ofHeavy = job.isShared ? shared : job.hasMessages.getAsBoolean() ? subscribers : busy;
     Lane lane = isLight ? light : ofHeavy;
     long delay = lane == busy ? Math.min(MAX_DELAY, job.lastSlice * lane.jobs.size()) : 0;
     boolean goesOnWithBacklog = lane == busy && job.equals(running) && job.arrival > 0;

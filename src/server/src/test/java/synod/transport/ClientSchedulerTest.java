@@ -27,10 +27,14 @@ final class ClientSchedulerTest {
     private final long nanos;
     private long commands;
     private long used;
+    private boolean hasMessages;
 
     Client(long nanos, boolean isShared) {
       this.nanos = nanos;
-      this.job = isShared ? scheduler.newSharedJob(this::slice) : scheduler.newJob(this::slice);
+      this.job =
+          isShared
+              ? scheduler.newSharedJob(this::slice)
+              : scheduler.newJob(this::slice, () -> hasMessages);
     }
 
     Client send(long count) {
@@ -136,7 +140,7 @@ final class ClientSchedulerTest {
   void aNewConnectionDoesNotWaitForThousandsOfSubscribers() {
     for (int i = 0; i < 3_000; i++) {
       Client subscriber = client(SHORT);
-      subscriber.job.setSubscriber(true);
+      subscriber.hasMessages = true;
       subscriber.send(ENDLESS);
     }
 

@@ -61,6 +61,11 @@ final class PushMessages {
     return feed != null || isSubscriber();
   }
 
+  /** False for a subscriber whose channels and keys are quiet. */
+  boolean mayHaveEvents() {
+    return feed != null || (subscriptions != null && subscriptions.hasUnsent());
+  }
+
   /** Replaces the feed. */
   void follow(Feed events) {
     endFeed();

@@ -65,7 +65,7 @@ final class RequestLoop {
     this.pushes = stages.pushes();
     this.departure = stages.departure();
     this.timeouts = stages.timeouts();
-    this.job = shared.scheduler().newJob(() -> guard(this::runSlice));
+    this.job = shared.scheduler().newJob(() -> guard(this::runSlice), pushes::mayHaveEvents);
     this.requestSlice = job::request;
     this.startAfterRead = () -> guard(this::startRequests);
   }
@@ -152,7 +152,6 @@ final class RequestLoop {
       hasReplied = isGone ? requests.discardReply() : writer.writeReplies(requests);
     } while (hasReplied && !shared.scheduler().isSliceOver());
     pushes.writeEvents();
-    job.setSubscriber(pushes.isListening());
     inBatch = false;
     boolean isClosing = life.state().isClosing();
     if (isClosing) {

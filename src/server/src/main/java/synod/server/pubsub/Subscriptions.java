@@ -131,6 +131,11 @@ public final class Subscriptions implements ClientSubscriptions, Feed {
     return !isClosed && isConfirmed() && (!messages.isEmpty() || watches.hasNext());
   }
 
+  /** Whether messages or changes wait for the client. Unlike {@link #hasNext}, it does no work. */
+  public boolean hasUnsent() {
+    return !messages.isEmpty() || watches.hasUnsent();
+  }
+
   /** Whether the client has got the replies to all changes of its subscriptions. */
   public boolean isConfirmed() {
     return unconfirmed == 0;

@@ -207,6 +207,30 @@ final class PublishersTest extends SimulatedFixture {
     assertBurstGoesOn();
   }
 
+  /** A new connection is not among the light ones, however cheap its requests are. */
+  @Test
+  void aNewSubscriberOfAQuietChannelWaitsNoLongerThanAnotherNewClient() {
+    RedisConnection holder = at(2);
+    RedisConnection plain = at(2);
+    send(holder, "HELLO 3", "SUBSCRIBE quiet", "SET lock mine");
+    beginBurst();
+
+    long ofSubscriber = msUntilReply(holder, "PEXPIRE lock 10000");
+    long ofOther = msUntilReply(plain, "PEXPIRE lock 10000");
+
+    assertTrue(ofSubscriber <= 2 * ofOther, ofSubscriber + " ms, and " + ofOther + " ms");
+    assertBurstGoesOn();
+  }
+
+  private long msUntilReply(RedisConnection client, String request) {
+    List<String> replies = send(client, request);
+    long ms = 0;
+    for (; replies.isEmpty() && ms < 10_000; ms++) {
+      elapse(1);
+    }
+    return ms;
+  }
+
   @Test
   void aNewSubscriberOfABusyChannelSkipsItsBacklog() {
     RedisConnection late = at(2);
