@@ -34,6 +34,28 @@ final class FormsTest extends FormsFixture {
     return call("object", "encoding", key).get(0);
   }
 
+  /** Runs split at one place, so their neighbours are moved apart again and again. */
+  @Test
+  void tenTimesTheInsertsAtOnePlaceCostLessThanFifteenTimesTheSteps() {
+    double few = clockAfterInserts(500);
+    double many = clockAfterInserts(5_000);
+
+    assertTrue(many < 15 * few, few + " s, then " + many + " s");
+  }
+
+  /** The clock of a script counts its steps. */
+  private double clockAfterInserts(int count) {
+    String inserts =
+        """
+        redis.call('del', 'k')
+        redis.call('rpush', 'k', 'a', 'b')
+        for i = 1, %d do redis.call('linsert', 'k', 'after', 'a', string.rep('v', 100)) end
+        return tostring(os.clock())\
+        """
+            .formatted(count);
+    return Double.parseDouble(flat(state.applyOne(script(inserts))).getFirst());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
