@@ -23,6 +23,8 @@ final class Window {
   /** The open slots in ascending order, which is usually the order in which they are chosen. */
   private final List<Open> open = new ArrayList<>();
 
+  private long openBytes;
+
   private final int size;
   private long next;
   private long chosen;
@@ -84,16 +86,13 @@ final class Window {
 
   /** Bytes of commands in all open slots. */
   long openBytes() {
-    long sum = 0;
-    for (Open slot : open) {
-      sum += slot.batch().commands().size();
-    }
-    return sum;
+    return openBytes;
   }
 
   Open propose(Batch batch, long now) {
     Open slot = new Open(next, batch, now);
     open.add(slot);
+    openBytes += batch.commands().size();
     next = Math.addExact(next, 1);
     return slot;
   }
@@ -102,7 +101,7 @@ final class Window {
   boolean choose(long slot) {
     int index = indexOf(slot);
     if (index >= 0) {
-      open.remove(index);
+      openBytes -= open.remove(index).batch().commands().size();
     }
     if (index == 0) {
       chosen = (open.isEmpty() ? next : open.get(0).slot) - 1;

@@ -65,11 +65,10 @@ public final class PausedWrites {
     } else if (isResuming) {
       held.put(write.number(), write);
     } else {
-      Command command = write.command();
-      store.write(
-          write.call().numbering().map(number -> (Command) number.execute(command)).orElse(command),
-          write.reads(),
-          outcome -> returned(write, outcome));
+      var numbering = write.call().numbering();
+      Command sent =
+          numbering.isEmpty() ? write.command() : numbering.get().execute(write.command());
+      store.write(sent, write.reads(), outcome -> returned(write, outcome));
     }
   }
 

@@ -166,8 +166,8 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
     if (events.changeUsers()) {
       post(() -> tell(Listener::usersChanged));
     }
-    for (SlotEvents.Kill kill : events.kills()) {
-      post(kill.request().stream().mapToLong(Bytes::size).sum(), listener -> listener.killed(kill));
+    if (!events.kills().isEmpty()) {
+      events.kills().forEach(this::announce);
     }
     if (!any(Listener::wantsChanges)) {
       return;
@@ -191,6 +191,10 @@ public final class StoreEvents implements KvStateMachine.ApplyListener {
   @Override
   public void skipped() {
     post(() -> tell(Listener::skipped));
+  }
+
+  private void announce(SlotEvents.Kill kill) {
+    post(kill.request().stream().mapToLong(Bytes::size).sum(), listener -> listener.killed(kill));
   }
 
   private void count(SlotEvents.Orphaned orphans) {

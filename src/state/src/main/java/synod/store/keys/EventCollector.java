@@ -37,6 +37,7 @@ public final class EventCollector {
   private List<Miss> misses = List.of();
   private List<String> log = List.of();
   private List<Orphaned> orphaned = List.of();
+  private List<SlotEvents.Kill> kills = List.of();
 
   /** The last key that the current command has changed. Most commands change one. */
   private @Nullable StagedKey lastTouched;
@@ -54,7 +55,6 @@ public final class EventCollector {
   private long recordBytes;
 
   private boolean changeUsers;
-  private final List<SlotEvents.Kill> kills = new ArrayList<>();
   private boolean hasChangedOldCollection;
   private int expired;
   private int evicted;
@@ -127,6 +127,7 @@ public final class EventCollector {
   }
 
   void killed(SlotEvents.Kill kill) {
+    kills = mutable(kills);
     kills.add(kill);
   }
 
