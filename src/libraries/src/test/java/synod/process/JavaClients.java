@@ -133,7 +133,7 @@ final class JavaClients implements LeaderTrouble.Clients {
       return jedis
           .clientList()
           .lines()
-          .filter(line -> line.contains(" resp=3") && line.contains(" lib-name= "))
+          .filter(line -> line.contains(" lib-name=synod-java "))
           .map(line -> line.split(" ", -1)[0])
           .collect(Collectors.toSet());
     }
