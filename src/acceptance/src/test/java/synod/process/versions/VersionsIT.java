@@ -91,10 +91,10 @@ class VersionsIT {
           var newClient = new ClientTour(processes.addresses(), "new/")) {
         load.add(() -> writers.awaitMoreThan(WRITES_PER_STEP));
         load.add(oldClient);
-        load.add(newClient);
         load.forEach(Runnable::run);
 
         int first = new Away(processes).aFollower();
+        load.add(newClient); // its semaphores need the level that this restart brings
         restart(first, current);
         restart(processes.others(first).get(0), released);
         processes.others(first).forEach(id -> restart(id, current));
